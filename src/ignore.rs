@@ -64,7 +64,8 @@ pub(crate) fn one(
     files: &dyn Files,
     finding: &Diagnostic,
 ) -> Option<Vec<Edit>> {
-    let reason = if input.settings.require_reason { "TODO: why" } else { "" };
+    let settings = engine::nested::at(&input.settings, [report.sources.name(finding.primary.span.file)]);
+    let reason = if settings.require_reason { "TODO: why" } else { "" };
     let mut writer = Writer { report, input, disk: files, reason, edits: BTreeMap::new() };
     let left = writer.found(&[]).diagnostics.len();
     let (file, line) = line_of(finding.primary.span, report);

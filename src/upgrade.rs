@@ -14,6 +14,7 @@ use engine::kafka::version::{Parts, VersionSet};
 use engine::lint;
 use engine::report::{Report, Suppressed};
 use engine::settings::Settings;
+use engine::{homes, nested};
 use reading::sort::Order as _;
 use reading::source::Files;
 
@@ -102,11 +103,10 @@ pub struct NewDefault {
 /// Compares the results for the files with `settings` and with the release `to`.
 pub fn compare(files: &dyn Files, roots: &[String], settings: &Settings, to: VersionSet) -> Upgrade {
     let (mut before, model) = lint(files, roots, settings);
-    let (mut after, new_model) =
-        lint(files, roots, &Settings { kafka_version: Some(to), ..settings.clone() });
+    let (mut after, new_model) = lint(files, roots, &with_release(settings, to));
     let nodes = nodes((&before, &model), &after, settings, to);
     let defaults = defaults(&model, &new_model, &nodes);
-    let refusals = stored_ids(&model, &new_model, settings);
+    let refusals = stored_ids(&model, (&after, &new_model), settings);
     if !refusals.is_empty() {
         // Without the current release, the rule only has a hint about the same id.
         let places: HashSet<_> = refusals.iter().map(|d| (d.code, d.primary.span)).collect();
@@ -124,6 +124,14 @@ pub fn compare(files: &dyn Files, roots: &[String], settings: &Settings, to: Ver
     Upgrade { to, nodes, findings, mended, defaults, notes, before, after }
 }
 
+fn with_release(settings: &Settings, to: VersionSet) -> Settings {
+    let mut settings = Settings { kafka_version: Some(to), ..settings.clone() };
+    for folder in nested::folders_mut(&mut settings).values_mut() {
+        folder.settings.kafka_version = Some(to);
+    }
+    settings
+}
+
 fn nodes(
     (before, model): (&Report, &Model),
     after: &Report,
@@ -131,11 +139,12 @@ fn nodes(
     to: VersionSet,
 ) -> Vec<Node> {
     let starts: HashMap<&str, Option<bool>> = after.nodes().map(|n| (n.name.as_str(), n.starts)).collect();
-    let tagged: HashMap<&str, bool> =
-        model.nodes.iter().map(|n| (n.name.as_str(), n.is_release_told())).collect();
+    let is_set = |node| nested::at(settings, homes::of_node(&before.sources, node)).kafka_version.is_some();
+    let told: HashMap<&str, bool> =
+        model.nodes.iter().map(|n| (n.name.as_str(), is_set(n) || n.is_release_told())).collect();
     let all = before.nodes();
     all.map(|node| {
-        let is_told = settings.kafka_version.is_some() || tagged.get(node.name.as_str()) == Some(&true);
+        let is_told = told.get(node.name.as_str()) == Some(&true);
         Node {
             name: node.name.clone(),
             from: node.versions,
@@ -148,7 +157,7 @@ fn nodes(
 }
 
 /// The nodes whose disks would be refused: up to 3.6, Kafka stores a hand-made cluster id with another last letter.
-fn stored_ids(before: &Model, after: &Model, settings: &Settings) -> Vec<Diagnostic> {
+fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Settings) -> Vec<Diagnostic> {
     let old = cluster_id::checking_releases();
     let keeps_data = |node: &cluster::Node| {
         node.process.and_then(|at| before.process(at)).is_none_or(|s| !s.mounts.is_empty())
@@ -170,7 +179,10 @@ fn stored_ids(before: &Model, after: &Model, settings: &Settings) -> Vec<Diagnos
     };
     let upgraded =
         after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
-    upgraded.filter(|_| settings.wants(Code::KL132)).filter_map(refusal).collect()
+    let is_wanted = |node: &&cluster::Node| {
+        nested::at(settings, homes::of_node(&report.sources, node)).wants(Code::KL132)
+    };
+    upgraded.filter(is_wanted).filter_map(refusal).collect()
 }
 
 /// Findings of two runs are the same if their place in the files and their subject are equal. Their severity

@@ -8,6 +8,7 @@ use crate::ignore::{self, Comments};
 use crate::input::Input;
 use crate::{fix, output};
 use engine::diagnostic::Edit;
+use engine::nested;
 use engine::report::Report;
 use reading::source::{FileId, Files as _, ReadError};
 
@@ -17,7 +18,7 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
         return Err(Failure("--add-ignore cannot write to standard input; name the file as PATH".to_owned()));
     }
     let reason = reason.trim();
-    if input.settings.require_reason && reason.is_empty() {
+    if reason.is_empty() && needs_reason(&report, input) {
         return Err(Failure("the settings require a reason: --add-ignore=REASON".to_owned()));
     }
     if reason.is_empty() && report.diagnostics.iter().any(|d| d.code.is_about_change()) {
@@ -55,6 +56,12 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
         )));
     }
     Ok(if changes.is_empty() { report } else { input.lint().0 })
+}
+
+/// Does the top require one, or a folder that would get a comment?
+fn needs_reason(report: &Report, input: &Input) -> bool {
+    let mut files = report.diagnostics.iter().map(|finding| report.sources.name(finding.primary.span.file));
+    input.settings.require_reason || files.any(|file| nested::at(&input.settings, [file]).require_reason)
 }
 
 /// A list of deletions that gets more lines.

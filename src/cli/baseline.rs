@@ -6,8 +6,11 @@ use super::args::{BaselineArgs, BaselineCommand};
 use super::write::{self, Change};
 use super::{Failure, Outcome, check, note, read, saved_state};
 use crate::input::Input;
+use crate::output::plain;
 use crate::output::text::{Audience, tame};
 use engine::diagnostic::Baseline;
+use engine::nested;
+use engine::rules::join_names;
 
 /// The default file.
 const NAME: &str = "kraftlint-baseline.json";
@@ -46,12 +49,29 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     let (added, removed) = (after.more_than(&before), before.more_than(&after));
     let findings = if after.len() == 1 { "finding" } else { "findings" };
     note(&format!("{path}: {} known {findings} ({added} added, {removed} removed)", after.len()));
+    for line in input.notes.iter().cloned().chain(other_baselines(&input, path)) {
+        note(&plain(&format!("note: {line}")));
+    }
     if input.baseline_file.is_none() {
         note(&format!(
             "To use it, add `--baseline {path}`, or set it in kraftlint.toml: baseline = \"{path}\""
         ));
     }
     Ok(Outcome::Clean)
+}
+
+/// A run writes one file, with the findings of all folders.
+fn other_baselines(input: &Input, written: &str) -> Option<String> {
+    let folders = nested::folders(&input.settings).values();
+    let files = folders.iter().filter_map(|folder| folder.baseline_file.as_deref());
+    let files = Vec::from_iter(files.filter(|file| *file != written));
+    if files.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "{}: not changed; to write the baseline of a folder, pass that folder as PATH",
+        join_names(&files)
+    ))
 }
 
 fn path<'a>(args: &'a BaselineArgs, input: &'a Input) -> &'a str {

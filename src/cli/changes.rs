@@ -1,19 +1,23 @@
 //! `kraftlint changes`: read two revisions, plan, write.
 
 use super::args::{Changes, ChangesFormat};
-use super::check::{nothing_found, only_tracked, options, outcome};
+use super::check::{fails_on_hints, nothing_found, only_tracked, options, outcome};
 use super::progress::Progress;
-use super::{Failure, Outcome, nested_settings, print, read, saved_state};
+use super::{Failure, Outcome, print, read, saved_state};
 use crate::output::plan;
-use crate::plan::Plan;
+use crate::plan::{Cluster, Plan};
 use engine::diagnostic::Severity;
+use engine::homes;
+use engine::nested::{self, Owners};
+use engine::rules::Revision;
 use engine::settings::{Detail, Settings};
 
 pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
-    let mut input = read::compared(&args.reading, &args.rules, args.before.is_none())?;
+    let mut input = read::top(&args.reading, &args.rules, args.before.is_none())?;
     if args.tracked {
         only_tracked(&mut input)?;
     }
+    read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
     input.settings.detail = Detail::Names;
@@ -28,14 +32,14 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     if before.report.node_count() == 0 && after.report.nothing_found() && !args.allow_empty {
         return Ok(nothing_found(&input, &after.report));
     }
-    if !args.hints && input.settings.fail_on != Some(Severity::Info) && args.format != ChangesFormat::Json {
+    if !args.hints && !fails_on_hints(&input) && args.format != ChangesFormat::Json {
         after.report.diagnostics.retain(|d| d.severity > Severity::Info || d.code.is_about_change());
     }
     let mut plan = Plan::new(before, &after);
     let remarks = input.remarks(&after.model, &after.report.sources);
     plan.is_brief = args.brief;
     plan.notes.extend(remarks.notes);
-    plan.notes.extend(nested_settings::remark(&args.reading, &input, &files, &after.report));
+    plan.notes.extend(input.notes.iter().cloned());
     plan.unknown.extend(remarks.unknown);
     print(|out| match args.format {
         ChangesFormat::Text => plan::text(&plan, &options(args.color.wanted(), false), out),
@@ -43,16 +47,53 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         ChangesFormat::Json => plan::json(&plan, out),
         ChangesFormat::Markdown => plan::markdown(&plan, out),
     })?;
-    let outcome =
-        if fails(&plan, &input.settings) { Outcome::Findings } else { outcome(&input, &after.report) };
+    let outcome = if fails(&plan, &input.settings, before, &after) {
+        Outcome::Findings
+    } else {
+        outcome(&input, &after.report, &after.model)
+    };
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((after, input));
     Ok(outcome)
 }
 
-/// A step that fails counts as a warning, and with `--strict` a doubt counts as an error.
-fn fails(plan: &Plan<'_>, settings: &Settings) -> bool {
-    let Some(least) = settings.fail_on else { return false };
-    let is_refused = plan.is_refused() && least <= Severity::Warning;
-    is_refused || (settings.strict && !plan.is_certain())
+/// Each cluster is judged by the settings of its nodes. A doubt about no cluster may concern any folder.
+fn fails(plan: &Plan<'_>, top: &Settings, before: &Revision, after: &Revision) -> bool {
+    let owners = Owners::new(top, &after.model, &after.report.sources);
+    if plan.harm_outside().any(|finding| fails_on_refusal(owners.settings(finding))) {
+        return true;
+    }
+    if !plan.unknown.is_empty() && nested::all(top).any(fails_on_doubt) {
+        return true;
+    }
+
+    for cluster in &plan.clusters {
+        let nodes = &cluster.nodes;
+        let later = nodes.kept.iter().chain(&nodes.added).map(|node| (node, after));
+        let mut all = later.chain(nodes.removed.iter().map(|node| (node, before))).peekable();
+        if all.peek().is_none() && cluster_fails(cluster, top) {
+            return true;
+        }
+        for (node, revision) in all {
+            if cluster_fails(cluster, nested::at(top, homes::of_node(&revision.report.sources, node))) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+fn cluster_fails(cluster: &Cluster<'_>, settings: &Settings) -> bool {
+    (cluster.rollout.is_refused() && fails_on_refusal(settings))
+        || (!cluster.unknown.is_empty() && fails_on_doubt(settings))
+}
+
+/// A step that fails counts as a warning.
+fn fails_on_refusal(settings: &Settings) -> bool {
+    settings.fail_on.is_some_and(|least| least <= Severity::Warning)
+}
+
+/// With `--strict`, a doubt counts as an error.
+fn fails_on_doubt(settings: &Settings) -> bool {
+    settings.strict && settings.fail_on.is_some()
 }

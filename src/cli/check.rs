@@ -8,14 +8,16 @@ use super::args::{Check, Color, FormatName};
 use super::mend::mend;
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, nested_settings, note, read, review, saved_state};
+use super::{Failure, Outcome, add_ignore, note, read, review, saved_state};
 use crate::fix;
 use crate::input::Input;
 use crate::output::{self, Format, Options};
-use engine::diagnostic::Severity;
+use engine::cluster::Model;
+use engine::diagnostic::{Diagnostic, Severity};
+use engine::nested::{self, Owners};
 use engine::report::Report;
 use engine::rules::rollout::is_harmless_repair;
-use engine::settings::Detail;
+use engine::settings::{Detail, Settings};
 
 /// Columns of a reader whose screen is not known.
 const WIDTH: usize = 100;
@@ -38,10 +40,11 @@ pub(super) fn only_tracked(input: &mut Input) -> Result<(), Failure> {
 }
 
 pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
-    let mut input = read::compared(&args.reading, &args.rules, args.since.is_some())?;
+    let mut input = read::top(&args.reading, &args.rules, args.since.is_some())?;
     if args.tracked {
         only_tracked(&mut input)?;
     }
+    read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
@@ -52,8 +55,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let (mut report, model) = input.lint_files(&files);
     drop(progress);
     saved_state::require_use(&input, &model, &report)?;
-    let mut remarks = input.remarks(&model, &report.sources);
-    remarks.notes.extend(nested_settings::remark(&args.reading, &input, &files, &report));
+    let remarks = input.remarks(&model, &report.sources);
     let (mut fixed, mut notes, mut review) = (0, Vec::new(), None);
     if args.diff {
         let mended = mend(&input, args.unsafe_fixes);
@@ -79,7 +81,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     }
     if !args.quiet {
         notes.iter().for_each(|line| note(line));
-        for remark in remarks.notes.iter().chain(&remarks.unknown) {
+        for remark in input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown) {
             note(&output::plain(&format!("note: {remark}")));
         }
     }
@@ -116,25 +118,34 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if nothing {
         return Ok(nothing_found(&input, &report));
     }
-    let outcome = outcome(&input, &report);
+    let outcome = outcome(&input, &report, &model);
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((report, model, input, files));
     Ok(outcome)
 }
 
 /// Is a finding severe enough for the exit code?
-pub(super) fn outcome(input: &Input, report: &Report) -> Outcome {
-    let Some(least) = input.settings.fail_on else { return Outcome::Clean };
-    // A hook must not block the very fix that kraftlint has asked for.
-    let allows_repairs = least > Severity::Info && !input.settings.strict;
-    let fails =
-        report.diagnostics.iter().any(|d| d.severity >= least && !(allows_repairs && is_harmless_repair(d)));
+pub(super) fn outcome(input: &Input, report: &Report, model: &Model) -> Outcome {
+    let owners = Owners::new(&input.settings, model, &report.sources);
+    let fails = report.diagnostics.iter().any(|finding| fails(finding, owners.settings(finding)));
     if fails { Outcome::Findings } else { Outcome::Clean }
+}
+
+fn fails(finding: &Diagnostic, settings: &Settings) -> bool {
+    let Some(least) = settings.fail_on else { return false };
+    // A hook must not block the very fix that kraftlint has asked for.
+    let allows_repairs = least > Severity::Info && !settings.strict;
+    finding.severity >= least && !(allows_repairs && is_harmless_repair(finding))
+}
+
+/// Can a hint decide the exit code?
+pub(super) fn fails_on_hints(input: &Input) -> bool {
+    nested::all(&input.settings).any(|settings| settings.fail_on == Some(Severity::Info))
 }
 
 /// Are hints shown to people? Where they decide the exit code, and to who asks for them or for single rules.
 fn with_hints(args: &Check, input: &Input) -> bool {
-    args.hints || input.settings.fail_on == Some(Severity::Info) || !args.rules.select.is_empty()
+    args.hints || fails_on_hints(input) || !args.rules.select.is_empty()
 }
 
 /// Writes the findings wherever they are wanted. The files come first: if one cannot be written, nothing is.

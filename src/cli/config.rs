@@ -158,26 +158,28 @@ struct WrittenRelease {
     namespace: Option<String>,
 }
 
-/// The settings file for `roots`: the nearest one in the folder of a root or above it, up to the top of its git work tree, or else up to
-/// the working directory. It is an error if the roots have different ones.
-pub(super) fn find(roots: &[String]) -> Result<Option<String>, Failure> {
-    let here = working_directory();
-    let text = |path: &Path| path.to_string_lossy().into_owned();
-    let shown = |path: &Path| match &here {
-        Some(here) => path::relative(&text(path), &text(here)),
-        None => text(path),
-    };
-    let mut found: Vec<PathBuf> = roots.iter().filter_map(|root| find_for(root, here.as_deref())).collect();
+/// The settings file for the top of a run: that of all `roots` or, if they have different ones, the nearest one above them all.
+pub(super) fn find(roots: &[String]) -> Option<String> {
+    let mut found: Vec<String> = roots.iter().map(|root| nearest_to(root)).collect::<Option<_>>()?;
     found.dedup();
-    match found.as_slice() {
-        [] => Ok(None),
-        [one] => Ok(Some(shown(one))),
-        [one, two, ..] => Err(Failure(format!(
-            "{} and {} both apply; name one with --config, or check their folders one by one",
-            shown(one),
-            shown(two)
-        ))),
+    if found.len() <= 1 {
+        return found.pop();
     }
+
+    let folders = Vec::from_iter(roots.iter().filter_map(|root| folder_of(root)));
+    let has_all = |above: &&Path| folders.iter().all(|folder| folder.starts_with(above));
+    nearest_to(&folders.first()?.ancestors().find(has_all)?.to_string_lossy())
+}
+
+/// The nearest settings file in the folder of `root` or above it, up to the top of its git work tree, or else up to the working
+/// directory.
+pub(super) fn nearest_to(root: &str) -> Option<String> {
+    let here = working_directory();
+    let file = path::of_real(&find_for(root, here.as_deref())?);
+    Some(match &here {
+        Some(here) => path::relative(&file, &path::of_real(here)),
+        None => file,
+    })
 }
 
 fn find_for(root: &str, here: Option<&Path>) -> Option<PathBuf> {
@@ -193,7 +195,19 @@ pub(super) fn read(name: &str) -> Result<Config, Failure> {
         std::io::ErrorKind::NotFound => Failure(format!("{name}: it does not exist")),
         _ => Failure(format!("{name}: {e}")),
     })?;
-    parse(name, &text, |p| fs::metadata(p).is_ok())
+    of_text(name, &text)
+}
+
+/// The same for a file that was read already.
+pub(super) fn of_text(name: &str, text: &str) -> Result<Config, Failure> {
+    parse(name, text, |p| fs::metadata(p).is_ok())
+}
+
+/// The patterns for files and nodes in a valid file, as they are written.
+pub(super) fn patterns(file: &SettingsFile) -> Vec<String> {
+    let written: Written = toml::from_str(&file.text).unwrap_or_default();
+    let of_ignores = written.per_path_ignores.into_keys().chain(written.per_node_ignores.into_keys());
+    written.exclude.into_iter().chain(of_ignores).map(Word::into_inner).collect()
 }
 
 fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config, Failure> {

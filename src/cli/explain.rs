@@ -26,9 +26,7 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
         return logs::explain(Log::of_stdin()?, args);
     }
     let Some(key) = one_key(&args.what) else {
-        if read::input(&args.reading, &RuleArgs::default())
-            .is_ok_and(|input| input.settings.has_policy(&args.what))
-        {
+        if is_policy(args) {
             return print(|out| rules::explain(Code::KL904, &options(args.color.wanted(), false), out));
         }
         if is_file(&args.what) {
@@ -48,6 +46,19 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
         return Ok(nothing_found(&input, &report));
     }
     Ok(Outcome::Clean)
+}
+
+/// Is it the name of a rule of the user's own? For a log, the folders are not searched for more settings files.
+fn is_policy(args: &Explain) -> bool {
+    let rules = RuleArgs::default();
+    let input = if is_file(&args.what) || is_log(&args.what) {
+        read::top(&args.reading, &rules, false)
+    } else {
+        read::input(&args.reading, &rules)
+    };
+    input.is_ok_and(|input| {
+        engine::nested::all(&input.settings).any(|settings| settings.has_policy(&args.what))
+    })
 }
 
 /// Is there a file called `name`, or does it look like that of a log?

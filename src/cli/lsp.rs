@@ -38,9 +38,7 @@ impl Opener for Disk {
         let reading = Reading { paths: vec![root.to_owned()], render: self.render, ..Reading::default() };
         let open = || -> Result<Input, Failure> {
             let mut input = read::input(&reading, &RuleArgs::default())?;
-            if let Some(path) = &input.baseline_file {
-                input.known.baseline = Some(read::baseline(path)?);
-            }
+            read::use_baseline(&mut input, None)?;
             input.settings.detail = Detail::Settings;
             Ok(input)
         };

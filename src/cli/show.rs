@@ -15,10 +15,11 @@ use reading::compose;
 use reading::source::{Glob, Sources};
 
 pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
-    let mut input = read::input(&args.reading, &RuleArgs::default())?;
     if args.compose {
-        return show_compose(args, &input);
+        return show_compose(args, &read::top(&args.reading, &RuleArgs::default(), false)?);
     }
+    let mut input = read::input(&args.reading, &RuleArgs::default())?;
+    input.notes.iter().for_each(|line| note(&output::plain(&format!("note: {line}"))));
     input.settings.detail = if args.all { Detail::Defaults } else { Detail::Settings };
     saved_state::read(&mut input, &args.state)?;
     let (mut report, model) = input.lint();

@@ -1,6 +1,7 @@
 //! The earlier files that a run compares with: a revision of git, or a copy.
 
 use std::path::Path;
+use std::sync::Mutex;
 
 use super::Input;
 use super::remarks::Since;
@@ -19,7 +20,7 @@ impl Input {
             };
             format!("--since: {why}{other_way}")
         })?;
-        let now = self.disk();
+        let now = self.given(self.only_disk());
         let is_missing = |root: &String| !Path::new(root).exists() && now.kind(root) == Kind::Missing;
         self.known.deleted_roots = self.roots.iter().filter(|root| is_missing(root)).cloned().collect();
         if let Some(root) = self.known.deleted_roots.iter().find(|root| files.kind(root) == Kind::Missing) {
@@ -28,6 +29,7 @@ impl Input {
         if !self.known.deleted_roots.is_empty() {
             // The list that accepts the deletion is in a folder that is left.
             self.allowed.push(folder);
+            self.walked = Mutex::default();
         }
         let roots = files.follow(&self.roots);
         self.compare_with(&files, &roots);
@@ -57,6 +59,7 @@ impl Input {
         let files = Elsewhere::new(&disk, copy, root, &excluded);
         if let Some(folder) = inside(root, copy) {
             self.excluded.add_folder(&folder);
+            self.walked = Mutex::default();
         }
         self.compare_with(&files, &self.roots.clone());
         Ok(())

@@ -8,16 +8,18 @@ mod stdin;
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::plan;
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
+use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::rollout::has_data_at_stake;
 use engine::rules::{Health, Revision};
 use engine::settings::Settings;
+use reading::hash::HashSet;
 use reading::source::{
     DiskFiles, Excluded, Files, Sources, Untracked, path, untracked_around, without_untracked,
 };
@@ -44,6 +46,10 @@ pub(crate) struct Input {
     pub(crate) excluded: Excluded,
     /// With `--tracked`, the files that count as missing.
     pub(crate) untracked: Option<Arc<Untracked>>,
+    /// Settings that have no effect in this run, one line for each.
+    pub(crate) notes: Vec<String>,
+    /// The disk as the search for settings files has listed it, until the first check takes it.
+    pub(crate) walked: Mutex<Option<DiskFiles>>,
 }
 
 /// Findings that existed before.
@@ -84,9 +90,12 @@ impl Input {
         let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.with_restarts(files));
         let moved = before.as_ref().map(|before| moved::findings(before, &now)).unwrap_or_default();
         let report = &mut now.report;
+        let owners = Owners::new(&self.settings, &now.model, &report.sources);
+        let in_own_baseline = HashSet::from_iter(owners.in_own_baseline(&report.diagnostics));
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
-            let in_baseline = baseline.as_ref().is_some_and(|b| b.knows(d));
+            let in_baseline =
+                in_own_baseline.contains(&d.fingerprint) || baseline.as_ref().is_some_and(|b| b.knows(d));
             let is_old = !in_baseline && (old.knows(d) || moved.contains(&d.fingerprint));
             left_out.by_baseline += usize::from(in_baseline);
             left_out.not_new += usize::from(is_old);
@@ -117,7 +126,26 @@ impl Input {
 
     /// What this run may read: the disk, and standard input in place of one file.
     pub(crate) fn disk(&self) -> Given {
-        Given { disk: self.only_disk(), stdin: self.stdin.clone(), deleted: self.known.deleted_roots.clone() }
+        let walked = self.walked.lock().unwrap_or_else(PoisonError::into_inner).take();
+        self.given(walked.unwrap_or_else(|| self.only_disk()))
+    }
+
+    fn given(&self, disk: DiskFiles) -> Given {
+        Given { disk, stdin: self.stdin.clone(), deleted: self.known.deleted_roots.clone() }
+    }
+
+    /// The disk, with all folders below the roots listed.
+    pub(crate) fn walk(&self) -> DiskFiles {
+        let disk = self.only_disk();
+        for root in &self.roots {
+            disk.discover(root);
+        }
+        disk
+    }
+
+    /// Saves the first check from listing the folders again.
+    pub(crate) fn keep_walked(&mut self, disk: DiskFiles) {
+        self.walked = Mutex::new(Some(disk));
     }
 
     /// From now on, files that git neither tracks nor ignores count as missing.

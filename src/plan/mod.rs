@@ -90,23 +90,18 @@ impl<'r> Plan<'r> {
 
     /// The most demanding verdict.
     pub(crate) fn verdict(&self) -> Verdict {
-        if self.does_harm_outside() {
+        if self.harm_outside().next().is_some() {
             return Verdict::ManualSteps;
         }
         self.clusters.iter().map(|cluster| cluster.rollout.verdict).max().unwrap_or(Verdict::Nothing)
     }
 
-    /// Does it need manual steps, other than those of a repair?
-    pub(crate) fn is_refused(&self) -> bool {
-        let mut rollouts = self.clusters.iter().map(|cluster| &cluster.rollout);
-        self.does_harm_outside() || rollouts.any(Rollout::is_refused)
-    }
-
-    /// A topic may be for a cluster that is not in the files.
-    fn does_harm_outside(&self) -> bool {
-        let harms =
-            |finding: &&Diagnostic| finding.code.is_about_change() && finding.severity > Severity::Info;
-        has_errors(&self.findings) || self.findings.iter().any(harms)
+    /// The findings of no cluster that need manual steps. A topic may be for a cluster that is not in the files.
+    pub(crate) fn harm_outside(&self) -> impl Iterator<Item = &'r Diagnostic> {
+        let harms = |finding: &&Diagnostic| {
+            has_errors(&[finding]) || (finding.code.is_about_change() && finding.severity > Severity::Info)
+        };
+        self.findings.iter().copied().filter(harms)
     }
 
     /// Is everything known?

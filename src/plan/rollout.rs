@@ -50,7 +50,7 @@ pub(crate) struct Rollout {
 }
 
 impl Rollout {
-    pub(super) fn is_refused(&self) -> bool {
+    pub(crate) fn is_refused(&self) -> bool {
         self.verdict == Verdict::ManualSteps && !self.is_repair
     }
 }

@@ -15,7 +15,6 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("hooks, ignored files supply their values", ignored_files),
     ("hooks, the index of a partial commit counts", partial_commit),
     ("hooks, a finding is printed once", printed_once),
-    ("hooks, settings further down are named", nested_settings),
     ("hooks, --tracked needs git", without_git),
 ];
 
@@ -162,29 +161,6 @@ fn printed_once(c: &mut Complaints) {
         c.has(out, &["`kraftlint check` shows the details"]);
     }
     c.has(&run::run(&folder, &["changes"]).out, &["error[KL101]"]);
-}
-
-fn nested_settings(c: &mut Complaints) {
-    let folder = three_hosts("hooks-nested");
-    for name in ["kraftlint.toml", "vm1/kraftlint.toml", "no-kafka/kraftlint.toml"] {
-        write(&folder, name, "");
-    }
-    commit(&folder);
-    c.has(&run_hook(&folder, CHECK).err, &["note: vm1/kraftlint.toml: not used"]);
-    c.has(&run_hook(&folder, CHANGES).out, &["note: vm1/kraftlint.toml: not used"]);
-
-    let whole_path = folder.join("vm1");
-    let silent: [&[&str]; 5] = [
-        &["vm1"],
-        &[whole_path.to_str().unwrap()],
-        &["--exclude", "vm1/"],
-        &["--isolated"],
-        &["--config", "kraftlint.toml"],
-    ];
-    for args in silent {
-        let err = run::run(&folder, args).err;
-        c.check(!err.contains("not used"), || format!("{args:?}: {err}"));
-    }
 }
 
 fn without_git(c: &mut Complaints) {

@@ -10,6 +10,7 @@ mod differences;
 mod hooks;
 mod hosts;
 mod line_ends;
+mod nested_settings;
 mod operators;
 mod outputs;
 mod repositories;
@@ -48,6 +49,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         add_ignore::TESTS,
         outputs::TESTS,
         settings::TESTS,
+        nested_settings::TESTS,
     ];
     let tests = tests.iter().copied().flatten();
     let mut trials = sample::of(tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)));

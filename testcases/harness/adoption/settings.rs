@@ -129,11 +129,11 @@ fn two_settings(c: &mut Complaints) {
     let folder = cluster("two-settings", "KL101");
     fs::write(folder.join("host1/kraftlint.toml"), "").unwrap();
     fs::write(folder.join("host2/kraftlint.toml"), "fail-on = 'never'").unwrap();
-    refused(
-        &run::run(&folder, &["host1", "host2"]),
-        "host1/kraftlint.toml and host2/kraftlint.toml both apply",
-        c,
-    );
+    let all = ["host1", "host2", "host3"];
+    c.equal("the first place is in host2", &0, &run::run(&folder, &all).code);
+    fs::rename(folder.join("host2/kraftlint.toml"), folder.join("host3/kraftlint.toml")).unwrap();
+    c.equal("the file of another place", &1, &run::run(&folder, &all).code);
+    fs::rename(folder.join("host3/kraftlint.toml"), folder.join("host2/kraftlint.toml")).unwrap();
     c.equal("one of them", &0, &run::run(&folder, &["host2"]).code);
     c.equal(
         "named",

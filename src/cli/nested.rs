@@ -1,0 +1,191 @@
+//! Finds the settings files further down, and lets each count for its folder. There is still one run, because a cluster may be spread
+//! over such folders.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use super::args::{Reading, RuleArgs};
+use super::config::{self, Config, NAME};
+use super::overrides::{self, Overridden};
+use super::{Failure, paths};
+use crate::input::Input;
+use engine::nested::{self, Folder};
+use engine::rules::join_names;
+use engine::settings::{ClusterGroup, Settings};
+use reading::hash::HashSet;
+use reading::sort::Order as _;
+use reading::source::{DiskFiles, Files as _, exclude_within, path};
+
+/// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
+pub(super) fn add(
+    input: &mut Input,
+    args: &Reading,
+    rules: &RuleArgs,
+    copy: Option<&str>,
+) -> Result<(), Failure> {
+    if args.isolated || args.config.is_some() {
+        return Ok(());
+    }
+
+    let roots = Vec::from_iter(input.roots.iter().map(|root| path::normalise(root)));
+    let seen = BTreeSet::from_iter(input.settings.file.as_ref().and_then(|file| real_folder(&file.name)));
+    let copy = copy.and_then(paths::folder_of);
+    let mut search = Search { input, args, rules, roots, seen, copy, test_data: Vec::new() };
+    search.above_roots()?;
+    search.below_roots()?;
+
+    let Search { input, roots, test_data, .. } = search;
+    if !test_data.is_empty() {
+        let names = join_names(&test_data);
+        input
+            .notes
+            .push(format!("{names}: not used in test data; to use such a file, pass its folder as PATH"));
+    }
+    input.notes.extend(overruled_patterns(&input.settings));
+    if !args.one_cluster {
+        leave_nodes_to_nearer_clusters(input, roots);
+    }
+    Ok(())
+}
+
+struct Search<'s> {
+    input: &'s mut Input,
+    args: &'s Reading,
+    rules: &'s RuleArgs,
+    /// Normalised.
+    roots: Vec<String>,
+    /// The real folders of the files that were found so far.
+    seen: BTreeSet<PathBuf>,
+    copy: Option<PathBuf>,
+    /// The files that are not used, because they may be wrong on purpose.
+    test_data: Vec<String>,
+}
+
+impl Search<'_> {
+    /// The nearest file of each root, unless it is that of the top.
+    fn above_roots(&mut self) -> Result<(), Failure> {
+        if self.roots.len() == 1 {
+            return Ok(());
+        }
+
+        let nearest = Vec::from_iter(self.roots.iter().map(|root| (root.clone(), config::nearest_to(root))));
+        for name in nearest.iter().filter_map(|(_, name)| name.as_ref()) {
+            if !real_folder(name).is_some_and(|folder| self.seen.insert(folder)) {
+                continue;
+            }
+            // A root may lead there through a link.
+            let its_roots = nearest.iter().filter(|(_, other)| other.as_ref() == Some(name));
+            let mut folders = vec![path::parent(name).to_owned()];
+            folders.extend(its_roots.map(|(root, _)| root.clone()));
+            self.add_folder(config::read(name)?, &folders)?;
+        }
+        Ok(())
+    }
+
+    /// Goes down level by level, because each file says what is excluded below it.
+    fn below_roots(&mut self) -> Result<(), Failure> {
+        loop {
+            let disk = self.input.walk();
+            let names = self.next_level(&disk);
+            if names.is_empty() {
+                self.input.keep_walked(disk);
+                return Ok(());
+            }
+
+            for name in names {
+                // The user has not named this file, so it gets the same care as those that are checked.
+                let bytes = disk.read(&name).map_err(|why| Failure(format!("{name}: {why}")))?;
+                let text =
+                    String::from_utf8(bytes).map_err(|_| Failure(format!("{name}: it is not UTF-8")))?;
+                self.add_folder(config::of_text(&name, &text)?, &[path::parent(&name).to_owned()])?;
+            }
+        }
+    }
+
+    /// The new files that have no other new one above them.
+    fn next_level(&mut self, disk: &DiskFiles) -> Vec<String> {
+        let mut listed = disk.listed(&|name| name == NAME);
+        listed.order_by_key(String::len);
+
+        let (mut level, mut taken) = (Vec::new(), HashSet::default());
+        for name in &listed {
+            if path::folders_above(name).any(|folder| taken.contains(folder)) || !self.is_new(name) {
+                continue;
+            }
+            if engine::is_in_data_folder(name, &self.roots) {
+                self.test_data.push(name.clone());
+            } else if !engine::is_vendored(self.below_root(name)) {
+                taken.insert(path::parent(name));
+                level.push(name.clone());
+            }
+        }
+        level
+    }
+
+    fn is_new(&mut self, name: &str) -> bool {
+        let Some(folder) = real_folder(name) else { return false };
+        let is_in_copy = self.copy.as_ref().is_some_and(|copy| folder.starts_with(copy));
+        !is_in_copy && self.seen.insert(folder)
+    }
+
+    fn common_root(&self) -> &str {
+        self.roots.iter().map(String::as_str).reduce(path::common).unwrap_or("")
+    }
+
+    fn below_root<'n>(&self, name: &'n str) -> &'n str {
+        name.strip_prefix(self.common_root()).unwrap_or(name)
+    }
+
+    /// The first of the `folders` has the file.
+    fn add_folder(&mut self, mut config: Config, folders: &[String]) -> Result<(), Failure> {
+        if std::mem::take(&mut config.one_cluster) {
+            config.clusters = vec![ClusterGroup { name: None, paths: folders.to_vec() }];
+        }
+        let Overridden { settings, excluded, baseline_file } =
+            overrides::apply(config, self.args, self.rules, &self.input.roots)?;
+
+        let whole = |name: &str| path::join(&settings.path_base.working_directory, name);
+        let own = folders.first().map_or("", String::as_str);
+        let name_start = path::relative(&whole(own), &whole(self.common_root()));
+
+        self.input.allowed.extend(overrides::named_paths(&settings));
+        exclude_within(&mut self.input.excluded, folders, excluded);
+        let folder = Folder { settings, name_start, baseline_file, baseline: None };
+        nested::folders_mut(&mut self.input.settings).add(folders, folder);
+        Ok(())
+    }
+}
+
+fn real_folder(file: &str) -> Option<PathBuf> {
+    paths::folder_of(path::parent(file))
+}
+
+/// Files are not merged, so a pattern that leads into a folder with its own file does nothing.
+fn overruled_patterns(top: &Settings) -> Vec<String> {
+    let mut notes = Vec::new();
+    if nested::folders(top).values().is_empty() {
+        return notes;
+    }
+
+    for file in nested::all(top).filter_map(|settings| settings.file.as_ref()) {
+        for pattern in config::patterns(file) {
+            let place = path::join(path::parent(&file.name), pattern.trim_start_matches('/'));
+            let nearest = nested::at(top, [place.as_str()]).file.as_ref();
+            if let Some(nearest) = nearest.filter(|nearest| nearest.name != file.name) {
+                let (own, nearest) = (&file.name, &nearest.name);
+                notes.push(format!("{own}: `{pattern}` has no effect where {nearest} counts; move it there"));
+            }
+        }
+    }
+    notes
+}
+
+/// `one-cluster` at the top takes the nodes of all folders, apart from those that a nearer file gives a cluster.
+fn leave_nodes_to_nearer_clusters(input: &mut Input, roots: Vec<String>) {
+    let top = &mut input.settings;
+    let has_clusters = |folder: &Folder| !folder.settings.clusters.is_empty();
+    if top.one_cluster && nested::folders(top).values().iter().any(has_clusters) {
+        top.one_cluster = false;
+        top.clusters = vec![ClusterGroup { name: None, paths: roots }];
+    }
+}

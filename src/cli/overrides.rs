@@ -1,0 +1,143 @@
+//! Turns one settings file into [`Settings`], with the options of the command line on top.
+
+use std::fs;
+use std::path::Path;
+use std::sync::Arc;
+
+use super::args::{Deployment, FailOn, Reading, RuleArgs};
+use super::config::Config;
+use super::paths::slashes;
+use super::releases::versions;
+use super::tools::{self, Tools};
+use super::{Failure, nearest_rule, paths};
+use engine::diagnostic::Severity;
+use engine::nested;
+use engine::path_base::PathBase;
+use engine::settings::{Choice, Detail, Pattern, Settings};
+use reading::compose;
+use reading::source::{Excluded, Glob, path};
+
+/// What a settings file and the command line say together.
+pub(super) struct Overridden {
+    /// Still without the [`choice`] of the command line.
+    pub(super) settings: Settings,
+    pub(super) excluded: Excluded,
+    pub(super) baseline_file: Option<String>,
+}
+
+pub(super) fn apply(
+    config: Config,
+    args: &Reading,
+    rules: &RuleArgs,
+    roots: &[String],
+) -> Result<Overridden, Failure> {
+    let kafka_version = match &args.kafka_version {
+        Some(text) => Some(versions("--kafka-version", text)?),
+        None => config.kafka_version,
+    };
+    let path_base = path_base(config.file.as_ref().map(|f| f.name.as_str()), roots);
+    let mut excluded = Excluded::new(&path_base.working_directory);
+    excluded.add(&path_base.folder, config.exclude);
+    // In a shell, `./host3` is in the working directory.
+    let patterns = args
+        .exclude
+        .iter()
+        .map(|pattern| pattern.strip_prefix('.').filter(|p| p.starts_with('/')).unwrap_or(pattern));
+    excluded.add(&path_base.working_directory, patterns.map(glob).collect::<Result<Vec<_>, _>>()?);
+    let mut settings = Settings {
+        detail: Detail::Verdicts,
+        kafka_version,
+        one_cluster: args.one_cluster || config.one_cluster,
+        production: args.deployment.map_or(config.production, |d| d == Deployment::Prod),
+        compose: compose::Options {
+            files: slashes(&args.file),
+            profiles: args.compose_profile.clone(),
+            env_files: slashes(&args.env_file),
+            env: args.env.clone(),
+            projects: config.projects,
+            working_directory: path_base.working_directory.clone(),
+            ..compose::Options::default()
+        },
+        clusters: config.clusters,
+        renderer: (args.render || tools::is_switched_on()).then(|| Arc::new(Tools::default()) as _),
+        releases: config.releases,
+        images: config.images,
+        policies: config.policies,
+        severity: config.severity,
+        path_ignores: config.path_ignores,
+        node_ignores: config.node_ignores,
+        require_reason: rules.require_reason || config.require_reason,
+        strict: rules.strict || config.strict,
+        fail_on: rules.fail_on.map_or(config.fail_on.unwrap_or(Some(Severity::Warning)), FailOn::severity),
+        file: config.file,
+        path_base,
+        ..Settings::default()
+    };
+    settings.choose(&config.choice);
+
+    let of_projects =
+        settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));
+    let of_releases = settings.releases.iter_mut().flat_map(|r| r.values.iter_mut().chain([&mut r.chart]));
+    for named in settings.clusters.iter_mut().flat_map(|c| &mut c.paths).chain(of_projects).chain(of_releases)
+    {
+        if let Some(same) = roots.iter().find_map(|root| written_like(root, named)) {
+            *named = same;
+        }
+    }
+    Ok(Overridden { settings, excluded, baseline_file: config.baseline })
+}
+
+/// The paths of its projects and clusters. They may be read, wherever they are.
+pub(super) fn named_paths(settings: &Settings) -> impl Iterator<Item = String> {
+    let of_projects = settings.compose.projects.iter().flat_map(|p| p.files.iter().chain(&p.env_files));
+    of_projects.chain(settings.clusters.iter().flat_map(|c| &c.paths)).cloned()
+}
+
+/// The way from `root` to a path of the settings file, if only one of the two is absolute. A file must have one name.
+fn written_like(root: &str, named: &str) -> Option<String> {
+    if root.starts_with('/') == named.starts_with('/') {
+        return None;
+    }
+    let real = |name: &str| Some(path::of_real(&fs::canonicalize(Path::new(".").join(name)).ok()?));
+    Some(path::join(root, &path::relative(&real(named)?, &real(root)?)))
+}
+
+/// The folder that paths are relative to: see [`PathBase`].
+fn path_base(settings_file: Option<&str>, roots: &[String]) -> PathBase {
+    let Some(here) = paths::working_directory() else { return PathBase::default() };
+    let folder = match settings_file {
+        Some(name) => fs::canonicalize(name).ok().and_then(|f| f.parent().map(Path::to_owned)),
+        None => roots.first().and_then(|root| paths::work_tree(root)),
+    };
+    PathBase {
+        folder: path::of_real(folder.as_ref().unwrap_or(&here)),
+        working_directory: path::of_real(&here),
+    }
+}
+
+/// The rules that the command line selects.
+pub(super) fn choice(rules: &RuleArgs, settings: &Settings) -> Result<Choice, Failure> {
+    Ok(Choice {
+        select: patterns("--select", &rules.select, settings)?,
+        extend_select: patterns("--extend-select", &rules.extend_select, settings)?,
+        ignore: patterns("--ignore", &rules.ignore, settings)?,
+    })
+}
+
+fn glob(pattern: &str) -> Result<Glob, Failure> {
+    Glob::new(pattern).map_err(|why| Failure(format!("--exclude: `{pattern}`: {why}")))
+}
+
+/// The rules that `texts` name. On the command line, a text that names none is an error.
+fn patterns(option: &str, texts: &[String], settings: &Settings) -> Result<Vec<Pattern>, Failure> {
+    texts
+        .iter()
+        .map(|text| {
+            let pattern = Pattern::new(text.trim());
+            if pattern.codes().is_empty() && !nested::all(settings).any(|one| one.has_policy(text.trim())) {
+                return Err(Failure(format!("{option}: there is no rule `{text}`{}", nearest_rule(text))));
+            }
+            Ok(pattern)
+        })
+        .collect()
+}
