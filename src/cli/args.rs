@@ -7,6 +7,9 @@ use clap::{Args as ClapArgs, Parser, Subcommand, ValueEnum};
 use crate::output::Format;
 use engine::diagnostic::Severity;
 
+/// What ruff calls `--format`.
+const RUFFS_FORMAT: &str = "output-format";
+
 /// Checks the configuration of Apache Kafka clusters in KRaft mode before you start them.
 /// Reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, property files and scripts
 /// under each PATH, works out the settings of every node, and reports what would fail or does not fit
@@ -111,7 +114,7 @@ pub(super) struct Check {
     pub(super) diff: bool,
 
     /// Output format
-    #[arg(long, value_enum, default_value_t = FormatName::Full, help_heading = "Output")]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = FormatName::Full, help_heading = "Output")]
     pub(super) format: FormatName,
     /// Write the findings to FILE instead of standard output
     #[arg(short = 'o', long, value_name = "FILE", conflicts_with = "diff", help_heading = "Output")]
@@ -162,7 +165,7 @@ pub(super) struct Changes {
     pub(super) baseline: Option<String>,
 
     /// Output format; markdown is for a pull request
-    #[arg(long, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]
     pub(super) format: ChangesFormat,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
@@ -186,7 +189,7 @@ pub(super) struct Show {
     pub(super) state: StateArgs,
 
     /// Output format; properties writes a server.properties with the settings of one node
-    #[arg(long, value_enum, default_value_t = ShowFormat::Text, help_heading = "Output")]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ShowFormat::Text, help_heading = "Output")]
     pub(super) format: ShowFormat,
     /// Show only this node: its name, or a pattern as in a .gitignore
     #[arg(long, value_name = "NODE", conflicts_with = "compose", help_heading = "Output")]
@@ -214,7 +217,7 @@ pub(super) struct Graph {
     pub(super) reading: Reading,
 
     /// Output format: a Mermaid diagram for Markdown, or an SVG file [default: svg if FILE ends with .svg, else mermaid]
-    #[arg(long, value_enum, help_heading = "Output")]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, help_heading = "Output")]
     pub(super) format: Option<GraphFormat>,
     /// Write the picture to FILE instead of standard output
     #[arg(short = 'o', long, value_name = "FILE", help_heading = "Output")]
@@ -306,7 +309,7 @@ pub(super) struct Upgrade {
     pub(super) reading: Reading,
 
     /// Output format
-    #[arg(long, value_enum, default_value_t = TextOrJson::Text, help_heading = "Output")]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = TextOrJson::Text, help_heading = "Output")]
     pub(super) format: TextOrJson,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
@@ -326,7 +329,7 @@ pub(super) struct Lsp {
 #[derive(Debug, ClapArgs)]
 pub(super) struct List {
     /// Output format
-    #[arg(long, value_enum, default_value_t = TextOrJson::Text)]
+    #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = TextOrJson::Text)]
     pub(super) format: TextOrJson,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
