@@ -72,7 +72,7 @@ impl<'t> Line<'t> {
 /// The lines that are neither empty nor comments.
 pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
     let mut next = 0;
-    text.split(|byte| *byte == b'\n').filter_map(move |bytes| {
+    text.split(|byte| matches!(byte, b'\n' | b'\r')).filter_map(move |bytes| {
         let start = next;
         next += bytes.len() + 1;
         let whole = bytes.utf8_chunks().next()?.valid();

@@ -57,7 +57,7 @@ fn is_list_of_hosts(file: &File) -> bool {
 
 /// There, a line starts with the name of a host.
 fn is_host(text: &str, word: &Range<usize>) -> bool {
-    text.get(..word.start).is_some_and(|before| before.is_empty() || before.ends_with('\n'))
+    text.get(..word.start).is_some_and(|before| before.is_empty() || before.ends_with(['\n', '\r']))
         && text.get(word.clone()).is_some_and(is_ordinary)
 }
 

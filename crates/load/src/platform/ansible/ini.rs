@@ -15,7 +15,7 @@ pub(super) fn read(
 ) -> Option<()> {
     let text = script::text_of(file, reader.sources.file(file).bytes());
     let (mut group, mut section) = (UNGROUPED, "hosts");
-    for line in text.slice().split(b'\n').map(Slice::trim).filter(|line| !line.is_empty()) {
+    for line in words::lines(&text).map(Slice::trim).filter(|line| !line.is_empty()) {
         if line.as_str().starts_with(['#', ';']) {
             continue;
         }

@@ -2,6 +2,11 @@
 
 use crate::shared::prelude::*;
 
+/// The lines of a file. Python and YAML also end one at a lone CR.
+pub(super) fn lines(text: &Text) -> impl Iterator<Item = Slice<'_>> {
+    text.slice().split(b'\n').flat_map(|line| line.split(b'\r'))
+}
+
 /// The words of a line. Quotes keep a word together, and with `has_tags` so do the tags of Jinja.
 pub(super) fn split(line: Slice<'_>, has_tags: bool) -> Vec<Slice<'_>> {
     let (mut words, mut start, mut quote, mut tags) = (Vec::new(), 0, None, 0_usize);

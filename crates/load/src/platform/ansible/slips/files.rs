@@ -1,9 +1,9 @@
 //! The mistakes that one file shows by itself.
 
 use super::{ini, keywords};
-use crate::platform::ansible::data;
 use crate::platform::ansible::inventories::{self, Found};
 use crate::platform::ansible::repository::Repository;
+use crate::platform::ansible::{data, words};
 use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
 use model::slip::{Mistake, Slip};
@@ -71,7 +71,7 @@ pub(in super::super) fn hide_secrets(sources: &mut Sources, slips: &[Slip]) {
     for file in files {
         let is_vault = data::is_vault(sources.name(file));
         let text = script::text_of(file, sources.file(file).bytes());
-        for line in text.slice().split(b'\n') {
+        for line in words::lines(&text) {
             let end = line.as_str().find([':', '=']);
             let key = line.range(0..end.unwrap_or(0)).trim();
             let value = line.range(end.map_or(0, |end| end + 1)..usize::MAX).trim();

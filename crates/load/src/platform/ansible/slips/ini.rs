@@ -23,7 +23,7 @@ struct Lines<'t> {
 
 pub(super) fn find(text: &Text) -> Vec<Slip> {
     let mut lines = Lines { section: "hosts", ..Lines::default() };
-    for line in text.slice().split(b'\n').map(Slice::trim) {
+    for line in words::lines(text).map(Slice::trim) {
         if line.as_str().starts_with(['#', ';']) {
             continue;
         }
