@@ -11,7 +11,7 @@ use super::write::{self, Change};
 use super::{Failure, Outcome, note, read};
 use crate::output;
 use engine::diagnostic::Code;
-use engine::report::{Cluster, Report};
+use engine::report::{Cluster, Report, may_lack_nodes};
 use reading::sort::{Groups, Order as _};
 use reading::source::path;
 
@@ -127,7 +127,7 @@ fn text(report: &Report, folder: &str) -> String {
 /// Do its paths stand for this cluster, and for no other? Inventories and overlays share their files.
 fn can_be_declared(cluster: &Cluster, report: &Report, folder: &str) -> bool {
     // A declared cluster counts as complete.
-    if cluster.nodes.is_empty() || cluster.lacks_nodes() {
+    if cluster.nodes.is_empty() || may_lack_nodes(cluster) {
         return false;
     }
 

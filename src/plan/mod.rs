@@ -29,7 +29,7 @@ use std::collections::BTreeSet;
 
 use engine::change::{ClusterChange, compare};
 use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use engine::report::{Report, may_lack_nodes};
 use engine::rules::rollout::Transition;
 use engine::rules::{Revision, join_names};
 use findings::{ByCluster, Findings, has_errors};
@@ -135,7 +135,7 @@ impl<'r> Cluster<'r> {
             Some(cluster) => new.report.clusters.get(cluster)?,
             None => old.report.clusters.get(change.before?)?,
         };
-        let nodes = Nodes::compare(change, old, new, summary.lacks_nodes());
+        let nodes = Nodes::compare(change, old, new, may_lack_nodes(summary));
         let findings = all_findings.of(change);
         let state = change.after.and_then(|cluster| new.revision.clusters.get(cluster)?.state.as_deref());
         let planner = Planner {
@@ -154,7 +154,7 @@ impl<'r> Cluster<'r> {
         if !rollout.is_refused() {
             unknown.extend(nodes.unjudged());
         }
-        if summary.lacks_nodes() && nodes.is_any_touched() {
+        if may_lack_nodes(summary) && nodes.is_any_touched() {
             unknown.push("some of its nodes are not in these files".to_owned());
         }
         if !nodes.removed.is_empty() && (all_findings.has_broken_file || all_findings.has_unread_file) {

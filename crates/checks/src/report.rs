@@ -110,10 +110,20 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Is a voter missing? Brokers for ZooKeeper have none.
+    /// Is a voter missing? False if the files do not show the voters. Brokers for ZooKeeper have none.
     pub fn lacks_nodes(&self) -> bool {
-        !self.complete && !self.nodes.iter().all(|node| node.roles.as_ref().is_some_and(Vec::is_empty))
+        let is_open =
+            |answer: &Answer| answer.check == FoundingCheck::Voters && answer.status == Status::Unknown;
+        // An operator's voters are known, although no node lists them.
+        let hides_voters =
+            self.nodes.iter().all(|node| node.voters.is_none()) && self.answers.iter().any(is_open);
+        may_lack_nodes(self) && !hides_voters
     }
+}
+
+/// Is a voter missing, or do the files leave that open?
+pub fn may_lack_nodes(cluster: &Cluster) -> bool {
+    !cluster.complete && !cluster.nodes.iter().all(|node| node.roles.as_ref().is_some_and(Vec::is_empty))
 }
 
 /// A script or a container that runs tools, such as `kafka-topics`.

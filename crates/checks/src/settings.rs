@@ -212,9 +212,9 @@ pub struct SettingsFile {
 /// How much a report says about nodes and clients. Each level includes those before it; what is left out is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Detail {
-    /// Their names, ids, files and releases, which is all that most formats need.
+    /// Their names, ids, voters, files and releases, which is all that most formats need.
     Names,
-    /// Whether they start, their listeners and their voters.
+    /// Whether they start, and their listeners.
     #[default]
     Verdicts,
     /// The settings that are set, the connections, and how many nodes may fail.

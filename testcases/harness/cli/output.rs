@@ -13,8 +13,41 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("--hints", hints),
     ("--quiet", quiet),
     ("-o", output_file),
+    ("--output-format", output_format),
+    ("the summary only misses nodes that are missing", missing_nodes),
     ("a closed pipe is not an error", closed_pipe),
 ];
+
+fn output_format(c: &mut Complaints) {
+    let folder = cluster("output-format", "KL101");
+    for command in ["check", "show"] {
+        let own = run::run(&folder, &[command, "--format", "json"]);
+        c.equal(command, &own.out, &run::run(&folder, &[command, "--output-format", "json"]).out);
+    }
+}
+
+fn missing_nodes(c: &mut Complaints) {
+    const ROLES: &str = "process.roles=broker,controller\n";
+    const VOTERS: &str = "controller.quorum.voters=1@elm1:9093,2@elm2:9093,3@elm3:9093\n";
+    const DYNAMIC: &str = "controller.quorum.bootstrap.servers=elm1:9093,elm2:9093,elm3:9093\n";
+    let rows: [(&[i32], &[&str], bool); 6] = [
+        (&[1, 2, 2], &[ROLES, VOTERS], false),
+        (&[1, 2, 2], &[ROLES], false),
+        (&[1, 2, 2], &[], false),
+        (&[1, 2], &[ROLES, VOTERS], true),
+        (&[2, 2], &[ROLES, VOTERS], true),
+        (&[1], &[ROLES, DYNAMIC], true),
+    ];
+    for (ids, lines, is_missing) in rows {
+        let folder = empty("missing-nodes");
+        for (at, id) in ids.iter().enumerate() {
+            let text = format!("node.id={id}\n{}", lines.concat());
+            run::write(&folder, &format!("node{at}.properties"), text.as_bytes());
+        }
+        let said = run::run(&folder, &["--format", "concise"]).err;
+        c.check(said.contains("of its nodes") == is_missing, || format!("{ids:?} {lines:?}: {said}"));
+    }
+}
 
 fn streams(c: &mut Complaints) {
     let folder = cluster("streams", "KL101");

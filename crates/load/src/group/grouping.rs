@@ -372,7 +372,7 @@ impl<'m> Grouper<'m> {
                     closed.at_address(entry).into_iter().for_each(|alone| whole.take_in(self, alone));
                 }
                 if whole.members.len() > part.len() {
-                    let why = format!("they share voters in {scope}, though not every voter has a node");
+                    let why = format!("they share voters in {scope}, though not every voter matches a node");
                     self.persist(whole.members, why, true);
                 }
             }
@@ -420,7 +420,7 @@ impl<'m> Grouper<'m> {
                 self.persist(group.clone(), format!("they share voters in {scope}"), false);
             }
             if whole.len() > 1 {
-                let why = format!("they share voters in {scope}, though not every voter has a node");
+                let why = format!("they share voters in {scope}, though not every voter matches a node");
                 self.persist(whole, why, false);
             }
         }

@@ -5,6 +5,7 @@
 use crate::report::{self, Config, Verdict};
 use crate::rules::clients::constructor;
 use crate::rules::prelude::*;
+use crate::rules::report::attendance;
 use crate::rules::report::outside::depends_on_more;
 use crate::rules::report::routes::Routes;
 use crate::rules::report::tolerance;
@@ -14,6 +15,8 @@ use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::version::Release;
 use model::{Deployed as _, Doubt, Evidence, Loaded, Table};
 use reading::source::Sources;
+
+const VOTERS: &str = "controller.quorum.voters";
 
 /// What keeps a node from starting.
 #[derive(Default, Clone, Copy)]
@@ -76,7 +79,7 @@ pub(crate) fn clusters(
         .iter()
         .map(|cluster| report::Cluster {
             name: cluster.name.clone(),
-            complete: cluster.complete,
+            complete: attendance::has_every_voter(model, cluster),
             evidence: cluster.evidence.clone(),
             nodes: cluster
                 .nodes
@@ -151,6 +154,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         versions: known(node.versions, early),
         roles: node.roles().map(knowledge::kafka::role::Roles::names),
         unknown_image: node.unknown_image,
+        voters: entries(node, VOTERS).or_else(|| node.lookup(VOTERS).is_unset().then(Vec::new)),
         ..report::Node::default()
     };
     if wanted == Detail::Names {
@@ -193,14 +197,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         span: e.span,
         versions: known(e.named.versions, e.named.early),
     };
-    let texts = |key: &str| {
-        let setting = node.settings.get(key)?;
-        if setting.value.slice().has_hole() {
-            return None;
-        }
-        Some(list::filled(setting.value.slice()).map(Slice::as_str).map(str::to_owned).collect::<Vec<_>>())
-    };
-    let unset = |key: &str| node.lookup(key).is_unset().then(Vec::new);
     report::Node {
         releases_from: node.evidence.iter().map(evidence).collect(),
         image: image_facts(node).name().map(str::to_owned),
@@ -208,17 +204,22 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
             IdValue::Known(text) => text.known().map(str::to_owned),
             _ => None,
         }),
-        listeners: texts("listeners").or_else(|| match node.lookup("listeners") {
+        listeners: entries(node, "listeners").or_else(|| match node.lookup("listeners") {
             Lookup::Default(value) => Some(vec![value.to_owned()]),
             _ => None,
         }),
-        voters: texts("controller.quorum.voters").or_else(|| unset("controller.quorum.voters")),
         starts,
         config,
         verdicts,
         settings: settings(node, wanted),
         ..named
     }
+}
+
+/// The entries of a list; `None` if it is not set, or a part is unknown.
+fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
+    let value = node.settings.get(key)?.value.slice();
+    (!value.has_hole()).then(|| list::filled(value).map(|entry| entry.as_str().to_owned()).collect())
 }
 
 fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {

@@ -1,5 +1,6 @@
 //! From the findings and the model to the plain data of the report.
 
+mod attendance;
 pub(crate) mod clusters;
 pub(crate) mod formation;
 pub(crate) mod merge;
