@@ -35,7 +35,7 @@ impl Variable {
     }
 }
 
-/// An option of a container that no rule reads. It is only kept to compare two revisions.
+/// An option of a container that no rule judges. It is kept to compare two revisions, or to word a help.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct OtherOption {

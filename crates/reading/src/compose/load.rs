@@ -57,9 +57,11 @@ pub(super) fn load(
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
         let Some(mut read) = service::read(&mut state, &model, name, raw) else { continue };
-        if options.keeps_other_options {
-            read.service.other_options = other_options::read(&mut state, &model, raw, &read);
-        }
+        read.service.other_options = if options.keeps_other_options {
+            other_options::read(&mut state, &model, raw, &read)
+        } else {
+            other_options::exposed(&mut state, raw)
+        };
         services.push(read);
     }
     let mut lacks = consistency::lacks(&model, &services);

@@ -48,6 +48,15 @@ pub(super) fn read(
     found.options.into_values().flatten().collect()
 }
 
+/// Only `expose`, which people mistake for `ports`.
+pub(super) fn exposed(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<OtherOption> {
+    let mut found = Found { state, options: BTreeMap::new() };
+    for layer in raw.named("expose") {
+        found.add_layer(layer);
+    }
+    found.options.into_values().flatten().collect()
+}
+
 struct Found<'s, 'r, 'a> {
     state: &'s mut Loading<'r, 'a>,
     /// By name. A later value replaces an earlier one, and a later list adds to it.

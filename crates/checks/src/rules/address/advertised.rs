@@ -5,7 +5,7 @@
 use super::peers::Peers;
 use super::projects::{Projects, in_one_project, is_plain};
 use super::sent_astray::Callers;
-use super::{for_others, mixed_up, moved_port, publish_fix};
+use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
 use crate::rules::platform::wording::container::Wording;
 use crate::rules::prelude::*;
 use crate::rules::quorum::unresolvable_voter_host::misspelt;
@@ -341,7 +341,7 @@ impl<'m> Look<'_, 'm> {
             !process.instance.ports.iter().any(|p| p.publishes(port))
                 && (self.cx.model.may_publish(at.deployment, port) || port == own && others())
         };
-        let publish = match published
+        let mut publish = match published
             .and_then(|p| p.published)
             .filter(|r| r.end != 0 && node.process.is_some_and(is_taken))
         {
@@ -359,6 +359,9 @@ impl<'m> Look<'_, 'm> {
         }
         if entry.is_none() && published.is_none() {
             finding = publish_fix::publish(self.cx, node, process, (port, own), finding);
+            if let Some(remark) = only_exposed::remark(process, own) {
+                publish = format!("{remark} {publish}");
+            }
         }
         Some(if peer.is_some() {
             finding.help(format!(

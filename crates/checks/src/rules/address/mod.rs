@@ -12,6 +12,7 @@ mod loopback_advertised_controller;
 mod missing_client_listener;
 mod mixed_up;
 mod moved_port;
+mod only_exposed;
 pub(super) mod peers;
 mod ports_on_host_network;
 pub(super) mod projects;

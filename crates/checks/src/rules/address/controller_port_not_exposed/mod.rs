@@ -6,6 +6,7 @@
 pub(crate) mod firewall;
 mod remote_peers;
 
+use super::only_exposed;
 use super::publish_fix::publish;
 use crate::finding::advice::PortToOpen;
 use crate::rules::engine::alike;
@@ -123,6 +124,7 @@ fn finding(cx: &Context<'_>, controller: &Controller<'_>) -> Finding {
         None => not_published(cx, controller),
     };
     let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
+    let exposed = only_exposed::remark(controller.process, container_port).filter(|_| mapping.is_none());
 
     finding
         .related_if(listener.map(|listener| listener.entry), "the controller listener")
@@ -131,6 +133,7 @@ fn finding(cx: &Context<'_>, controller: &Controller<'_>) -> Finding {
             "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \
              the cluster does not form.",
         )
+        .advise(Advice::All(Vec::from_iter(exposed.map(Advice::from))))
         .advise(Advice::OpenPort(port))
         .node(node)
         .keys(["ports", "controller.quorum.voters"])
