@@ -20,7 +20,7 @@ use std::sync::Arc;
 use crate::shared::prelude::*;
 use model::{Document, Instance, Phase};
 use process::{Containers, Stage};
-use reading::compose::Problem;
+use reading::compose::{Problem, WindowsPath};
 
 /// Adds what the containers run, in the deployments from number `first` on.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {
@@ -95,7 +95,7 @@ fn inline_files(nodes: &[Node]) -> impl Iterator<Item = Document> {
 /// A problem because of which a service may have more than what was read.
 fn hides_something(problem: &Problem) -> bool {
     match problem {
-        Problem::MissingReference { what, .. } => *what != "env_file",
+        Problem::MissingReference { what, .. } => *what != "env_file" && WindowsPath::of(problem).is_none(),
         Problem::Syntax { .. }
         | Problem::NotUtf8 { .. }
         | Problem::DuplicateKey { .. }

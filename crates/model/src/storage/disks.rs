@@ -171,6 +171,12 @@ impl Model {
             }
             (_, Some(MountSource::Named(_))) => nowhere(Disk::Unknown),
             (Keeper::Named, Some(MountSource::Volume(key))) => in_volume(deployment, key, inside),
+            // Outside Windows, this is another folder than the same path with slashes.
+            (Keeper::Named, Some(MountSource::Bind(written, Some(found))))
+                if written.as_str().contains('\\') && !written.as_str().starts_with('/') =>
+            {
+                on_machine(&path::join(&format!(".\\{}", found.replace('/', "\\")), inside))
+            }
             (Keeper::Named, Some(MountSource::Bind(written, found))) => {
                 on_machine(&path::join(found.as_deref().unwrap_or(written.as_str()), inside))
             }

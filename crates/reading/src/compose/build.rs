@@ -5,6 +5,7 @@ use super::loading::Loading;
 use super::model::RawService;
 use super::project::Build;
 use super::values::Values;
+use super::windows_paths;
 use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
@@ -15,14 +16,9 @@ pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Buil
         let values = state.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
         let tree = values.tree();
-        let place = |text: Text| {
-            let known = text.known().filter(|k| !k.contains("://") && !k.starts_with("git@"));
-            let path = known.map(|k| path::join(&values.scope.folder, k));
-            path.or_else(|| values.below_working_directory(&text))
-        };
         if !tree.is_mapping(node) {
             if let Some(text) = values.string(node) {
-                found.get_or_insert_default().folder = place(text);
+                found.get_or_insert_default().folder = context(state, &values, &text);
             }
             continue;
         }
@@ -30,7 +26,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Buil
         let here = || Build { folder: Some(path::normalise(&values.scope.folder)), ..Build::default() };
         let build = found.get_or_insert_with(here);
         if let Some(text) = get("context").and_then(|n| values.string(n)) {
-            build.folder = place(text);
+            build.folder = context(state, &values, &text);
         }
         let text = |key: &str, old: &mut Option<Text>| {
             if let Some(text) = get(key).and_then(|n| values.text(n)) {
@@ -48,6 +44,16 @@ pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Buil
         }
     }
     found
+}
+
+/// The folder that is built; `None` if it is remote or unknown.
+fn context(state: &mut Loading<'_, '_>, values: &Values, text: &Text) -> Option<String> {
+    let Some(known) = text.known() else { return values.below_working_directory(text) };
+    if known.contains("://") || known.starts_with("git@") {
+        return None;
+    }
+    let joined = path::join(&values.scope.folder, known);
+    Some(windows_paths::follow(state, text, joined, windows_paths::REFERENCE))
 }
 
 /// A mapping, or a list of `NAME=value`.

@@ -13,7 +13,7 @@ use super::options::View;
 use super::problem::Problem;
 use super::values::Values;
 use super::variables::Variables;
-use super::{project_env_files, resources, schema, service};
+use super::{project_env_files, resources, schema, service, windows_paths};
 use crate::container::Gap;
 use crate::interpolate::Value;
 use crate::source::{FileId, ReadError, Span, path};
@@ -118,7 +118,7 @@ impl Loading<'_, '_> {
         }
         let named = get("project_directory").and_then(|n| values.text(n)).filter(|t| !t.as_str().is_empty());
         let folder = match &named {
-            Some(folder) => path::join(&outer.folder, folder.known()?),
+            Some(folder) => self.locate(&outer.folder, folder)?,
             None => first.map_or_else(String::new, |f| path::parent(self.store.sources.name(f)).to_owned()),
         };
         // If the project directory does not exist, Compose treats its name as a file in that folder
@@ -130,7 +130,7 @@ impl Loading<'_, '_> {
         let asked: Vec<(String, Option<Span>)> = if named.is_empty() {
             vec![(path::join(&folder, ".env"), None)]
         } else {
-            let known = |t: &Text| Some((path::join(&outer.folder, t.known()?), Some(t.span())));
+            let known = |t: &Text| Some((self.locate(&outer.folder, t)?, Some(t.span())));
             named.iter().filter(|t| t.as_str() != "/dev/null").filter_map(known).collect()
         };
         for (env, span) in asked {
@@ -191,6 +191,12 @@ impl Loading<'_, '_> {
         }
     }
 
+    /// The path that `text` means in `folder`; `None` if it is unknown.
+    fn locate(&mut self, folder: &str, text: &Text) -> Option<String> {
+        let joined = path::join(folder, text.known()?);
+        Some(windows_paths::follow(self, text, joined, windows_paths::REFERENCE))
+    }
+
     /// The file that `include` or `extends` names. Reports it if it cannot be read.
     pub(super) fn referred_file(&mut self, text: &Text, folder: &str, what: &'static str) -> Option<FileId> {
         let span = text.span();
@@ -203,7 +209,7 @@ impl Loading<'_, '_> {
             not_seen(format!("the file in `{what}` is remote"));
             return None;
         }
-        let path = path::join(folder, known);
+        let path = self.locate(folder, text)?;
         match self.store.open(&path) {
             Ok(file) => {
                 self.referred.push((file, what == "include"));

@@ -11,6 +11,7 @@ use super::project_env_files::ProjectVariables;
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
+use super::windows_paths::WindowsPath;
 use super::{other_options, resources, service, volumes};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
@@ -84,7 +85,7 @@ pub(super) fn load(
                 | Problem::NotSeen(_)
                 | Problem::MissingReference { .. }
                 | Problem::Unreadable { .. }
-        )
+        ) && WindowsPath::of(p).is_none()
     });
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();

@@ -50,6 +50,7 @@ mod service;
 mod service_env_files;
 mod variable_table;
 mod volumes;
+mod windows_paths;
 mod words;
 
 // What holds for all fields: their form, and how layers are merged.
@@ -76,6 +77,7 @@ pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
 pub use projects::{Projects, Resolved, project, projects, projects_with_guesses, resolve};
 pub use recognise::is_default_file;
+pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.
 pub use crate::container::{Gap, LongPort, Mount, MountKind, MountSource, Port, PortRange, Variable, Words};

@@ -9,7 +9,7 @@ use super::loading::{Loading, Stage};
 use super::model::{At, Layer, Model, RawService};
 use super::mount_syntax::{Found, clean, local, plain, tmpfs, volume};
 use super::values::Values;
-use super::{canonical, scalar};
+use super::{canonical, scalar, windows_paths};
 use crate::container::{Mount, MountKind, MountSource};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
@@ -91,6 +91,10 @@ pub(super) fn read(
                             *path = values
                                 .below_working_directory(source)
                                 .filter(|path| state.store.is_there(path));
+                        }
+                        if let MountSource::Bind(source, Some(path)) = &mut found.mount.source {
+                            let joined = std::mem::take(path);
+                            *path = windows_paths::follow(state, source, joined, windows_paths::MOUNT);
                         }
                         if field == Field::Volumes && is_merged {
                             // From then on, the paths of other folders count as different.

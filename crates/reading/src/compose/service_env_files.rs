@@ -9,7 +9,7 @@ use super::problem::Problem;
 use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
-use super::{canonical, scalar};
+use super::{canonical, scalar, windows_paths};
 use crate::container::{Gap, Variable};
 use crate::dotenv;
 use crate::hash::HashMap;
@@ -52,8 +52,10 @@ pub(super) fn look_at_hooks(state: &mut Loading<'_, '_>, service: &RawService) {
 fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
     for item in values.tree().listed(&node) {
         let Some(text) = values.string(*item) else { continue };
-        let Some(path) = text.known() else { continue };
-        let (path, found) = open(state, &values.scope.folder, path);
+        if text.known().is_none() {
+            continue;
+        }
+        let (path, found) = open(state, &values.scope.folder, &text);
         let id = match found {
             Ok(id) => id,
             Err(reason) => {
@@ -77,12 +79,13 @@ fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known
 }
 
 /// The path that `written` means in `folder`, and its file.
-fn open(state: &mut Loading<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
+fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Result<FileId, ReadError>) {
+    let written = text.as_str();
     // Compose puts the user's home in the place of `~` (`paths/home.go`).
     if written.starts_with('~') {
         return (written.to_owned(), Err(ReadError::Outside));
     }
-    let path = path::join(folder, written);
+    let path = windows_paths::follow(state, text, path::join(folder, written), windows_paths::REFERENCE);
     // An empty path stays empty and matches no file.
     let found = if written.is_empty() { Err(ReadError::Missing) } else { state.store.open(&path) };
     (path, found)
@@ -224,7 +227,7 @@ pub(super) fn one_file(
     if known == "/dev/null" {
         return;
     }
-    let (path, found) = open(state, &file.folder, known);
+    let (path, found) = open(state, &file.folder, &file.path);
     let id = match found {
         Ok(id) => id,
         Err(ReadError::Missing) if !file.required => return,

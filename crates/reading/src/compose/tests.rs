@@ -590,3 +590,17 @@ fn too_much_is_not_read() {
     assert!(p.services.last().unwrap().environment_incomplete.is_some());
     assert!(messages(&p).iter().all(|m| m.starts_with("not seen")));
 }
+
+#[test]
+fn backslashes_separate_folders_only_for_the_rules() {
+    let compose = "services:\n  k:\n    image: x\n    env_file: ['..\\a.env', 'odd\\name.env']\n";
+    let files = [("d/compose.yaml", compose), ("a.env", "A=1\n"), ("d/odd\\name.env", "B=2\n")];
+
+    let p = one(&files);
+    assert_eq!(environment(service(&p, "k")), "A=1 B=2");
+    let written = p.problems.iter().map(|problem| Some(super::WindowsPath::of(problem)?.written));
+    assert_eq!(Vec::from_iter(written), [Some("..\\a.env")]);
+
+    let (out, _) = run_with(&files, &[], &Options::default(), View::Compose);
+    assert!(matches!(&out.projects[0].problems[..], [Problem::MissingReference { what: "env_file", .. }]));
+}

@@ -10,7 +10,7 @@ mod values;
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use model::is_finished;
-use reading::compose::Problem;
+use reading::compose::{Problem, WindowsPath};
 use reading::source::ReadError;
 
 const SKIPPED: &str = "Some checks were skipped.";
@@ -60,23 +60,25 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 implied.add((&gap.why, image.as_str()), (at, node, gap.span));
                 continue;
             }
-            let message = may_be_missing(cx.model.workload_name(node), &gap.why);
+            let message = may_have_more(cx.model.workload_name(node), &gap.why);
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
         }
     }
 
     out.extend(images.into_values().filter_map(|nodes| unknown_image(cx, &nodes)));
     for ((why, _), nodes) in implied {
-        out.extend(of_nodes(cx, &nodes, |names| may_be_missing(&names, why)));
+        out.extend(of_nodes(cx, &nodes, |names| may_have_more(&names, why)));
     }
 }
 
-fn may_be_missing(names: &str, why: &str) -> String {
-    format!("some settings of {names} may be missing here: {why}")
+fn may_have_more(names: &str, why: &str) -> String {
+    format!("{names} may have more settings: {why}")
 }
 
 fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding> {
     let (place, message) = match problem {
+        // Its file was read.
+        _ if WindowsPath::of(problem).is_some() => return None,
         Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
             (gap.span, format!("not checked: {}", gap.why))
         }

@@ -1,0 +1,3 @@
+services:
+  base:
+    image: apache/kafka:4.0.0
