@@ -37,7 +37,7 @@ fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<Gap> {
     }
     let first = properties.properties.first()?;
     let is_part = !properties.properties.iter().any(|p| NEEDED.contains(&p.key.as_str()));
-    is_part.then(|| gap(first.key.span(), "its file names no roles, listeners or controllers"))
+    is_part.then(|| gap(first.key.span(), "its file sets no roles, listeners or controllers"))
 }
 
 /// The first part that another program replaces before Kafka reads the file. If there are only property files

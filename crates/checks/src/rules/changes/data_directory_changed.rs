@@ -40,7 +40,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 /// Another directory takes the place of `from`.
 fn moved(new: &Node, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
     let content = if from.has_partitions { "data" } else { "metadata log" };
-    let remark = if to.lasts() { "" } else { ", which does not last" };
+    let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
     let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}");
 
     // If the path is the same, it is the mount that has changed.
