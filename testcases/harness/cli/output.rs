@@ -42,7 +42,7 @@ fn missing_nodes(c: &mut Complaints) {
         let folder = empty("missing-nodes");
         for (at, id) in ids.iter().enumerate() {
             let text = format!("node.id={id}\n{}", lines.concat());
-            run::write(&folder, &format!("node{at}.properties"), text.as_bytes());
+            run::write(&folder, format!("node{at}.properties"), text.as_bytes());
         }
         let said = run::run(&folder, &["--format", "concise"]).err;
         c.check(said.contains("of its nodes") == is_missing, || format!("{ids:?} {lines:?}: {said}"));
