@@ -9,13 +9,12 @@ mod setting_not_passed;
 mod starts_other_file;
 mod template_among_services;
 mod unread;
-mod windows_path;
 
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     run(missing_reference::check, &[KL009]),
-    deployment(windows_path::check, &[KL009]),
+    deployment(missing_reference::windows_path::check, &[KL009]),
     run(broken_start_script::check, &[KL017]),
     run(broken_start_script::not_executable::check, &[KL017]),
     run(broken_start_script::shell_signs::in_scripts, &[KL017]),

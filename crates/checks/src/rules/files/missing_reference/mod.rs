@@ -1,5 +1,7 @@
 //! KL009: a file that Compose or a container should read but that does not exist.
 
+pub(super) mod windows_path;
+
 use std::cell::LazyCell;
 
 use crate::rules::prelude::*;
