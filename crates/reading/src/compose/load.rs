@@ -11,6 +11,7 @@ use super::project_env_files::ProjectVariables;
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
+use super::windows_paths::WindowsPath;
 use super::{other_options, resources, service, volumes};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
@@ -57,9 +58,11 @@ pub(super) fn load(
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
         let Some(mut read) = service::read(&mut state, &model, name, raw) else { continue };
-        if options.keeps_other_options {
-            read.service.other_options = other_options::read(&mut state, &model, raw, &read);
-        }
+        read.service.other_options = if options.keeps_other_options {
+            other_options::read(&mut state, &model, raw, &read)
+        } else {
+            other_options::exposed(&mut state, raw)
+        };
         services.push(read);
     }
     let mut lacks = consistency::lacks(&model, &services);
@@ -82,7 +85,7 @@ pub(super) fn load(
                 | Problem::NotSeen(_)
                 | Problem::MissingReference { .. }
                 | Problem::Unreadable { .. }
-        )
+        ) && WindowsPath::of(p).is_none()
     });
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();

@@ -6,6 +6,7 @@
 pub(crate) mod firewall;
 mod remote_peers;
 
+use super::only_exposed;
 use super::publish_fix::publish;
 use crate::finding::advice::PortToOpen;
 use crate::rules::engine::alike;
@@ -123,11 +124,13 @@ fn finding(cx: &Context<'_>, controller: &Controller<'_>) -> Finding {
         None => not_published(cx, controller),
     };
     let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
+    let exposed = only_exposed::remark(controller.process, container_port).filter(|_| mapping.is_none());
 
     finding
         .related_if(voter.map(|voter| voter.entry), "its peers connect here")
         .related_if(listener.map(|listener| listener.entry), "the controller listener")
         .help("Nodes on other hosts cannot reach this controller, so it cannot join the quorum.")
+        .advise(Advice::All(Vec::from_iter(exposed.map(Advice::from))))
         .advise(Advice::OpenPort(port))
         .node(node)
         .keys(["ports", "controller.quorum.voters"])
