@@ -30,7 +30,7 @@ pub(crate) const PROGRAM: Program = Program {
             if_set: Some((SERVERS, "")),
             releases: SINCE_3,
             without: Without::Ignores(
-                "It then keeps its data in a database (`sql`). For Kafka, the value is `kafkasql`.",
+                "Unless this variable is `kafkasql`, the registry keeps its data in a database (`sql`).",
             ),
             ..demand(&["APICURIO_STORAGE_KIND"])
         },

@@ -49,7 +49,7 @@ pub(crate) const PROGRAM: Program = Program {
         values: &["2.7", "2.7.", "2.8", "2.8.", "3.", "4."],
         releases: Releases::before(&[8, 18]),
         says: "unknown/unsupported kafka version",
-        instead: "This is the version of the protocol, up to 2.6, and newer brokers understand it. Remove the setting.",
+        instead: "Remove the setting: newer brokers also understand the default version.",
     }],
     ignored: &[
         ("output.kafka.sasl.username", "output.kafka.username"),

@@ -128,8 +128,8 @@ impl<'m> Look<'_, 'm> {
                 "The brokers need this listener for each other. Do not publish its port, and give programs outside a listener of their own.".to_owned()
             }
             outer => format!(
-                "Advertise the name under which programs outside reach the host, such as {}://localhost:{outer}. For other containers, open \
-                 a second listener that advertises {}.",
+                "Advertise a name of the host, such as {}://localhost:{outer}, and give other containers a \
+                 second listener that advertises {}.",
                 advertised.listener.name,
                 self.cx.wording(node.process).own_name
             ),
@@ -179,8 +179,8 @@ impl<'m> Look<'_, 'm> {
                 .known_as(node, peer)
                 .and_then(|host| for_others::advice(self.cx, node, advertised, host));
             let (advice, fix) = exact.unwrap_or_else(|| {
-                let advice = "Advertise an address that the other brokers can reach. For clients on this host, add a second listener to \
-                              listeners, advertised.listeners and listener.security.protocol.map.";
+                let advice = "Advertise an address that the other brokers can reach, and give clients on \
+                    this host a second listener.";
                 (advice.into(), None)
             });
             let mut finding = Finding::at(Code::KL221, entry, message)
@@ -518,8 +518,8 @@ impl<'m> Look<'_, 'm> {
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(format!(
-                    "Between containers, the listener's own port counts, not the published one. The brokers register, but no other broker can \
-                     fetch from this one, so the partitions that it leads are not replicated. Advertise {host}:{own}."
+                    "Other brokers cannot fetch from this one, because the published port does not work \
+                     between containers. Advertise {host}:{own}."
                 )),
             None => finding.label("nothing listens there").help(format!(
                 "A client that connects to this listener is then sent to this address, where nothing answers. Between containers, the \
@@ -605,8 +605,8 @@ fn unopened_port(
     let finding = Finding::at(Code::KL226, entry, message)
         .label("clients and other brokers are sent here")
         .related_value(advertised.opened.entry, "the port that is open").help(
-        "The first connection of a client works, and the next one fails. Other brokers copy nothing from this one. Advertise the port of the \
-         listener.",
+        "Clients fail after their first connection, and other brokers copy nothing from this one. Advertise \
+         the port of the listener.",
     );
     Some(finding)
 }

@@ -101,8 +101,8 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     .label(format!("also the address of {}", right.node.title()))
     .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
     .help(format!(
-        "{} connect to the broker that leads a partition. With one address for several brokers they reach only one of them, and \
-         requests for the others fail. Advertise a different host or port on each broker, even behind a load balancer.",
+        "{} reach only one of these brokers, so requests for the others fail. Advertise a different host or \
+         port on each broker, even behind a load balancer.",
         if between.is_some() { "Clients and the other brokers" } else { "Clients" }
     ))
     .key(wrong.advertised.setting.key());

@@ -21,9 +21,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 .severity(Severity::Error)
                 .effect(Effect::CannotJoin, None)
                 .help(
-                    "Only the same host or container can reach a listener that is bound to loopback. The controller \
-                     starts, but no other node can connect to it. Bind it to all interfaces (CONTROLLER://:9093), or \
-                     to an address that the other nodes can reach.",
+                    "The controller starts, but no other node can reach a listener on loopback. Bind it to \
+                     all interfaces (CONTROLLER://:9093), or to an address that the other nodes can reach.",
                 );
             out.push(finding);
         }

@@ -197,8 +197,8 @@ impl<'c, 'm> Callers<'c, 'm> {
         if is_shut && asks_it && onward == Onward::Itself {
             let listener = advertised.listener.name;
             return Some(finding.help(format!(
-                "The listener is also bound to loopback, so even the first connection is refused. Leave out the host in `listeners`: \
-                 {listener}://:{own}. Then advertise {}:{own} for containers.",
+                "The listener is also bound to loopback, so even the first connection is refused. Write \
+                 {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
                 address::host_of(caller.asked.as_str())
             )));
         }

@@ -60,7 +60,6 @@ fn asked(connection: &Connection<'_>) -> Option<Finding> {
         .related_value(setting.place(), format!("without {name}"))
         .help("The client gets no address of a broker, so it cannot read or write anything.")
         .advise(advertise(node, setting, &format!("{name}://{address}")))
-        .advise("Or let the client use a listener that is advertised.")
         .node(node)
         .key(connection.key);
     Some(finding)

@@ -119,8 +119,9 @@ pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str)
         node.title()
     );
     let mut finding = Finding::at(Code::KL246, listener.entry, message).label(label).help(format!(
-        "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`. Leave out the host in `listeners` \
-         ({name}://:{port}). The address that clients connect to belongs in advertised.listeners."
+        "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`. \
+         Leave out the host in `listeners` ({name}://:{port}), and put the address for clients in \
+         advertised.listeners."
     ));
     let advertised = node.advertised().and_then(|(_, all)| all.iter().find(|l| l.name == name));
     if let Some(advertised) = advertised {

@@ -28,8 +28,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "kafka-storage stops with \"already formatted\", and Kafka does not start. Add --ignore-formatted."
         }
         _ => {
-            "A stopped container keeps its files, and so does a volume. So kafka-storage stops with \"already formatted\", and Kafka does not start. Add \
-             --ignore-formatted."
+            "The files outlast a restart, so kafka-storage stops with \"already formatted\" and Kafka does \
+             not start. Add --ignore-formatted."
         }
     };
     let message =

@@ -156,7 +156,7 @@ fn removed(value: &Text, java: u32) -> Option<Finding> {
             |(since, names): &&(u32, &[&str])| java >= *since && names.iter().any(|n| flag.starts_with(n));
         let (since, _) = REMOVED.iter().find(is_removed)?;
         let advice = if flag.starts_with("Print") || flag.contains("GCLog") {
-            "Leave it out. To log the garbage collector, use -Xlog:gc*:file=/path/gc.log."
+            "Leave it out, or replace it with -Xlog:gc*:file=/path/gc.log."
         } else {
             "Leave it out: Java has good defaults, and Kafka's own start script chooses the collector G1."
         };

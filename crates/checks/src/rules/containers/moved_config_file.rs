@@ -42,11 +42,9 @@ fn finding(file: &Text) -> Finding {
     let more = if named == "broker.properties" {
         ""
     } else {
-        " That file has no voters, so also format with --standalone."
+        ", and format with --standalone, because that file has no voters"
     };
     Finding::at(Code::KL621, file.slice(), format!("Kafka 4 has no file {file}"))
         .label("the folder config/kraft ended with Kafka 3.9")
-        .help(format!(
-            "The command stops, because it cannot read the file. Kafka 4 has it as config/{named}.{more}"
-        ))
+        .help(format!("The command stops without the file. Use config/{named}{more}."))
 }

@@ -88,8 +88,10 @@ fn connect(service: &Process) -> Option<Finding> {
         "the health check of {0} connects to CONNECT_REST_ADVERTISED_HOST_NAME, but Swarm hides the name {0} until the service is healthy",
         service.name.as_str()
     );
-    Some(finding(host.slice(), message).help(format!("The image has this health check itself. It never succeeds, so Swarm stops the task and starts another one. Add hostname: {host}, which \
-         the container always knows.")))
+    Some(finding(host.slice(), message).help(format!(
+        "The image's own health check never succeeds, so Swarm keeps replacing the task. Add hostname: \
+         {host}, which the container always knows."
+    )))
 }
 
 pub(crate) fn finding(place: Slice<'_>, message: String) -> Finding {

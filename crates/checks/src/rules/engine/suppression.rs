@@ -17,9 +17,8 @@ const MOST_SEARCHES: usize = 200;
 /// Reports unknown rules in the settings file, whatever is selected, because the selection itself may be misspelt.
 pub(crate) fn unknown_in_settings(file: FileId, settings: &SettingsFile, out: &mut Sink) {
     for (range, name) in settings.unknown_rules.iter().take(MOST_SEARCHES) {
-        let help = "The entry has no effect. `kraftlint rules` lists the rules.";
         let message = format!("the settings contain an unknown rule: `{}`", shown(name));
-        out.push(no_rule(message, help, Span::new(file, range.clone()), Code::nearest(name)));
+        out.push(no_rule(message, Span::new(file, range.clone()), Code::nearest(name)));
     }
 }
 
@@ -82,12 +81,15 @@ fn unknown(name: &str, span: Span, near: Option<&str>) -> Finding {
         "" => "this comment contains an empty entry between its brackets".to_owned(),
         name => format!("this comment ignores an unknown rule: `{}`", shown(name)),
     };
-    no_rule(message, "The entry has no effect. `kraftlint rules` lists the rules.", span, near)
+    no_rule(message, span, near)
 }
 
-fn no_rule(message: String, help: &str, span: Span, near: Option<&str>) -> Finding {
-    let near = near.map_or_else(String::new, |n| format!(" Did you mean {n}?"));
-    Finding::new(Code::KL902, span, message).label("unknown rule").help(format!("{help}{near}"))
+fn no_rule(message: String, span: Span, near: Option<&str>) -> Finding {
+    let advice = near
+        .map_or_else(|| "`kraftlint rules` lists the rules.".to_owned(), |n| format!("Did you mean {n}?"));
+    Finding::new(Code::KL902, span, message)
+        .label("unknown rule")
+        .help(format!("The entry has no effect. {advice}"))
 }
 
 fn shown(name: &str) -> String {
@@ -95,12 +97,13 @@ fn shown(name: &str) -> String {
 }
 
 fn unused(name: &str, span: Span, edit: Option<Span>) -> Finding {
-    let finding = Finding::new(Code::KL901, span, format!("this comment ignores `{name}`, which finds nothing here"))
-        .label("ignores nothing")
-        .help(
-            "The problem has been fixed, or the comment is on the wrong line. Remove it, so that it cannot hide a new finding. If \
-             the finding is still reported, move the comment to one of the lines that it shows.",
-        );
+    let finding =
+        Finding::new(Code::KL901, span, format!("this comment ignores `{name}`, which finds nothing here"))
+            .label("ignores nothing")
+            .help(
+                "The problem has been fixed, or the comment is on the wrong line. Remove it, or move it to a \
+                 line of the finding if that is still reported.",
+            );
     let Some(span) = edit else { return finding };
     let edits = vec![Edit { span, replacement: String::new() }];
     finding.fix(Fix { safety: Safety::Safe, message: "remove it".to_owned(), edits })

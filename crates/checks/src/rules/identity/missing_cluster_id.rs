@@ -81,12 +81,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         join_names(&names)
     );
     let mut finding = Finding::new(Code::KL131, first.anchor, message)
-    .label(format!("{variable} is not set"))
-    .help(format!(
-        "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID). Set {variable} to the same id on every node; \
-         kafka-storage.sh random-uuid generates one. Nodes that have already started keep their random id."
-    ))
-    .key("cluster.id");
+        .label(format!("{variable} is not set"))
+        .help(format!(
+            "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID), and a node that has \
+             started keeps its id. Set {variable} on every node to one id from kafka-storage.sh random-uuid."
+        ))
+        .key("cluster.id");
     // An unknown list of voters may have only this node.
     if !is_sure {
         finding = finding.severity(Severity::Info);

@@ -154,13 +154,17 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
             Finding::at(
                 Code::KL134,
                 y.slice().trim(),
-                format!("two log directories of {node} belong to different clusters, {} and {}", s.trim(), t.trim()),
+                format!(
+                    "two log directories of {node} belong to different clusters, {} and {}",
+                    s.trim(),
+                    t.trim()
+                ),
             )
             .label("a different cluster id")
             .related_value(x.slice().trim(), "the other directory")
             .help(
-                "Kafka refuses to start unless all log directories of a node have the same cluster id. Remove the directory of the \
-                 other cluster from log.dirs. If it holds no data, you can also empty it and format it again.",
+                "Kafka refuses to start unless all log directories of a node have the same cluster id. \
+                 Remove the directory of the other cluster from log.dirs.",
             )
             .key("cluster.id"),
         );
@@ -169,21 +173,21 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
         && x.known().is_some_and(|s| Some(s.trim()) == y.known().map(str::trim))
     {
         push(
-                out,
-                node,
-                VersionSet::since((3, 7, 0)),
-                Finding::at(
-                    Code::KL134,
-                    y.slice().trim(),
-                    format!("two log directories of {node} have the same directory.id"),
-                )
-                .label("the same id")
-                .related_value(x.slice().trim(), "the other directory")
-                .help(
-                    "Kafka refuses to start, because one directory is a copy of the other. If the copy has no partitions in it, delete its \
-                     directory.id line, and Kafka generates a new one. Otherwise remove the copy from log.dirs.",
-                )
-                .key("directory.id"),
-            );
+            out,
+            node,
+            VersionSet::since((3, 7, 0)),
+            Finding::at(
+                Code::KL134,
+                y.slice().trim(),
+                format!("two log directories of {node} have the same directory.id"),
+            )
+            .label("the same id")
+            .related_value(x.slice().trim(), "the other directory")
+            .help(
+                "Kafka refuses to start, because one directory is a copy of the other. Remove the copy from \
+                 log.dirs, or delete its directory.id line if it has no partitions.",
+            )
+            .key("directory.id"),
+        );
     }
 }

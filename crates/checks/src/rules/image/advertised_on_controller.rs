@@ -50,16 +50,14 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
             "Kafka up to 3.8 stops with \"The advertised.listeners config must be empty when process.roles=controller\"."
         }
     };
-    let upgrade = match is_demanded(node) {
-        true => " Also upgrade the image to 7.4 or later, because older ones require the variable.",
-        false => "",
+    let advice = match is_demanded(node) {
+        true => "Remove it and upgrade the image to 7.4 or later, because older ones require the variable.",
+        false => "Remove it: brokers find the controllers through controller.quorum.voters.",
     };
     let finding =
         finding(node, setting, format!("{node} is only a controller, but sets advertised.listeners"))
             .label("not allowed on a controller")
-            .help(format!(
-                "{stops} Remove it: brokers find the controllers through controller.quorum.voters.{upgrade}"
-            ));
+            .help(format!("{stops} {advice}"));
     let mut finding = refusal(node, refusing, RefusedBy::Config, finding)?;
     // Kafka 3.9 and later allow it, so do not warn while the release is unknown.
     finding.quiet = !node.versions.within(refusing);

@@ -69,8 +69,6 @@ fn role_or_id(node: &Node, image: &Text) -> Option<Finding> {
         (true, false) => (without_id(node, image), ID),
         (true, true) => return None,
     };
-    let help = format!(
-        "Earlier images of this release started without it. The scripts of this one stop. Set {name}."
-    );
+    let help = format!("Unlike earlier images of this release, this one stops without it. Set {name}.");
     Some(found.label("has the scripts of August 2023").help(help))
 }

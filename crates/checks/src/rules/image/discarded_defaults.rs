@@ -55,10 +55,12 @@ fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str
             let more = ["listeners", "advertised.listeners"].into_iter().filter(|key| !has(node, key));
             let needed = Vec::from_iter(lacking.iter().copied().chain(more).map(|key| spelled(node, key)));
             format!(
-                "{why} Set {} too. With fewer than three brokers, also lower KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and \
-                 KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to their number.",
+                "{why} Set {} too, and with fewer than three brokers lower \
+                 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR \
+                 to their number.",
                 join_names(&needed)
-            ).into()
+            )
+            .into()
         }
     };
     let message =

@@ -25,8 +25,7 @@ fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
     match node.image.family {
         Family::Wurstmeister => Some((
             "wurstmeister/kafka does not support KRaft mode",
-            "Its script stops with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". The image is no longer maintained; its \
-             last release has Kafka 2.8.1. Use apache/kafka.",
+            "Its script stops with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". Use apache/kafka.",
             Severity::Error,
         )),
         Family::Confluent | Family::ConfluentServer => {
@@ -45,8 +44,8 @@ fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
             let revision = matches!(numbers.as_slice(), [_, _, _]);
             (opt_in && revision && switched.is_none()).then_some((
                 "this Bitnami image starts in ZooKeeper mode because KAFKA_ENABLE_KRAFT is not set",
-                "The image sets zookeeper.connect itself and does not format the storage. Use a newer one, such as \
-                 bitnamilegacy/kafka:3.9.0. To keep an image from 3.1 on, set KAFKA_ENABLE_KRAFT=yes and KAFKA_BROKER_ID.",
+                "The image sets zookeeper.connect itself and does not format the storage. Use a newer one, \
+                 such as bitnamilegacy/kafka:3.9.0.",
                 Severity::Warning,
             ))
         }

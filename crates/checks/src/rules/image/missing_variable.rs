@@ -215,9 +215,9 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
 
 fn choose_mode(cx: &OneNode<'_>) -> Advice {
     let node = cx.node;
-    let zookeeper = match node.versions.within(VersionSet::before((4, 0, 0))) {
-        true => "For ZooKeeper mode, set KAFKA_ZOOKEEPER_CONNECT instead.",
-        false => "",
+    let why = match node.versions.within(VersionSet::before((4, 0, 0))) {
+        true => "The image's script stops without the settings of KRaft mode or KAFKA_ZOOKEEPER_CONNECT.",
+        false => "The image has no default configuration, so its script stops.",
     };
     let advice = match whole_node::settings(cx, node) {
         Some(all) => {
@@ -230,28 +230,25 @@ fn choose_mode(cx: &OneNode<'_>) -> Advice {
         }
         None => format!("Set {KRAFT}.").into(),
     };
-    Advice::from("The image has no default configuration, so its script stops.").then(advice).then(zookeeper)
+    Advice::from(why).then(advice)
 }
 
 /// For a ZooKeeper-mode broker on an image that only has KRaft mode.
 fn no_zookeeper(family: Family) -> String {
-    if family == Family::Bitnami {
-        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, such as bitnamilegacy/kafka:3.9.0. If the broker has data, migrate it to KRaft with \
-             that image before you upgrade. Otherwise you can replace KAFKA_CFG_ZOOKEEPER_CONNECT with the settings of KRaft mode: KAFKA_CFG_PROCESS_ROLES, KAFKA_CFG_NODE_ID, \
-         KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS.".to_owned()
-    } else {
-        format!(
-            "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, up to 7.9. If the broker has data, migrate it to KRaft with \
-             7.9 before you upgrade. Otherwise you can replace KAFKA_ZOOKEEPER_CONNECT with the settings of KRaft mode: {KRAFT}."
-        )
-    }
+    let older = if family == Family::Bitnami { "such as bitnamilegacy/kafka:3.9.0" } else { "up to 7.9" };
+    let with = if family == Family::Bitnami { "that image" } else { "7.9" };
+    format!(
+        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, {older}. If the \
+         broker has data, migrate it to KRaft with {with} before you upgrade."
+    )
 }
 
 fn help(demand: &Demand) -> &'static str {
     match demand.when {
         _ if demand.variable == "KAFKA_CFG_PROCESS_ROLES" => {
-            "The image's script stops without it. Set it to controller,broker for a node that is both. The node also needs \
-             KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS."
+            "The image's script stops without it. Set it to the node's roles, such as controller,broker, and \
+             add KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES \
+             and KAFKA_CFG_LISTENERS."
         }
         _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
             "The image's script stops without it. Set it to the id, host and controller port of each controller, such as 1@kafka:9093."
@@ -266,8 +263,8 @@ fn help(demand: &Demand) -> &'static str {
         }
         When::Sasl => {
             "The image's script sees SASL_ in KAFKA_ADVERTISED_LISTENERS and stops without KAFKA_OPTS. Set \
-             it to -Djava.security.auth.login.config=<file>. If the credentials come from elsewhere, set a \
-             harmless JVM option, such as -Djava.awt.headless=true."
+             it to -Djava.security.auth.login.config=<file>, or to -Djava.awt.headless=true if the \
+             credentials come from elsewhere."
         }
         _ => "The image's script checks this variable before it starts Kafka, and stops without it. Set it.",
     }

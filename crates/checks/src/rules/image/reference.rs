@@ -129,9 +129,9 @@ fn unavailable(
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
-                    "The old images are still available as bitnamilegacy/kafka:{last}, but get no more fixes. To get updates, move to \
-                     apache/kafka or confluentinc/cp-kafka, where the prefix of the variables is KAFKA_, not KAFKA_CFG_. \
-             There, set KAFKA_LOG_DIRS to a folder on a volume. If the node has data, first follow the steps in `kraftlint explain KL606`."
+                    "The old images have a new name, and get no more fixes. Use bitnamilegacy/kafka:{last}, \
+                     or move to apache/kafka, with KAFKA_ in place of KAFKA_CFG_ and KAFKA_LOG_DIRS on a \
+                     volume. If the node has data, first follow the steps in `kraftlint explain KL606`."
                 ),
             )
         }

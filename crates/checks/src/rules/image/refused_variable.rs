@@ -14,12 +14,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let image = image_facts(node).title;
         let message = format!("{image} does not start when {variable} is set");
         let mut finding = Finding::new(Code::KL612, name.span(), message)
-        .label("refused by the image's script")
-        .help(format!(
-            "The script stops with \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.\" Remove \
-             {variable}. If your own script reads it, give the variable another name."
-        ))
-        .key(*called);
+            .label("refused by the image's script")
+            .help(format!(
+                "The script stops with \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS \
+                 instead.\" Remove {variable}, or rename it if your own script reads it."
+            ))
+            .key(*called);
         // The value may be empty.
         if value.known().is_none() && value.slice().is_all_hole() || is_partly_known(name) {
             finding = finding.severity(Severity::Warning);

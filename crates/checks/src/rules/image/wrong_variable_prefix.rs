@@ -177,7 +177,7 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let mut finding = Finding::at(Code::KL601, first.name.slice(), message)
         .label(format!("should be {}", first.right))
         .help(if is_property(name) {
-            "This name only works in a properties file. As a variable, it is silently ignored. Rename it.".to_owned()
+            "The image silently ignores a variable that is named like a property. Rename it.".to_owned()
         } else if is_misspelt {
             "The image only reads variables in capitals and with underscores, and silently ignores all others. Correct the name.".to_owned()
         } else {
@@ -227,10 +227,10 @@ fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
 }
 
 fn help(image: &Facts) -> String {
-    const OF_BITNAMI: &str = "The Bitnami image turns KAFKA_CFG_… into settings. It also knows a fixed list of KAFKA_… variables, and \
-                              silently ignores all others. Change the prefix to KAFKA_CFG_.";
-    const USUAL: &str = "KAFKA_CFG_ is the prefix of the Bitnami image. Other images turn it into a setting cfg.…, which Kafka \
-                         silently ignores. Remove CFG_ from the name.";
+    const OF_BITNAMI: &str = "Without CFG_, the Bitnami image only knows a fixed list of variables, and \
+        silently ignores the rest. Change the prefix to KAFKA_CFG_.";
+    const USUAL: &str = "KAFKA_CFG_ is Bitnami's prefix, so Kafka silently ignores the setting in this \
+        image. Remove CFG_ from the name.";
 
     match image.prefix {
         Some("KAFKA_") | None => USUAL.to_owned(),

@@ -43,8 +43,8 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let right = format!("{}{own}", key.get(..head)?.to_ascii_lowercase());
     let message = format!("{} is never read: Kafka looks for the {what} in lower case", shown(setting));
     let mut finding = at(Code::KL510, setting, message).label("has capitals in its prefix").help(
-        "Keys are case-sensitive, and Kafka looks up the settings of listeners and mechanisms by their names in lower case. Write \
-         the prefix in lower case. As it is, the listener uses the settings that apply to all listeners.",
+        "Keys are case-sensitive, so the listener uses the settings for all listeners instead. Write the \
+         prefix in lower case.",
     );
     if let Some(edit) = rename(owner, setting, &right) {
         let message = format!("change it to {right}");

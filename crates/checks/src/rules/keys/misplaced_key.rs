@@ -20,24 +20,27 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         scopes if scopes.contains(&Scope::Server) => "server",
         _ => "client",
     };
-    let help = match (kind, owner.what) {
+    let name = &setting.name;
+    let advice = match (kind, owner.what) {
         ("topic", "server") => match owner.node.zip(catalog::broker_default(key)) {
-            Some((node, broker)) => format!(
-                "Topic settings are given when a topic is created or altered. For a default for all topics, \
-                 set {} here.",
-                spelled(node, broker)
-            ),
-            None => "Topic settings are given when a topic is created or altered. Remove it here.".to_owned(),
+            Some((node, broker)) => {
+                format!("For a default for all topics, set {} here.", spelled(node, broker))
+            }
+            None => format!("Remove {name} here."),
         },
-        (_, "server") => "A server does not read it. Move it to the configuration of the clients.".to_owned(),
-        _ => format!("A {} does not read it. Set it on the {kind} instead.", owner.what),
+        (_, "server") => format!("Move {key} to the configuration of the clients."),
+        _ => format!("Set {key} on the {kind} instead."),
+    };
+    let why = match (kind, owner.what) {
+        ("topic", "server") => "Topic settings are given when a topic is created or altered.".to_owned(),
+        (_, what) => format!("A {what} does not read it."),
     };
     let article = if matches!(owner.what, "server" | "producer" | "consumer" | "client") { "a" } else { "" };
     let message =
         format!("{} is a {kind} setting and has no effect on {article} {}", shown(setting), owner.what);
     let finding = at(Code::KL506, setting, message).label(format!("only for a {kind}"));
     Some(match loss::instead(owner, setting) {
-        Some(instead) => finding.help(format!("{help} {instead}")).severity(Severity::Warning),
-        None => finding.help(help),
+        Some(instead) => finding.help(format!("{instead} {advice}")).severity(Severity::Warning),
+        None => finding.help(format!("{why} {advice}")),
     })
 }

@@ -24,14 +24,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let message =
             format!("{node} runs Kafka {old}, but {} formats the cluster for {new}", controller.name);
         let finding = Finding::new(Code::KL508, place(node), message)
-                .label(format!("cannot read metadata of {new}"))
-                .related(place(controller), format!("{} runs {new}", controller.name))
-                .help(format!(
-                    "In a new cluster, the older node cannot join (No MetadataVersion with feature level). Upgrade it: a node with data may not start on an older release. During an \
-                     upgrade this is fine, as long as the metadata version is still {old}."
-                ))
-                .node(node)
-                .node(controller);
+            .label(format!("cannot read metadata of {new}"))
+            .related(place(controller), format!("{} runs {new}", controller.name))
+            .help(format!(
+                "The older node cannot join (No MetadataVersion with feature level), unless the metadata \
+                 version is still {old}, as during an upgrade. Upgrade it: a node with data may not start on \
+                 an older release."
+            ))
+            .node(node)
+            .node(controller);
         out.push(finding);
     }
 }

@@ -131,17 +131,19 @@ fn not_yet(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
     Some(finding)
 }
 
-/// The help: what Kafka does with the key, why, and what to use instead.
+/// The help: what Kafka does with the key and what to use instead, or why nothing replaces it.
 fn help(first: &str, change: Option<&KeyChange>) -> String {
     let Some(change) = change else { return first.to_owned() };
-    let mut out = format!("{first} {}.", capital(change.why));
-    let keys: Vec<&str> = change.instead().filter(|key| !change.why.contains(key)).collect();
-    if !keys.is_empty() {
-        out.push_str(&format!(" Use {}.", join_names(&keys)));
-    } else if change.instead().next().is_none() {
-        out.push_str(" Remove the setting.");
+    let why = capital(change.why);
+    let keys = Vec::from_iter(change.instead());
+    if keys.is_empty() {
+        format!("{why}. Remove the setting.")
+    } else if keys.iter().any(|key| change.why.contains(key)) {
+        // The reason already says how to use the new key.
+        format!("{first} {why}.")
+    } else {
+        format!("{first} Use {}.", join_names(&keys))
     }
-    out
 }
 
 fn renamed(owner: &Owner<'_>, setting: &Setting, change: Option<&KeyChange>, finding: Finding) -> Finding {

@@ -49,7 +49,7 @@ fn without_history(class: &Text, prefix: &str, has: impl Fn(&str) -> bool) -> Op
     let key = format!("{prefix}schema.history.internal.kafka.bootstrap.servers");
     (keeps && !is_told).then(|| {
         needs(class, &key).label("keeps the history of the schema in Kafka").help(format!(
-            "The connector stops: `A value is required`. The address of the other settings does not count. Set {key} and \
+            "The connector stops: `A value is required`. Set {key} and \
              {prefix}schema.history.internal.kafka.topic."
         ))
     })

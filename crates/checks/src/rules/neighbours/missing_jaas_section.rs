@@ -46,7 +46,10 @@ fn of_node(node: &Node) -> Option<Finding> {
     needs_it.then(|| {
         finding(file, at, &names, &node.title(), "KafkaServer")
             .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
-            .help("Kafka stops when it opens the listener. A node only reads the section KafkaServer. Rename the section, or add one.")
+            .help(
+                "Kafka stops when it opens the listener. Rename the section to KafkaServer, or add one with \
+                 that name.",
+            )
     })
 }
 

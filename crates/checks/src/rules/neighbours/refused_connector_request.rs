@@ -68,15 +68,18 @@ fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Finding> {
     };
     let right = if is_wrapped.unwrap_or(!request.is_for_config) { CREATE } else { SET };
     let lacks_name = right == CREATE && body.is_some_and(|body| !body.has_name);
-    let with = if lacks_name { ", and put `name` beside `config`" } else { "" };
+    let with = if lacks_name { " and put `name` beside `config`" } else { "" };
     // PUT may be meant to change a connector that exists, which POST refuses.
     let or = if method == "PUT" && request.is_for_config {
-        " To change a connector, keep PUT and send only what is under `config`."
+        ", or PUT only what is under `config` to change an existing connector"
     } else {
         ""
     };
-    let finding = Finding::at(Code::KL881, request.url.slice(), message).label(format!("gets a {method}")).help(format!(
-        "The worker answers with the error {status}, and does not get the connector. Send it with {right}{with}.{or}"
-    ));
+    let finding = Finding::at(Code::KL881, request.url.slice(), message)
+        .label(format!("gets a {method}"))
+        .help(format!(
+            "The worker answers with the error {status}, and does not get the connector. Send it with \
+             {right}{with}{or}."
+        ));
     Some(finding)
 }

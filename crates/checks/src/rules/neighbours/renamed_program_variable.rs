@@ -26,12 +26,12 @@ fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let (first, now) = old.next()?;
     let message = format!("the connectors of {} do not read {first}", neighbour.title());
     let mut finding = Finding::at(Code::KL823, first.slice(), message)
-    .label(format!("now called {now}"))
-    .help(
-        "From release 2 on, Debezium ignores the old name. The connector then lacks the setting: `A value is required`. Write the new \
-         name.",
-    )
-    .key(first.as_str());
+        .label(format!("now called {now}"))
+        .help(
+            "From release 2 on, Debezium ignores the old name and reports `A value is required`. Write the \
+             new name.",
+        )
+        .key(first.as_str());
     for (other, now) in old.take(4) {
         finding = finding.related_text(other, format!("now called {now}"));
     }

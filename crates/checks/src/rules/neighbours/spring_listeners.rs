@@ -42,8 +42,7 @@ fn untrusted(application: &Neighbour, listener: &SpringListener) -> Option<Findi
         .related_text(class, "the listener expects this class")
         .help(format!(
             "Every message fails with `The class '{package}.{name}' is not in the trusted packages`. Set \
-             spring.kafka.consumer.properties.spring.json.trusted.packages to {package}. If another framework sends the messages, set \
-             spring.json.value.default.type to the class instead."
+             spring.kafka.consumer.properties.spring.json.trusted.packages to {package}."
         ))
         .key("spring.json.trusted.packages"),
     )

@@ -75,8 +75,9 @@ fn combined(node: &Node, flag: &Setting) -> Finding {
     Finding::at(Code::KL850, flag.place(), message)
         .label("needs controllers of their own")
         .help(
-            "The brokers of the old cluster never register with such a node (BROKER_ID_NOT_REGISTERED). Start new nodes with \
-             process.roles=controller for the migration. When it is complete, remove this setting.",
+            "The brokers of the old cluster never register with such a node (BROKER_ID_NOT_REGISTERED). \
+             Migrate with new nodes that have process.roles=controller, or remove this setting if the \
+             migration is complete.",
         )
         .severity(Severity::Warning)
         .effect(Effect::CannotJoin, None)

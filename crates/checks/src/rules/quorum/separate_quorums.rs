@@ -131,9 +131,9 @@ fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Fi
         .label("this release silently accepts it")
         .related_value(setting.place(), "the static voters, which Kafka then ignores")
         .help(
-            "Nodes that are each formatted with --standalone look healthy, but are separate clusters whose data diverge. For a static \
-             quorum, format an empty directory without --standalone and --initial-controllers. For a dynamic quorum, replace \
-             controller.quorum.voters with controller.quorum.bootstrap.servers.",
+            "Nodes that are each formatted with --standalone look healthy, but are separate clusters whose \
+             data diverge. Format an empty directory without --standalone and --initial-controllers, or, for \
+             a dynamic quorum, replace controller.quorum.voters with controller.quorum.bootstrap.servers.",
         )
         .node(node)
         .key("controller.quorum.voters");

@@ -31,9 +31,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         .label("starts Kafka")
         .related(install.span, "a new installation")
         .help(format!(
-            "In KRaft mode, Kafka only starts with formatted log directories. Run `{storage} format -t \
-                 ID -c FILE` first, with the file that Kafka starts with. `{storage} random-uuid` makes an \
-                 ID, which all nodes of a cluster share.",
+            "In KRaft mode, Kafka only starts with formatted log directories. First run `{storage} format -t \
+             ID -c FILE`, with Kafka's properties file and one ID for all nodes from `{storage} \
+             random-uuid`.",
             storage = Tools::of(cx, node).program("storage")
         ));
         out.push(cx.about(node, finding));

@@ -65,8 +65,8 @@ fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Finding> {
         .label("the only voter")
         .severity(if production { Severity::Warning } else { Severity::Info })
         .help(
-            "Without the controller, no partition gets a new leader and nothing can be created or changed. Its disk has the only copy of \
-             the cluster's metadata. Use three controllers in production.",
+            "This controller has the only copy of the metadata, and no partition gets a new leader while it \
+             is down. Use three controllers in production.",
         );
     Some(finding)
 }

@@ -61,13 +61,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .label("none of the files configures this controller")
         .severity(severity)
         .help(if majority {
-            "Without a majority of the voters no leader is elected, and no broker can register. If the missing controllers \
-             are configured elsewhere, check their files together with these. Otherwise configure them, or remove them from \
-             controller.quorum.voters on every node. \
-             If the cluster has data, first read `kraftlint explain KL116`: a change of voters can erase it."
+            "Without a majority of the voters no leader is elected, and no broker can register. If these \
+             controllers are configured elsewhere, check their files too; if not, add them or remove their \
+             entries on every node. If the cluster has data, first read `kraftlint explain KL116`: a change \
+             of voters can erase it."
         } else {
-            "The quorum works without it, but tolerates fewer failures. If this controller is configured elsewhere, check its \
-             files together with these. Otherwise configure it, or remove its entry on every node."
+            "The quorum works without it, but tolerates fewer failures. If this controller is configured \
+             elsewhere, check its files too; if not, add it or remove its entry on every node."
         })
         .key("controller.quorum.voters");
     for (node, voter) in missing.values().flatten() {

@@ -68,8 +68,8 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
             ),
             Severity::Warning,
             format!(
-                "In clusters that were created with Kafka 4.1 or later, the controllers' value counts. Writes with acks=all succeed with \
-                 {} in sync. Set {name} to {value} on {names}.",
+                "In a cluster that was created with Kafka 4.1 or later, writes with acks=all then succeed \
+                 with {} in sync. Set {name} to {value} on {names}.",
                 if has.value == 1 {
                     "a single replica".to_owned()
                 } else {

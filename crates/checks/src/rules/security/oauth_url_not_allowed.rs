@@ -72,8 +72,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         "{title} starts, but never connects to {address} for keys, so it accepts forged tokens"
     ));
     out.push(finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
-        "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default, so upgrade to 4.1.2 or later. Those only start if the \
-         address is allowed. Add it to KAFKA_OPTS first: -D{PROPERTY}={address}"
+        "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default. First add \
+         -D{PROPERTY}={address} to KAFKA_OPTS, then upgrade to 4.1.2 or later."
     )));
 }
 

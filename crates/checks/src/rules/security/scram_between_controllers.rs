@@ -21,9 +21,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let finding = Finding::at(Code::KL716, by.place(), message)
         .label("the users are in the cluster's metadata")
         .help(
-            "A controller only knows the users once there is a leader. A running cluster works, but it does not \
-             start again after all controllers were down. Use PLAIN with TLS, or client certificates, between \
-             controllers.",
+            "Controllers only know the users once there is a leader, so the cluster does not start again \
+             after all of them were down. Use PLAIN with TLS, or client certificates, between controllers.",
         )
         .node(call.node)
         .key(by.key());

@@ -37,7 +37,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .related(place, "formats the directory without --add-scram")
             .help("The nodes cannot log in to each other.")
             .advise(create_user(&Tools::of_cluster(cx, call.node), mechanism, user.as_deref()))
-            .advise("Or use PLAIN with TLS between the nodes.")
             .node(call.node)
             .key(by.key());
         out.push(finding);

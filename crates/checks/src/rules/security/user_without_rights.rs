@@ -82,7 +82,6 @@ fn finding<'m>(
              exist already.",
         )
         .advise(Tools::of(cx, answer.node).run_after("To give the user rights,", grant))
-        .advise(format!("For a test, add User:{user} to super.users."))
         .node(answer.node)
         .key(setting.map_or(connection.key, |s| s.key()));
     Some(finding)

@@ -5,8 +5,7 @@ use super::limits::{brokers, limit, smallest, topic_limits};
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
 
-const WHY: &str = "Nothing fails, because a fetch always returns its first batch, whatever the size. But \
-                   with large messages each fetch returns only one batch, which is slow.";
+const WHY: &str = "Nothing fails, but with large messages each fetch returns only one batch, which is slow.";
 
 const FETCH_SIZES: [&str; 3] =
     ["replica.fetch.max.bytes", "replica.fetch.response.max.bytes", "fetch.max.bytes"];

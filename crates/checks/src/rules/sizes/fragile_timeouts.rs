@@ -51,7 +51,8 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Find
         session.value
     );
     let help = if is_sure {
-        "The controller removes the broker before each heartbeat, and takes it back afterwards. In between, its partitions have no leader."
+        "The controller removes the broker before each heartbeat, so its partitions keep losing their \
+         leader."
     } else {
         "A single late heartbeat removes the broker, and its partitions lose their leader."
     };

@@ -234,8 +234,8 @@ fn quorum(node: &Node) -> Option<Finding> {
         "only Kafka 3.9 and later read this",
     );
     let help = format!(
-        "Kafka refuses to start if it does not know the controllers. List all of them in {}, each as \
-         <id>@<host>:<port>. For a dynamic quorum (Kafka 3.9 and later), set {} instead.",
+        "Kafka refuses to start if it does not know the controllers. List them all in {} as \
+         <id>@<host>:<port>, or set {} for a dynamic quorum (Kafka 3.9 and later).",
         spelled(node, "controller.quorum.voters"),
         spelled(node, "controller.quorum.bootstrap.servers")
     );
@@ -272,8 +272,8 @@ fn bootstrap(node: &Node) -> Vec<Finding> {
         let finding = Finding::at(Code::KL123, value, message)
             .label(label)
             .help(
-                "Kafka 3.8 and later refuse to start with such an entry. List one or more controllers as host:port, separated by \
-                 commas. Only controller.quorum.voters has ids.",
+                "Kafka 3.8 and later refuse to start with such an entry. List one or more controllers as \
+                 host:port, without ids and separated by commas.",
             )
             .key(KEY);
         out.extend(refused(node, refusing, finding));

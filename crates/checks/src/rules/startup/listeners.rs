@@ -30,8 +30,8 @@ pub(super) fn no_listener(key: &str, fault: Slice<'_>) -> Finding {
     Finding::at(Code::KL201, fault, format!("`{text}` is not a valid listener"))
         .label(label)
         .help(
-            "Kafka refuses to start. Write each listener as NAME://host:port, with nothing after the port. Leave the host empty to \
-             listen on all interfaces, as in PLAINTEXT://:9092.",
+            "Kafka refuses to start. Write each listener as NAME://host:port, with nothing after the port, \
+             or as NAME://:port for all interfaces.",
         )
         .key(key)
 }
@@ -64,10 +64,7 @@ pub(super) fn same_port(port: i32, listener: &Listener<'_>, first: &Listener<'_>
     Finding::at(Code::KL204, listener.entry, format!("two listeners use port {port}"))
         .label("the same port")
         .related_value(first.entry, "the first one")
-        .help(
-            "Kafka refuses to start if two listeners use the same port. Give each its own. From Kafka 3.6 on, one IPv4 and one IPv6 \
-             address can share a port.",
-        )
+        .help("Kafka refuses to start if two listeners use the same port. Give each its own.")
         .key(LISTENERS)
 }
 
@@ -138,8 +135,8 @@ pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) 
         "Kafka refuses to start. Set inter.broker.listener.name to the listener on which the brokers talk to each other, and add that \
          listener to listener.security.protocol.map."
     } else {
-        "Kafka checks this setting on controllers too, and refuses to start. Only a migration from ZooKeeper needs it there: then add the \
-         listener to listener.security.protocol.map. Otherwise remove the setting."
+        "Kafka checks this setting on controllers too, and refuses to start. Remove it, or, during a \
+         migration from ZooKeeper, add the listener to listener.security.protocol.map."
     };
     Finding::at(Code::KL230, setting.place(), message)
         .label(if name.is_empty() { "names no listener" } else { "not in listener.security.protocol.map" })

@@ -86,8 +86,14 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     let listed_in =
         enabled.map_or_else(|| spelled(node, ENABLED), |setting| setting.name.as_str().to_owned());
     let advice = match (enabled, list.as_slice()) {
-        (Some(_), [only]) => Assignments::one(node, KEY, only).advice(),
-        _ => format!("Set {} to an enabled mechanism; letter case matters.", spelled(node, KEY)).into(),
+        (Some(_), [only]) => Assignments::one(node, KEY, only)
+            .advice_after(format!("Unless you add {wanted} to {listed_in} and give it a login,")),
+        _ => format!(
+            "Set {} to an enabled mechanism (letter case matters), or add {wanted} to {listed_in} and give \
+             it a login.",
+            spelled(node, KEY)
+        )
+        .into(),
     };
     let finding = match node.settings.get(KEY) {
         Some(setting) => Finding::at(Code::KL701, setting.value.slice().trim(), message).label("not enabled"),
@@ -98,9 +104,6 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
         .related_if(enabled.map(|setting| setting.value.slice().trim()), "the enabled mechanisms")
         .help("Kafka refuses to start.")
         .advise(advice)
-        .advise(format!(
-            "If the brokers should use {wanted}, add it to {listed_in} instead, and give it a login."
-        ))
         .keys([KEY, ENABLED]);
     refusal(node, VersionSet::all(), RefusedBy::Config, finding)
 }

@@ -30,8 +30,8 @@ fn look(channel: &Channel<'_>, found: &mut Sink) {
             .label("Kafka refuses this")
             .related_value(channel.place, format!("used by the listener {}", channel.name))
             .help(
-                "Kafka loads the stores when it opens the listener, and stops. For a store in a file, set its location and password. For \
-                 keys and certificates in the settings themselves, set the type to PEM, and neither location nor store password.",
+                "Kafka loads the stores when it opens the listener, and stops. Set both the location and the \
+                 password of the store, or neither if its type is PEM and its keys are in the settings.",
             )
             .key(setting.key())
     });

@@ -21,8 +21,8 @@ fn unroutable(node: &Node, voters: &Voters<'_>, out: &mut Sink) {
         Finding::at(Code::KL113, voter.entry, "a voter has the address 0.0.0.0, where no node can reach it")
             .label("means every interface, not an address")
             .help(
-                "Kafka 3.8 and later refuse to start with this entry. Write the host name or IP address at which the other nodes reach \
-                 this controller. 0.0.0.0 is only for listeners.",
+                "Kafka 3.8 and later refuse to start with this entry. Write the host name or IP address at \
+                 which the other nodes reach this controller.",
             )
             .key("controller.quorum.voters")
     };
@@ -147,8 +147,8 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
             .label(format!("{id} is the id of a voter"))
             .related_value(id_setting.place(), "the id of this node")
             .help(
-                "Brokers and controllers share one set of ids, so Kafka refuses to start this broker. Give it an id that no other node \
-                 has. If this node is meant to be that controller, set process.roles=broker,controller instead.",
+                "Brokers and controllers share one set of ids, so Kafka refuses to start this broker. Give \
+                 it an unused id, or set process.roles=broker,controller if it is that controller.",
             )
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));

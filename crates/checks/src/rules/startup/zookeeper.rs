@@ -48,8 +48,8 @@ fn kraft_mode(node: &Node, out: &mut Found) {
         let finding = Finding::at(Code::KL850, flag.place(), message)
             .label("zookeeper.connect is not set")
             .help(
-                "Kafka refuses to start. Set zookeeper.connect to the same value as on the brokers that migrate. If the migration is \
-                 finished, or there is nothing to migrate, remove zookeeper.metadata.migration.enable.",
+                "Kafka refuses to start. Copy zookeeper.connect from the brokers that migrate, or remove \
+                 zookeeper.metadata.migration.enable if nothing is left to migrate.",
             )
             .keys([FLAG, "zookeeper.connect"]);
         out.push((migrating(), finding));
@@ -100,7 +100,9 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
         let finding = Finding::at(Code::KL850, names.place(), message)
             .label("only for KRaft mode or a migration")
             .help(
-                "Kafka refuses to start a ZooKeeper-mode broker with controller.listener.names, unless it migrates. If this node has no data from ZooKeeper mode, set process.roles. If it migrates, set zookeeper.metadata.migration.enable=true on every broker.",
+                "Kafka refuses to start a ZooKeeper-mode broker with controller.listener.names, unless it \
+                 migrates. Set process.roles if this node has no data from ZooKeeper mode, or \
+                 zookeeper.metadata.migration.enable=true on every broker to migrate.",
             )
             .keys([NAMES, "process.roles"]);
         // Releases before 3.4 do not have the flag.
@@ -145,8 +147,8 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
         .label("must be at least 3.4")
         .related_value(flag.place(), "turns on the migration")
         .help(
-            "Kafka refuses to start. First turn off the migration, set this version to 3.4 or later on every broker, and restart them one by \
-             one. Then migrate.",
+            "Kafka refuses to start. Turn off the migration until you have set this version to 3.4 or later \
+             on every broker and restarted them one by one.",
         )
         .keys([PROTOCOL, FLAG]);
         out.push((below(node, setting, "3.4-IV0").and(migrating()), finding));

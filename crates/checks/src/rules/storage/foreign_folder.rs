@@ -120,11 +120,9 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
         node.title(),
         dir.path
     );
-    let finding =
-        Finding::at(Code::KL308, value.slice(), message).label("not the name of a partition").help(format!(
-            "{HELP} LOG_DIR is for the log files of the process. Set it to a folder outside {}.",
-            dir.path
-        ));
+    let finding = Finding::at(Code::KL308, value.slice(), message)
+        .label("not the name of a partition")
+        .help(format!("{HELP} Set LOG_DIR to a folder outside {}.", dir.path));
     Some(match dir.set {
         Some(span) => finding.related(span, "the log directory"),
         None => finding,

@@ -48,16 +48,17 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.eq_ignore_ascii_case("false"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        help: "Compacted topics grow without limit. One of them is __consumer_offsets, which the broker reads completely after each start. \
-               Remove the setting.",
+        help: "Compacted topics grow without limit, including __consumer_offsets, which the broker reads at \
+            each start. Remove the setting.",
     },
     Harmful {
         key: "log.cleanup.policy",
         is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        help: "This is the default of all topics. They reject messages without a key (InvalidRecordException). First set cleanup.policy on the \
-               topics that need compaction, or Kafka deletes their old messages; then remove this setting.",
+        help: "By default, all topics then reject messages without a key (InvalidRecordException). First set \
+            cleanup.policy on the topics that need compaction, or Kafka deletes their old messages; then \
+            remove this setting.",
     },
     Harmful {
         key: "offsets.retention.minutes",

@@ -7,8 +7,8 @@ use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
 use model::storage::volumes::volume_at;
 
-const HELP: &str = "Kafka deletes and renames files that are open, which fails here: the broker then gives up the whole directory. After a crash, \
-                    the lock may also remain. Use a local disk; Kafka copies the data to other brokers itself.";
+const HELP: &str = "Kafka cannot delete or rename open files here, so the broker gives up the whole \
+    directory. Use a local disk.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

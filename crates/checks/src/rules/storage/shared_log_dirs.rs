@@ -116,8 +116,8 @@ fn finding(users: &[User<'_>]) -> Option<Finding> {
         .label(format!("also the directory of {}", first.title()))
         .related(theirs.set.unwrap_or(first.anchor), format!("the directory of {}", first.title()))
         .help(
-            "A directory belongs to one node. Any other one refuses to start, because the directory is locked or has another node.id. \
-             Give each node its own directory or volume, and format it.",
+            "Only one of them starts, because the directory is then locked or has another node.id. Give each \
+             node its own directory or volume, and format it.",
         )
         .node(node)
         .key("log.dirs");

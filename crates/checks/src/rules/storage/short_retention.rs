@@ -68,11 +68,16 @@ fn finding(name: &str, ms: i64, days: Option<i64>, place: Slice<'_>) -> Finding 
     let help = match days {
         Some(days) => {
             let unit = if days == 1 { "day" } else { "days" };
-            format!("Kafka deletes older messages. The value is in milliseconds; for {days} {unit}, write {}.", days * DAY * SECOND)
+            format!(
+                "Kafka deletes older messages. The value is in milliseconds; for {days} {unit}, write {}.",
+                days * DAY * SECOND
+            )
         }
-        None => "Kafka deletes messages within minutes, often before a consumer has read them. It only looks for old ones every five minutes \
-                 (log.retention.check.interval.ms). The value is in milliseconds; to set hours, use log.retention.hours."
-            .to_owned(),
+        None => {
+            "Kafka deletes messages within minutes, often before a consumer has read them. Write the time in \
+             milliseconds, or use log.retention.hours instead."
+                .to_owned()
+        }
     };
     Finding::at(Code::KL320, place, format!("{name} is {ms}, which is {time}"))
         .label("in milliseconds")

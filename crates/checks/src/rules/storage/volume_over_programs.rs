@@ -29,8 +29,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             MountSource::Volume(_) => (
                 format!("the volume at {target} keeps the Kafka of the first image that {node} ran"),
                 "the image has its programs here",
-                "Docker copies the programs into the new volume once. After an upgrade of the image, the \
-                 old Kafka still runs.",
+                "Docker fills the volume only once, so the old Kafka still runs after an upgrade of the \
+                 image.",
             ),
             MountSource::Bind(_, Some(source)) if cx.model.paths.new_folders.contains(source) => (
                 format!("an empty host folder hides the programs of {node} at {target}"),

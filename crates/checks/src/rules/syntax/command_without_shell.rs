@@ -88,12 +88,13 @@ fn cut_by_quote(name: &str, command: &Text, rest: &[&Text]) -> Option<Finding> {
     let has_more = rest.iter().flat_map(|word| word.as_str().split_whitespace()).any(is_for_kafka);
     let next = rest.first().filter(|_| has_more && !takes_them)?;
     Some(
-        Finding::at(Code::KL627, next.slice(), format!("the shell of {name} only runs the first part of its command"))
-            .label("from here on, no longer part of the command")
-            .help(
-                "A quote inside the text ends it early. Use the other kind of quotes inside. Or write the command as a list, with the \
-                 text as one item behind `- |`.",
-            ),
+        Finding::at(
+            Code::KL627,
+            next.slice(),
+            format!("the shell of {name} only runs the first part of its command"),
+        )
+        .label("from here on, no longer part of the command")
+        .help("A quote inside the text ends it early. Use the other kind of quotes inside."),
     )
 }
 

@@ -42,9 +42,9 @@ fn finding(file: FileId, source: &File, saved: Saved) -> Finding {
         Saved::Crlf => (
             "this script fails because it has Windows line endings (CRLF)",
             "ends with CRLF instead of LF",
-            "The shell reads the carriage return as part of the last word of each line, and looks for `bash\\r` or \
-             `server.properties\\r`. Save the script with LF line endings. Add `*.sh text eol=lf` to .gitattributes, so that \
-             git keeps them on Windows too.",
+            "The shell reads the carriage return as part of a word, and looks for `bash\\r` or \
+             `server.properties\\r`. Save the script with LF line endings, and add `*.sh text eol=lf` to \
+             .gitattributes.",
         ),
         Saved::WithMark => (
             "this script fails because it starts with a byte order mark",

@@ -266,8 +266,8 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             Finding::new(Code::KL007, *span, format!("Compose cannot interpolate the value of {path}"))
                 .label("not a valid ${…}")
                 .help(
-                    "Compose stops with \"invalid interpolation format\". If this is a variable of Compose, use only letters, digits \
-                     and underscores in its name. If Kafka or a shell should see the dollar sign, write $$.",
+                    "Compose stops with \"invalid interpolation format\". Use only letters, digits and \
+                     underscores in the name, or write $$ if Kafka or a shell should see the dollar sign.",
                 ),
         ),
         Problem::Dotenv { span, message } => out.push(

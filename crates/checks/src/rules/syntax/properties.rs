@@ -76,9 +76,10 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
         return;
     }
     let message = "this line is not a setting: it has no separator and is not a known key";
-    let finding = Finding::new(Code::KL012, property.line, message)
-        .label("read as a key without a value")
-        .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it.");
+    let finding =
+        Finding::new(Code::KL012, property.line, message).label("read as a key without a value").help(
+            "Kafka ignores it. Remove it, or end the line above with a backslash if the two belong together.",
+        );
     out.push(finding);
 }
 

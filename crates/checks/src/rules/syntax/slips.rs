@@ -43,8 +43,8 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
         Mistake::Ini(why) => broken(Code::KL022, "inventory", why)
             .help("Ansible only warns, and goes on without the rest of the file. Correct this line."),
         Mistake::Jinja(why) => broken(Code::KL022, "template", why).help(
-            "The task that uses it fails. Correct the tag. If it is plain text, put it between {% raw %} and \
-             {% endraw %}.",
+            "The task that uses it fails. Correct the tag, or put plain text between {% raw %} and {% endraw \
+             %}.",
         ),
         Mistake::Repeated { key, first, is_same } => {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))

@@ -134,8 +134,8 @@ fn foreign(node: &Node, setting: &Setting) -> Option<Finding> {
     })
 }
 
-const WHY: &str = "Kafka reads its properties as ISO-8859-1, which turns each such letter into two or three others. Passwords and names then no \
-                   longer match.";
+const WHY: &str = "Kafka reads its properties as ISO-8859-1, so passwords and names with such letters no \
+    longer match.";
 
 /// Non-ASCII letters in a properties file.
 pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {

@@ -207,9 +207,9 @@ fn dashed_id(words: &[Word], flag: &Text, misuse: Misuse) -> Option<Fault> {
 }
 
 fn misused(word: &Text, misuse: Misuse, release: Release) -> Fault {
-    const HELP: &str = "kafka-storage format takes --cluster-id and --config. It also takes --ignore-formatted, --release-version (3.3 and \
-                        later), --add-scram (3.5 and later), --feature (3.8 and later), and one of --standalone, \
-                        --initial-controllers, --no-initial-controllers (3.9 and later).";
+    const HELP: &str = "Use only --cluster-id, --config, --ignore-formatted, --release-version (3.3 and \
+        later), --add-scram (3.5 and later), --feature (3.8 and later), and one of --standalone, \
+        --initial-controllers, --no-initial-controllers (3.9 and later).";
     let text = word.as_str();
     let short = text.split_once('=').map_or(text, |(flag, _)| flag);
     let slice = Some(word.slice());
@@ -431,8 +431,8 @@ impl<'a> Command<'a> {
                 Kind::Quorum,
                 Some(entry),
                 message,
-                "Write id@host:port:directory-id for each controller, and use the same list on all of them. kafka-storage random-uuid \
-                 creates a directory id.",
+                "Give all controllers the same list of id@host:port:directory-id, with directory ids from \
+                 kafka-storage random-uuid.",
             ));
         }
         if let Some(standalone) = self.has(&STANDALONE) {

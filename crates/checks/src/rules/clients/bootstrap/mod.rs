@@ -151,8 +151,8 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     let finding = Finding::at(Code::KL801, first.asked, message).key(first.key);
 
     let mut finding = finding.label("no broker here answers").help(
-        "The client keeps trying to connect. Use the address of a listener that a broker advertises. If the client is meant for \
-         another cluster, ignore this finding.",
+        "The client keeps trying to connect. Use an address that a broker advertises, unless the client is \
+         meant for another cluster.",
     );
     for node in cx.members().filter(|n| n.is_broker()).take(4) {
         let setting = node.settings.get("advertised.listeners").or_else(|| node.settings.get("listeners"));
@@ -277,7 +277,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
             format!("{verb} the address of the broker's container: {address}.")
         }
         None if cx.cluster.nodes.is_empty() => format!(
-            "If Kafka runs there, set {}. Otherwise, use an address that the broker advertises.",
+            "Use an address that the broker advertises, or set {} if Kafka runs on the host.",
             cx.wording(at).host_network
         ),
         None => format!(
@@ -286,7 +286,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
         ),
     };
     Some(finding.help(format!(
-        "The program keeps trying to connect. `localhost` is right only for programs on the host, outside of containers. {advice}"
+        "In a container, `localhost` is not the host, so the program keeps trying to connect. {advice}"
     )))
 }
 

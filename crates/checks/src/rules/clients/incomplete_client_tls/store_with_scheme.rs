@@ -25,6 +25,7 @@ fn with_scheme(setting: &Setting) -> Option<Finding> {
     let message = format!("Kafka does not understand {scheme} in {}", setting.key());
     let finding = Finding::at(Code::KL809, value.range(0..scheme.len()), message)
     .label("taken as a part of the file's name")
-    .help("The client stops with \"Failed to load SSL keystore\" once it uses TLS. Write the plain path of a file. Kafka cannot read a store inside a jar.");
+    .help("The client stops with \"Failed to load SSL keystore\" once it uses TLS. Write the plain path of a \
+        file outside the jar.");
     Some(finding.severity(Severity::Warning).key(setting.key()))
 }

@@ -65,10 +65,10 @@ fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentia
         .related_value(connection.asked, "needs a login");
     let or_else = service
         .sibling(|other| other.takes_certificates)
-        .map_or_else(String::new, |ports| format!(" For a login with a certificate, use {ports}."));
+        .map_or_else(String::new, |ports| format!(", or log in with a certificate at {ports}"));
     Some(finding.help(format!(
-        "The provider closes every connection. Set the protocol of {name} to SASL_SSL, and its mechanism to \
-         {usual}.{or_else}"
+        "The provider closes every connection. Set the protocol of {name} to SASL_SSL and its mechanism to \
+         {usual}{or_else}."
     )))
 }
 

@@ -102,12 +102,12 @@ fn protocol(
         own.protocol.setting().is_some_and(|s| s.place().span().file != connection.asked.span().file);
     let switches = switches(cx, connection, is_in_file, &speaks, wanted).unwrap_or_default();
     Some(finding.help(format!(
-        "The broker cannot read the client's requests and closes each connection. Let {name} speak {wanted}{how}, or give it the address \
-         of a listener that speaks {speaks}.{switches}"
+        "The broker cannot read the client's requests and closes each connection. Let {name} speak \
+         {wanted}{how}{switches}, or use a listener that speaks {speaks}."
     )))
 }
 
-/// The settings with which a known program chooses its protocol, as a sentence.
+/// The settings with which a known program chooses its protocol, as a part of the advice.
 fn switches(
     cx: &OneCluster<'_>,
     connection: &Connection<'_>,
@@ -117,7 +117,7 @@ fn switches(
 ) -> Option<String> {
     let client = connection.client?;
     if speaks == "PLAINTEXT" && client.login.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User")) {
-        return Some(" sarama only logs in if Net.SASL.Enable is true.".to_owned());
+        return Some(" (sarama only logs in if Net.SASL.Enable is true)".to_owned());
     }
     let program = cx.model.neighbour_of(client.process?)?;
     let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
@@ -137,7 +137,7 @@ fn switches(
     };
     let names: Vec<String> =
         keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.base))).collect();
-    Some(format!(" Its protocol depends on {}.", join_names(&names)))
+    Some(format!(" with {}", join_names(&names)))
 }
 
 fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listener: &str) -> Option<Finding> {

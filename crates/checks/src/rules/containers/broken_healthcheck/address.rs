@@ -119,8 +119,7 @@ fn sent_to_host(
     let finding = Finding::at(Code::KL609, asked.place, message)
         .label("the listener for programs on the host")
         .related_value(own.entry, "nothing listens here in the container")
-        .help("The tool times out.")
-        .advise(checked.consequence())
+        .help(checked.consequence_of("The tool times out"))
         .advise("Connect to the listener that other containers use.");
     Some(finding)
 }
@@ -171,7 +170,7 @@ fn controller(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Op
     let message = format!("{checked} connects to the controller at port {port} as if it were a broker");
     let finding = Finding::at(Code::KL609, asked.place, message)
         .label("the listener for controllers")
-        .help(format!("A controller does not answer {tool}. {}", checked.consequence()))
+        .help(checked.consequence_of(&format!("A controller does not answer {tool}")))
         .advise(advice);
     Some(finding)
 }
@@ -245,7 +244,7 @@ pub(super) fn http(checked: &Checked<'_>, place: &Text, port: u16) -> Option<Fin
     let finding = Finding::at(Code::KL609, place.slice(), message)
         .label("the port of a Kafka listener")
         .related_value(answer.listener.entry, "this one")
-        .help(format!("Kafka closes the connection. {}", checked.consequence()))
+        .help(checked.consequence_of("Kafka closes the connection"))
         .advise(checked.open_port(Some(port)));
     Some(finding)
 }

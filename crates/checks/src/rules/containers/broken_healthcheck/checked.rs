@@ -38,6 +38,11 @@ impl Checked<'_> {
         terms(self.check.kind).fails
     }
 
+    /// The same sentence, after the cause.
+    pub(super) fn consequence_of(&self, cause: &str) -> String {
+        format!("{cause}, so {}", self.consequence().to_lowercase())
+    }
+
     pub(super) fn change(&self, change: ProbeChange) -> Advice {
         Advice::Probe(NewProbe { node: self.node.at, kind: self.check.kind, change })
     }

@@ -18,12 +18,12 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             "the health check of {name} connects to {host} for the REST API of Connect, but that is another container"
         );
         let finding = Finding::at(Code::KL609, host.slice(), message)
-                .label("not this container")
-                .related_text(&other.name, "this one")
-                .help(format!(
-                    "The image's own health check connects to this name, so {name} never becomes healthy. Other workers use it too. Set it \
-                     to {name}."
-                ));
+            .label("not this container")
+            .related_text(&other.name, "this one")
+            .help(format!(
+                "The image's own health check connects to this name, so {name} never becomes healthy. Set it \
+                 to {name}."
+            ));
         out.push(finding.key("healthcheck"));
     }
 }

@@ -66,16 +66,16 @@ fn shell_words(title: &dyn Display, program: &Text, arguments: &[Text]) -> Optio
 fn first_word(title: &dyn Display, command: &Text, next: &Text) -> Option<Finding> {
     let word = command.known().filter(|word| !word.trim().contains(' '))?;
     let then = if word.contains('=') {
-        "It always succeeds, whatever Kafka does."
+        "the check always succeeds, whatever Kafka does."
     } else {
-        "It does not check Kafka."
+        "this does not check Kafka."
     };
 
     let message = format!("{title} only runs `{word}`, without what follows");
     let finding = Finding::at(Code::KL609, command.slice(), message)
         .label("the whole command")
         .related_text(next, "not a part of the command")
-        .help(format!("CMD-SHELL takes one string, and further items are not part of the command. {then}"))
+        .help(format!("CMD-SHELL only runs its first string, so {then}"))
         .advise("Write the whole command as one string.");
     Some(finding)
 }

@@ -52,7 +52,7 @@ pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Op
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label(format!("inherits {name}"))
         .related_text(&value, "used by Kafka and by each tool")
-        .help(format!("The tool stops with {stops}. {}", checked.consequence()))
+        .help(checked.consequence_of(&format!("The tool stops with {stops}")))
         .advise(with_variable(checked, format!("{name}="), word));
     Some(finding)
 }

@@ -33,7 +33,7 @@ pub(super) fn too_short(
         None => Finding::new(Code::KL609, test.span, message("one second"))
             .label(format!("has one second, because {key} is not set")),
     };
-    let why = "Kafka's tools start a JVM, which takes a few seconds. A check that runs out of time fails.";
+    let why = "Kafka's tools need a few seconds to start a JVM, so the check can time out.";
     Some(finding.help(why).advise(checked.change(ProbeChange::Timeout(10))))
 }
 

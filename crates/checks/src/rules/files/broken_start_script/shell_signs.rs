@@ -56,7 +56,7 @@ fn in_unit(command: &Command) -> Option<Finding> {
         }
         _ => (
             "redirect this output",
-            "Remove the redirection. For a log file, set StandardOutput=append:/path/to/file.",
+            "Replace the redirection with the setting StandardOutput=append:/path/to/file.",
         ),
     };
     let message = format!("systemd does not {what}, because no shell reads the commands of a unit");

@@ -66,7 +66,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     // Old guides to large messages name it for consumers and brokers alike. `fetch.max.bytes` is something else on a broker.
     if key == "fetch.message.max.bytes" && owner.node.is_some() {
         let message = format!("Kafka has no setting {}; only consumers before 2.0 had it", shown(setting));
-        let help = "It has no effect. For large messages, brokers only need message.max.bytes, and producers max.request.size. Remove it.";
+        let help = "For large messages, brokers only need message.max.bytes, and producers max.request.size. \
+            Remove this setting.";
         return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
     }
     let Some(near) = near else {

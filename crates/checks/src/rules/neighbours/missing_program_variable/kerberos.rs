@@ -35,12 +35,13 @@ fn judge(logstash: &Neighbour, plugin: &Link<'_>) -> Option<Finding> {
         None => (
             protocol.place(),
             "the default mechanism is Kerberos",
-            " For a user and a password, set sasl_mechanism instead.",
+            ", or set sasl_mechanism to log in with a password",
         ),
     };
     let message = format!("{} logs in with Kerberos, but {NAME} is not set", logstash.title());
     let finding = Finding::at(Code::KL810, place, message).label(label).help(format!(
-        "The pipeline does not start, even if the JAAS file has a serviceName. Set {NAME}, usually to \"kafka\".{other}"
+        "The pipeline does not start, even if the JAAS file has a serviceName. Set {NAME}, usually to \
+         \"kafka\"{other}."
     ));
     Some(finding.severity(Severity::Warning).key(NAME))
 }

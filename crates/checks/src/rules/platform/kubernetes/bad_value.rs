@@ -24,7 +24,7 @@ fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
         Fault::InvalidPortName => (
             format!("{value} is not a valid port name"),
             "not valid",
-            "Use up to 15 lower-case letters, with single hyphens between words. It need not be the listener's name.",
+            "Use up to 15 lower-case letters, with single hyphens between words.",
         ),
         Fault::RepeatedPortName => {
             (format!("two ports are named {value}"), "second time", "Give each port its own name.")

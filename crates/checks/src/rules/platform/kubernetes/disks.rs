@@ -100,7 +100,7 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let finding = Finding::at(Code::KL308, disk.target.slice(), message)
         .label("the top of the disk")
         .severity(severity_on(cx, disk))
-        .help(format!("{} A new ext4 file system has this folder.", foreign_folder::HELP))
+        .help(foreign_folder::HELP)
         .advise(foreign_folder::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))
         .key("log.dirs");
     Some(finding)

@@ -71,8 +71,8 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
         .related(readiness, "the readiness probe")
         .related(service.span(), "a headless Service, which only publishes pods that are ready")
         .help(
-            "The node cannot find the controllers, so the probe never succeeds. Set `publishNotReadyAddresses: true` in the Service. A \
-             single node can also use localhost in controller.quorum.voters.",
+            "The node cannot find the controllers, so the probe never succeeds. Set \
+             `publishNotReadyAddresses: true` in the Service.",
         );
     Some(finding)
 }

@@ -9,9 +9,9 @@ pub(crate) fn advise(found: &mut Sink, model: &Model) {
             "Here the ids come from the numbers of the pods, so the ids of two StatefulSets overlap. Add an offset in the one that has no \
              data yet: $((100 + ${HOSTNAME##*-})) in its start script, or `ordinals: {start: 100}`.",
         ),
-        Code::KL114 => Some(
-            "Here the ids come from the numbers of the pods. The list needs one entry for each pod, with the id that the pod gets.",
-        ),
+        Code::KL114 => {
+            Some("Here the ids come from the numbers of the pods, so list each pod with the id that it gets.")
+        }
         _ => None,
     };
     // Bitnami's chart has values for that.

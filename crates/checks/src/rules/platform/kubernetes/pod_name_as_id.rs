@@ -35,7 +35,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         .or(known.map(|id| id.value.span()));
     let help = match pod.set {
         Some(_) => {
-            "Take the number of the pod instead: valueFrom.fieldRef.fieldPath: metadata.labels['apps.kubernetes.io/pod-index'], or ${HOSTNAME##*-} in a start script. The ids then start at 0, and so must those in the voter list."
+            "Use the pod's number, which starts at 0, here and in the voter list: \
+             valueFrom.fieldRef.fieldPath: metadata.labels['apps.kubernetes.io/pod-index']."
         }
         None => "Write a number.",
     };

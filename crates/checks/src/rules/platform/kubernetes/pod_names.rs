@@ -168,13 +168,13 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
     let message =
         format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
     let finding = Finding::at(Code::KL227, host, message)
-            .label("unknown in Kubernetes")
-            .severity(Severity::Warning)
-            .help(format!(
-                "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) called {name} that selects \
-                 these pods. If it is in a file elsewhere, check that file together with these."
-            ))
-            .key(setting.key());
+        .label("unknown in Kubernetes")
+        .severity(Severity::Warning)
+        .help(format!(
+            "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) \
+             called {name} that selects these pods, or, if it is in another file, check that file too."
+        ))
+        .key(setting.key());
     Some(finding)
 }
 

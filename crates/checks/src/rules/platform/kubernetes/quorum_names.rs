@@ -46,8 +46,8 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
         .label("no pod has this name")
         .related_text(&set.name, "gives the controllers their names")
         .help(format!(
-            "The nodes find no controller there (UnknownHostException). Write {right}, and so on for the \
-             other controllers. If these names are from other files, check those together with these."
+            "The nodes find no controller there (UnknownHostException). Write {right} and so on, unless \
+             these controllers are in other files."
         ));
     Some(finding)
 }

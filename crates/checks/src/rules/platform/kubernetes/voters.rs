@@ -78,12 +78,16 @@ fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Opt
     (is_renamed && !cx.model.is_in_doubt(list.node, Aspect::Names, None)).then_some(())?;
     (peers == service || !is_defined(cx, list.node, peers)).then_some(())?;
     let right = format!("{own}-{number}.{service}");
-    let finding = Finding::at(Code::KL119, voter.address.host, format!("{host} is unknown in Kubernetes: this pod is called {right}"))
-        .label("no pod has this name")
-        .related_text(&set.name, "gives the pods their names")
-        .help(format!(
-            "The voters never reach each other (UnknownHostException). Kustomize's namePrefix and nameSuffix do not change the names inside \
-             of a value. Write {right} in controller.quorum.voters, also for the other pods."
-        ));
+    let finding = Finding::at(
+        Code::KL119,
+        voter.address.host,
+        format!("{host} is unknown in Kubernetes: this pod is called {right}"),
+    )
+    .label("no pod has this name")
+    .related_text(&set.name, "gives the pods their names")
+    .help(format!(
+        "Kustomize's namePrefix and nameSuffix do not change values, so the voters never reach each other \
+         (UnknownHostException). Write {right} in controller.quorum.voters, also for the other pods."
+    ));
     Some(finding)
 }

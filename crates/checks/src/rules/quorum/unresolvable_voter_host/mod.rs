@@ -163,9 +163,7 @@ fn finding(
             "the quorum has no majority, or the brokers cannot reach their controller and shut down."
         }
         (false, true) => "whenever this voter is elected, a node with this list cannot reach the leader.",
-        (false, false) => {
-            "this voter is never reached. The others still form a majority, but tolerate fewer failures."
-        }
+        (false, false) => "the quorum lacks this voter and tolerates fewer failures.",
     };
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()

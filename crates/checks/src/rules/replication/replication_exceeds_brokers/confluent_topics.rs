@@ -68,7 +68,7 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
         .label(format!("{node} uses the default"))
         .severity(if stops { Severity::Warning } else { Severity::Info })
         .help(format!(
-            "Confluent Server cannot create {}. It logs INVALID_REPLICATION_FACTOR again and again{effect}. Set {} to {}.",
+            "Confluent Server cannot create {} (INVALID_REPLICATION_FACTOR){effect}. Set {} to {}.",
             join_names(&topics),
             join_names(&names),
             brokers.count

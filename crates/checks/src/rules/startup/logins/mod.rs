@@ -167,15 +167,14 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
     let message =
         format!("{node} has no {LOGIN} for {} on the listener {}", join_names(&mechanisms), channel.name);
     let key = channel.own_key(&format!("{}.{LOGIN}", first.mechanism.to_lowercase()));
-    let unless = match given {
-        Given::No => "",
-        _ => "The login can also be in the file that -Djava.security.auth.login.config=<file> names.",
+    let why = match given {
+        Given::No => "Kafka stops if a mechanism of a listener has no login.",
+        _ => "Kafka stops if a mechanism has no login in the settings or in a JAAS file.",
     };
     let mut finding = Finding::at(Code::KL702, channel.place, message)
         .label(format!("{key} is not set"))
-        .help("Kafka stops if a mechanism of a listener has no login.")
+        .help(why)
         .advise(advice(channel, missing, first))
-        .advise(unless)
         .key(key);
     for wanted in missing {
         finding = match wanted.by {
@@ -242,8 +241,8 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
         .label("Kafka refuses this")
         .related_value(channel.place, "the listener that needs it")
         .help(
-            "Kafka stops when it opens the listener. Write one login module, the word required, the options with their values in double \
-             quotes, and a semicolon at the end. Sections with a name and braces belong in a JAAS file, not in a setting.",
+            "Kafka stops when it opens the listener. Write only one login module, the word required, the \
+             options with their values in double quotes, and a semicolon.",
         )
         .key(setting.key());
     refusal(node, refusing, RefusedBy::Broker, finding)

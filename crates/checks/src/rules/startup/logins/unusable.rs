@@ -75,8 +75,7 @@ fn oauth(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
     Some(Lack {
         what: "makes Kafka create a token for itself, which it cannot".to_owned(),
         help: format!(
-            "If the login module has options, Kafka wants a token when it opens the listener. If only clients log in here, remove the options, \
-             or add unsecuredLoginStringClaim_sub=\"unused\". If the broker itself needs a token, set {handler}."
+            "Remove the options of the login module if only clients log in here, or else set {handler}."
         ),
         stops: VersionSet::all(),
     })

@@ -91,7 +91,7 @@ fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
     let finding = Finding::at(Code::KL505, value.slice(), message)
         .label("the topic is neither created nor changed")
         .effect(Effect::Misbehaves, None)
-        .help(form(def.ty, def.validator.get()));
+        .help(form(def.ty, def.validator.get(), None));
     Some(finding.key(key))
 }
 
@@ -199,13 +199,12 @@ fn judge(
         format!("the value `{shown}` of {key} {reason}")
     };
     let default = def.default.value().filter(|d| !d.is_empty());
-    let default = default.map_or_else(String::new, |d| format!(" The default is {d}."));
     let help = if has_exponent_from_helm(cx, slice) {
         "Helm prints a number from 1000000 up with an exponent, which Kafka refuses. Put it in quotes in the \
          values file."
             .to_owned()
     } else {
-        format!("{}{default}", form(def.ty, def.validator.get()))
+        form(def.ty, def.validator.get(), default)
     };
     let finding = Finding::at(Code::KL505, place, message).label("invalid value").help(help).key(key);
     Some((refusing, finding))
@@ -226,8 +225,8 @@ fn provider(node: &Node, setting: &Setting) -> Option<(VersionSet, Finding)> {
         .label("no such provider")
         .related_value(providers.place(), "enabled here")
         .help(
-            "Kafka loads every provider in config.providers when it starts, and stops if one does not exist. Correct the class name, or \
-             remove the provider from the list. EnvVarConfigProvider needs Kafka 3.5 or later.",
+            "Kafka loads every provider in config.providers when it starts, and stops if one does not exist. \
+             Correct the class name (EnvVarConfigProvider needs Kafka 3.5 or later), or remove the provider.",
         )
         .key(setting.key());
     Some((VersionSet::all().without(having), finding))
@@ -458,10 +457,11 @@ impl Instances {
 const COMPRESSIONS: [&str; 6] = ["uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"];
 
 /// A sentence that says which values Kafka accepts.
-fn form(ty: Type, validator: &str) -> String {
+fn form(ty: Type, validator: &str, default: Option<&str>) -> String {
+    let default = default.map_or_else(String::new, |d| format!(" (default: {d})"));
     let validator = validator.strip_prefix("(case insensitive) ").unwrap_or(validator);
     if validator.starts_with("[0.8.0, ") {
-        return "Use the name of a release that this Kafka knows, such as 3.9.".to_owned();
+        return format!("Use the name of a release that this Kafka knows, such as 3.9{default}.");
     }
     let (range, also) = match validator.strip_prefix('[').and_then(|v| v.split_once(']')) {
         Some((range, rest)) => (range, if rest.starts_with(" or ") { rest } else { "" }),
@@ -487,7 +487,7 @@ fn form(ty: Type, validator: &str) -> String {
         Type::String | Type::Password if range.is_empty() => "a value that is not empty".to_owned(),
         Type::String | Type::Password => format!("one of these: {range}"),
     };
-    format!("Kafka refuses this value. Use {wanted}.")
+    format!("Kafka refuses this value. Use {wanted}{default}.")
 }
 
 /// The releases whose `ConfigDef` refuses `value` for `key`, and why.

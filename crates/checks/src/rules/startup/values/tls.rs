@@ -93,13 +93,11 @@ fn is_no_algorithm(value: &str) -> bool {
 }
 
 fn identification(setting: &Setting) -> Finding {
-    invalid(setting, setting.place())
-        .severity(Severity::Error)
-        .help(format!(
-            "Every connection with TLS fails: Unknown identification algorithm. The only useful value is https. To accept any host name, \
-             leave the value empty: `{}=`.",
-            setting.key()
-        ))
+    invalid(setting, setting.place()).severity(Severity::Error).help(format!(
+        "Every connection with TLS fails: Unknown identification algorithm. Use https, or accept any host \
+         name with an empty value: `{}=`.",
+        setting.key()
+    ))
 }
 
 fn invalid(setting: &Setting, place: Slice<'_>) -> Finding {

@@ -25,7 +25,8 @@ fn unread(node: &Node) -> Option<Finding> {
     let message =
         format!("{KEY} has no effect, because the listener {name} of {} uses SASL_SSL", node.title());
     let help = format!(
-        "Clients log in without a certificate. To require one, set listener.name.{}.{KEY} to required. Each client and node that uses this listener then needs a key store.",
+        "Clients log in without a certificate. Give each client and node on this listener a key store, then \
+         set listener.name.{}.{KEY} to required.",
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)

@@ -197,10 +197,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
                 false => format!("{names} cannot write to the new volume at {target}, which belongs to root"),
             },
             "the image has no such folder",
-            format!(
-                "Docker gives a new volume to root if the image has no folder at its path, and this image runs Kafka as user {user}. It \
-                 stops with `AccessDeniedException`."
-            ),
+            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
         ),
         Kind::NewFolder => (
             format!("on Linux, {names} cannot write to {folder}, because Docker creates it for root"),
@@ -265,7 +262,7 @@ fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
             return Advice::keep_disk(fault.node, std::slice::from_ref(&fault.dir), fault.mount);
         }
         Kind::Volume => format!(
-            "Change its owner first, for example with a container that runs as root, mounts the volume and \
+            "Change the volume's owner first, for example with a container that runs as root, mounts it and \
              runs `chown {user} {target}`."
         ),
         Kind::Container => {

@@ -40,7 +40,7 @@ fn of_mode(release: &BitnamiRelease) -> Option<Finding> {
         Some(value) if is_on("kraft.enabled") && !is_migrating => (
             value,
             "ZooKeeper beside KRaft",
-            format!("For KRaft, remove this key. To keep a cluster with ZooKeeper, {for_zookeeper}"),
+            format!("Remove this key for KRaft, or, to keep ZooKeeper, {for_zookeeper}"),
         ),
         Some(value) if has("controller") && !is_migrating => {
             (value, "ZooKeeper with controllers", format!("For ZooKeeper, {for_zookeeper}"))

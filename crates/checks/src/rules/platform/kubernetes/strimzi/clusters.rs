@@ -216,13 +216,14 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
     let brokers = having(pools, "broker").filter(|brokers| *brokers > wanted)?;
     let message = format!("min.insync.replicas is {wanted}, but {FACTOR} is only 1 by default");
     let finding = Finding::at(Code::KL311, value.slice(), message)
-            .label("more than a new topic has")
-            .help(format!(
-                "New topics get a single copy unless they name their own factor. Up to Kafka 3.6, they reject writes with acks=all. Set {FACTOR} to {}.",
-                brokers.min(wanted + 1)
-            ))
-            .severity(Severity::Warning)
-            .key(FACTOR);
+        .label("more than a new topic has")
+        .help(format!(
+            "By default, new topics get a single copy, and up to Kafka 3.6 they reject writes with acks=all. \
+             Set {FACTOR} to {}.",
+            brokers.min(wanted + 1)
+        ))
+        .severity(Severity::Warning)
+        .key(FACTOR);
     Some(finding)
 }
 

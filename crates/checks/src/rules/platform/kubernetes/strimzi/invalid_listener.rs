@@ -73,7 +73,7 @@ fn in_name<'m>(name: &'m Text, before: &[StrimziListener]) -> Option<Fault<'m>> 
 fn in_port<'m>(listener: &'m StrimziListener, before: &[StrimziListener]) -> Option<Fault<'m>> {
     let port = listener.number;
     if port < 9092 || [9404, 9999].contains(&port) {
-        let advice = "Use a port from 9092 on. Strimzi keeps 9404 for metrics and 9999 for JMX.";
+        let advice = "Use a port from 9092 on, except 9404 and 9999.";
         return Some((&listener.port, format!("may not use port {port}"), advice.into()));
     }
     let is_taken = before.iter().any(|other| other.number == port);

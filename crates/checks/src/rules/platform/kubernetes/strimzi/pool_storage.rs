@@ -42,7 +42,7 @@ fn repeated_id(pool: &Pool) -> Option<Finding> {
     let message = format!("two volumes of the node pool {} have the id {}", pool.name, second.id?);
     let finding = Finding::at(Code::KL632, second.anchor.slice(), message)
         .label("already in use")
-        .help(format!("Both name the same claim. {FROZEN} Give the new volume its own id."))
+        .help(format!("{FROZEN} Give the new volume its own id."))
         .precaution("A volume that has data must keep its id.");
     Some(finding)
 }

@@ -88,8 +88,8 @@ fn lacks_kafka(release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
             first.name
         ),
         _ => format!(
-            "Upgrade Kafka with a release of Strimzi that supports both the old and the new version, or \
-             install one that supports {version}."
+            "Install a Strimzi that supports {version}, or upgrade Kafka with one that supports the old and \
+             the new version."
         ),
     };
 
@@ -97,7 +97,9 @@ fn lacks_kafka(release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
     let message = format!("Strimzi {} does not support Kafka {version}", release.name);
     let finding = Finding::at(Code::KL676, wanted.place.slice(), message)
         .label("not supported")
-        .help(format!("It neither creates nor changes the cluster. It runs Kafka {supported}. {advice}"))
+        .help(format!(
+            "It only runs Kafka {supported}, so it neither creates nor changes the cluster. {advice}"
+        ))
         .key("version");
     Some(finding)
 }
