@@ -15,7 +15,11 @@ pub(super) const TAB: usize = 4;
 
 /// Columns that `c` takes in a source line, where a control character is shown as a replacement character.
 pub(super) fn columns(c: char) -> usize {
-    if c == '\t' { TAB } else { c.width().filter(|_| !is_control(c)).unwrap_or(1) }
+    match c {
+        '\t' => TAB,
+        _ if c.is_ascii() || is_control(c) => 1,
+        _ => c.width().unwrap_or(1),
+    }
 }
 
 /// The lines of `text`, broken between words where `room` columns are not enough. A longer word gets its own line.

@@ -67,6 +67,7 @@ pub enum Subject {
 pub struct Guesses {
     all: Vec<Guess>,
     by_subject: HashMap<Subject, Vec<usize>>,
+    may_replace_text: bool,
     /// Empty until someone asks.
     texts: OnceLock<Vec<SortedText>>,
 }
@@ -91,6 +92,7 @@ impl Guesses {
         for subject in subjects {
             self.by_subject.entry(subject).or_default().push(self.all.len());
         }
+        self.may_replace_text |= matches!(guess.premise, Premise::AsWritten);
         self.all.push(guess);
         self.texts.take();
     }
@@ -98,6 +100,11 @@ impl Guesses {
     /// Those about exactly this subject.
     pub fn about(&self, subject: Subject) -> impl Iterator<Item = &Guess> {
         self.by_subject.get(&subject).into_iter().flatten().filter_map(|at| self.all.get(*at))
+    }
+
+    /// Is any of them that a text is used as it is written?
+    pub fn may_replace_text(&self) -> bool {
+        self.may_replace_text
     }
 
     /// Those about the file of a place, or about a text around it.

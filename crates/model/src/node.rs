@@ -29,6 +29,7 @@ use reading::properties::Properties;
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
+use reading::words::ends_with_any;
 
 /// What is known about a key of a node. This is the only way to look up a key.
 #[derive(Debug, Clone, Copy)]
@@ -404,7 +405,7 @@ impl Node {
             Some(entry) => {
                 entry.complete
                     && entry.pristine
-                    && !entry.rest.iter().any(|v| v.name.as_str().ends_with("_COMMAND"))
+                    && !entry.rest.iter().any(|v| ends_with_any(v.name.as_str(), &["_COMMAND"]))
             }
             // Without the image's entrypoint, a file has all settings.
             None => {

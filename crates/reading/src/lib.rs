@@ -30,4 +30,5 @@ pub mod source;
 pub mod state;
 pub mod text;
 pub mod toml;
+pub mod words;
 pub mod yaml;

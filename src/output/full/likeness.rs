@@ -96,8 +96,7 @@ impl Members<'_> {
             out.push(' ');
             let bare = word.trim_matches(['(', ')', ',', ';', ':', '.']);
             let bare = bare.strip_suffix("'s").unwrap_or(bare);
-            let Some((before, behind)) = word.split_once(bare).filter(|_| self.names.contains_key(bare))
-            else {
+            let Some((before, behind)) = self.names.get(bare).and_then(|_| word.split_once(bare)) else {
                 out.push_str(word);
                 continue;
             };

@@ -121,11 +121,7 @@ fn steps(complaints: &mut Complaints) {
     let cluster = Cluster::healthy().set("after", "num.io.threads=16").replace("state/topics", "3,2,1", "3");
     let cluster = cluster.replace("state/topics", "Isr: 1,2,3", "Isr: 1,2");
     let command = "changes --before before after --state state";
-    says(
-        &cluster.run("steps", command),
-        "While k2 (id 2) is down, writes to invoices fail",
-        complaints,
-    );
+    says(&cluster.run("steps", command), "While k2 (id 2) is down, writes to invoices fail", complaints);
     says(
         &cluster.run("steps", "show after --state state"),
         "consumer groups and topic invoices stop",

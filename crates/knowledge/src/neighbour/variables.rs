@@ -2,6 +2,7 @@
 //! [`crate::image::variable`].
 
 use super::{kafdrop, karapace};
+use reading::words::{contains_any, ends_with_any};
 
 /// How the variable of Spring Cloud Stream ends.
 const OF_BINDER: &str = "KAFKA_BINDER_BROKERS";
@@ -68,7 +69,7 @@ pub fn names_servers(name: &str) -> bool {
     }
     let plain = plain(name);
     // `KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS` is a server setting.
-    SERVERS.iter().any(|end| plain.ends_with(end)) && !plain.contains("QUORUM")
+    ends_with_any(&plain, &SERVERS) && !contains_any(&plain, &["QUORUM"])
 }
 
 /// Does what reads the variable or key `name` use port 9092 for an address without one?

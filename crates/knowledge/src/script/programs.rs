@@ -1,6 +1,7 @@
 //! The programs whose effect on files is known. Any other one may change any file.
 
 use reading::hash::HashSet;
+use reading::words::{contains_any, starts_with_any};
 use std::sync::LazyLock;
 
 type Names = LazyLock<HashSet<&'static str>>;
@@ -52,9 +53,8 @@ pub(super) fn is_harmless(name: &str) -> bool {
 
 /// Is it in Kafka's `bin`?
 pub(super) fn is_kafkas(name: &str) -> bool {
-    let is_own =
-        ["setup", "init", "entrypoint", "configure", "config.", "gen"].iter().any(|word| name.contains(word));
-    ["kafka-", "zookeeper-", "connect-"].iter().any(|start| name.starts_with(start)) && !is_own
+    starts_with_any(name, &["kafka-", "zookeeper-", "connect-"])
+        && !contains_any(name, &["setup", "init", "entrypoint", "configure", "config.", "gen"])
 }
 
 pub(super) fn only_changes_what_it_names(name: &str) -> bool {

@@ -7,6 +7,7 @@ use reading::container::Words;
 use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::Text;
+use reading::words::contains_any;
 
 /// Without all of them.
 pub fn without_prose(text: &Text) -> Text {
@@ -20,7 +21,7 @@ pub fn without_preamble(mut test: Words) -> Words {
 }
 
 fn without(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Text {
-    if !["echo ", "printf ", " #", "\n"].iter().any(|sign| text.as_str().contains(sign)) {
+    if !contains_any(text.as_str(), &["echo ", "printf ", " #", "\n"]) {
         return text.clone();
     }
 

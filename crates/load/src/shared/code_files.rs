@@ -1,5 +1,7 @@
 //! Which files hold the source code of a program.
 
+use reading::words::ends_with_any;
+
 /// How the names of files with code end.
 const CODE: [&str; 12] =
     [".py", ".js", ".mjs", ".cjs", ".ts", ".go", ".java", ".kt", ".cs", ".rb", ".php", ".rs"];
@@ -24,5 +26,5 @@ pub(crate) fn is_own(file: &str, folder: &str) -> bool {
 }
 
 pub(crate) fn is_code(name: &str) -> bool {
-    CODE.iter().any(|end| name.ends_with(end))
+    ends_with_any(name, &CODE)
 }

@@ -137,8 +137,8 @@ fn before_word<'n>(stem: &'n str, words: &[&str]) -> Option<&'n str> {
 
 /// Has the name a word for a backup, or a date?
 pub(crate) fn is_of_backup(name: &str) -> bool {
-    let is_backup = |word: &str| BACKUP.iter().any(|known| known.eq_ignore_ascii_case(letters(word)));
-    words(name).any(|word| is_backup(word) || is_date(word))
+    let is_backup = |word: &str| BACKUP.iter().any(|known| known.eq_ignore_ascii_case(word));
+    words(name).any(|word| is_backup(letters(word)) || is_date(word))
 }
 
 /// The words of a path that name a stage, a variant, a backup or a lesson. Files that differ in them are alternatives.

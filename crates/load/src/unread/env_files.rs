@@ -22,8 +22,10 @@ pub(super) fn find(
         .collect();
     // Each variable in the settings of a server, with the folder of the file that uses it and the one above.
     let mut used: HashSet<(String, String)> = HashSet::default();
-    for file in
-        users.into_iter().map(|file| reader.sources.file(file)).filter(|file| file.bytes().contains(&b'$'))
+    for file in users
+        .into_iter()
+        .map(|file| reader.sources.file(file))
+        .filter(|file| memchr::memchr(b'$', file.bytes()).is_some())
     {
         let folder = path::parent(file.name());
         for name in signs::lines(file.bytes()).flat_map(signs::Line::variables_for_server) {

@@ -6,6 +6,7 @@ use super::command_line::{CommandLine, is_program};
 use super::recognise::MAIN;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Files, Kind, Sources, path};
+use crate::words::{ends_with_any, starts_with_any};
 
 /// How much of these files is read in total.
 const MOST_BYTES: usize = 8 * 1024 * 1024;
@@ -49,7 +50,7 @@ pub(super) fn find(
         if is_inside {
             return;
         }
-        if may_hold_commands(path::file_name(name)) || name.contains(".github/") {
+        if !unset.is_empty() && (may_hold_commands(path::file_name(name)) || name.contains(".github/")) {
             found.given.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
         }
         let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
@@ -99,7 +100,7 @@ fn may_hold_commands(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     // Compose reads `.env` on its own.
     let is_sample = name != ".env" && name.split(['.', '-', '_']).any(|part| matches!(part, "env" | "envrc"));
-    is_sample || STARTS.iter().any(|s| name.starts_with(s)) || ENDS.iter().any(|e| name.ends_with(e))
+    is_sample || starts_with_any(&name, &STARTS) || ends_with_any(&name, &ENDS)
 }
 
 /// The files that a command in `folder` refers to. A command without `-f` uses those of the folder.

@@ -243,7 +243,9 @@ struct Word<'t> {
 }
 
 fn separates(c: char) -> bool {
-    c.is_whitespace() || "\"'`,;()[]{}<>|&=\\\u{feff}".contains(c)
+    c.is_whitespace()
+        || matches!(c, '"' | '\'' | '`' | ',' | ';' | '|' | '&' | '=' | '\\' | '\u{feff}')
+        || matches!(c, '(' | ')' | '[' | ']' | '{' | '}' | '<' | '>')
 }
 
 impl<'t> Word<'t> {

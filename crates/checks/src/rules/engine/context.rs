@@ -178,13 +178,23 @@ pub(crate) struct OneCluster<'m> {
     listed: Vec<Listed<'m>>,
     connections: Vec<Connection<'m>>,
     calls: [OnceCell<Vec<Call<'m>>>; 2],
+    /// For `lookups::object_storage`, which many rules ask.
+    pub(crate) replaces_replicas: OnceCell<bool>,
 }
 
 impl<'m> OneCluster<'m> {
     pub(crate) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
         let listed = voter_lists::listed(context.nodes(cluster));
         let connections = connections::of(context.model, cluster);
-        OneCluster { context, at, cluster, listed, connections, calls: Default::default() }
+        OneCluster {
+            context,
+            at,
+            cluster,
+            listed,
+            connections,
+            calls: Default::default(),
+            replaces_replicas: OnceCell::new(),
+        }
     }
 
     /// Its nodes that have a static voter list, with the list.

@@ -87,6 +87,11 @@ impl Guard<'_> {
 }
 
 fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
+    // Nearly no deployment has any.
+    if guard.cx.model.deployment_of(node.process).is_some_and(|own| own.doubts().next().is_none()) {
+        return None;
+    }
+
     let aspects = [Aspect::Count, Aspect::Settings, Aspect::Files, Aspect::Ports];
     let mut all = aspects.into_iter().flat_map(|about| guard.cx.model.doubts(node, about));
     all.find_map(|doubt| {
@@ -157,6 +162,10 @@ fn explain(end: &LooseEnd, thing: &str) -> Missing {
 /// A value that loading only takes to be final.
 fn guesses(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     let guesses = &Inferred::of(guard.cx.model).guesses;
+    if !guesses.may_replace_text() {
+        return None;
+    }
+
     for key in guard.reliance.keys {
         let Some(place) = node.settings.get(key).map(|setting| setting.value.span()) else { continue };
         if guesses.at(place).any(|guess| matches!(guess.premise, Premise::AsWritten))

@@ -8,7 +8,7 @@ const SWITCH: &str = "elasticstream.enable";
 
 /// Does the cluster keep one replica of each topic, whatever it is asked for?
 pub(crate) fn replaces_replicas(cx: &OneCluster<'_>) -> bool {
-    cx.members().any(|node| runs_automq(cx, node))
+    *cx.replaces_replicas.get_or_init(|| cx.members().any(|node| runs_automq(cx, node)))
 }
 
 fn runs_automq(cx: &Context<'_>, node: &Node) -> bool {

@@ -2,6 +2,7 @@
 
 use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
+use reading::words::ends_with_any;
 
 /// Does the start depend on something that is not in the configuration files: the content of key stores, a plugin, a SASL login?
 pub(crate) fn depends_on_more(node: &Node) -> bool {
@@ -9,10 +10,14 @@ pub(crate) fn depends_on_more(node: &Node) -> bool {
     let of_quorum = node.controller_names().map(|(_, names)| names).unwrap_or_default();
     let own = listeners.iter().flatten().flat_map(|(_, listeners)| listeners.names());
     let mut used = own.chain(of_quorum.iter().map(Slice::as_str));
+    let map = node.protocols();
     let needs_more = |name: &str| {
-        let map = node.protocols();
         let mapped = map.iter().flat_map(|(_, map)| map.iter()).find(|m| m.name.eq_ignore_ascii_case(name));
-        match mapped.map_or(name, |m| m.protocol.as_str()).to_ascii_uppercase().as_str() {
+        let protocol = mapped.map_or(name, |m| m.protocol.as_str());
+        if protocol == "PLAINTEXT" {
+            return false;
+        }
+        match protocol.to_ascii_uppercase().as_str() {
             "SASL_PLAINTEXT" => has_plain_login(node, name) != Some(true),
             protocol => protocol.ends_with("SSL"),
         }
@@ -39,6 +44,6 @@ fn has_plain_login(node: &Node, name: &str) -> Option<bool> {
 }
 
 fn is_plugin(setting: &Setting) -> bool {
-    let is_class = [".class", ".class.name", ".reporters"].iter().any(|end| setting.key().ends_with(end));
+    let is_class = ends_with_any(setting.key(), &[".class", ".class.name", ".reporters"]);
     is_class && !list::filled(setting.value.slice()).all(|name| catalog::class(name.as_str()).is_some())
 }

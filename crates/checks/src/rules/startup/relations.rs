@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 use super::values::unsound;
 use crate::rules::prelude::*;
 use knowledge::kafka::version::{Parts, Release};
+use reading::words::starts_with_any;
 
 /// A relation that must hold between the numbers of two keys.
 #[derive(Clone)]
@@ -121,17 +122,27 @@ static RELATIONS: LazyLock<Vec<Relation>> = LazyLock::new(|| {
     .concat()
 });
 
+/// The positions of the relations that compare a key.
+static BY_KEY: LazyLock<HashMap<&str, Vec<usize>>> = LazyLock::new(|| {
+    let mut by_key: HashMap<&str, Vec<usize>> = HashMap::default();
+    for (at, relation) in RELATIONS.iter().enumerate() {
+        by_key.entry(&relation.key).or_default().push(at);
+        by_key.entry(&relation.other).or_default().push(at);
+    }
+    by_key
+});
+
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.is_complete() {
         return;
     }
     // Most nodes set none or one of these keys, so look only at relations with a key that is set.
-    let keys: Vec<&str> = node.settings.iter().map(|s| s.key()).filter(|k| is_compared(k)).collect();
-    let relations = if keys.is_empty() { &[] } else { &RELATIONS[..] };
-    for relation in
-        relations.iter().filter(|r| keys.contains(&r.key.as_str()) || keys.contains(&r.other.as_str()))
-    {
+    let keys = node.settings.iter().map(Setting::key).filter(|key| may_be_compared(key));
+    let mut relations = Vec::from_iter(keys.filter_map(|key| BY_KEY.get(key)).flatten());
+    relations.order();
+    relations.dedup();
+    for relation in relations.into_iter().filter_map(|at| RELATIONS.get(*at)) {
         out.extend(judge(node, relation));
     }
     for bound in [retention, roll, jitter, acks, connections] {
@@ -140,11 +151,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// Whether `key` is in the table. The prefixes rule out most keys cheaply.
-fn is_compared(key: &str) -> bool {
+fn may_be_compared(key: &str) -> bool {
     const STARTS: [&str; 7] =
         ["group.", "queued.", "connection", "log.cleaner.", "replica.", "socket.request", "offsets."];
-    STARTS.iter().any(|start| key.starts_with(start))
-        && RELATIONS.iter().any(|r| r.key == key || r.other == key)
+    starts_with_any(key, &STARTS)
 }
 
 fn judge(node: &Node, relation: &Relation) -> Option<Finding> {

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 use reading::hash::HashMap;
 
 use super::{CHANGES_OF_PREFIXES, KEY_CHANGES, Scope, defs};
+use reading::words::starts_with_any;
 
 /// Facts about a key that the jars do not contain: a row of `catalog/key-changes.tsv`, which explains the
 /// columns.
@@ -63,8 +64,9 @@ pub fn key_changes(scope: Scope, key: &str) -> impl Iterator<Item = &'static Key
     let groups = || KEY_CHANGES.chunk_by(|a, b| a.key == b.key);
     let known = KNOWN.get_or_init(|| groups().filter_map(|all| Some((all.first()?.key, all))).collect());
     let own = known.get(key).copied().unwrap_or_default();
-    let of_prefix =
-        CHANGES_OF_PREFIXES.iter().find(|change| change.scope == scope && key.starts_with(change.key));
+    let of_prefix = CHANGES_OF_PREFIXES
+        .iter()
+        .find(|change| change.scope == scope && starts_with_any(key, &[change.key]));
     own.iter().filter(move |change| change.scope == scope).chain(of_prefix)
 }
 

@@ -11,6 +11,7 @@ use crate::script::{Command, LoopTest, Output, Script, Shell, Word};
 use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::{Slice, Text};
+use reading::words::contains_any;
 use std::ops::Range;
 
 /// The longest value of a variable that is expanded, in bytes.
@@ -422,7 +423,7 @@ impl State {
                     }
                 }
             }
-            _ if first.contains("]=") || first.contains("]+=") => {
+            _ if contains_any(first, &["]=", "]+="]) => {
                 names_in(first).take(1).for_each(|name| self.forget(name))
             }
             "printf" => {

@@ -3,6 +3,7 @@
 use super::reach::{Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use model::Platform;
 use model::folders::is_for_tests;
 use model::loose_end::{Cause, LooseEnd, Touch};
 use model::scripted::Scripted;
@@ -86,7 +87,11 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
         return;
     }
 
-    for file in reader.sources.ids().filter(|file| has_sign(reader.sources.file(*file).bytes())) {
+    // The commands of a compose file run in containers, too.
+    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
+    let compose_files: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+    let others = reader.sources.ids().filter(|file| !compose_files.contains(file));
+    for file in others.filter(|file| has_sign(reader.sources.file(*file).bytes())) {
         let name = reader.sources.name(file);
         if reader.in_containers.contains(&file) || is_for_tests(reader.names.below_root(name)) {
             continue;

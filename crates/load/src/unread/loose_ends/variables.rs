@@ -18,6 +18,11 @@ struct User<'m> {
 
 pub(super) fn notice(notes: &mut Notes<'_>) {
     let (reader, model) = (notes.reader, notes.model);
+    let setters = setters(reader, model);
+    if setters.is_empty() {
+        return;
+    }
+
     let mut users = users(model, &reader.sources);
     for (name, _) in &reader.options.compose.env {
         users.remove(name.as_str());
@@ -26,7 +31,7 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
         return;
     }
 
-    for file in setters(reader, model) {
+    for file in setters {
         let code = reader.code(file);
         for (name, value) in code.slice().split(b'\n').flat_map(assignments) {
             for user in users.get(name.as_str()).into_iter().flatten().take(MAX_NODES) {
