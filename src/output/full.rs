@@ -92,7 +92,7 @@ mod tests {
         let finding = report.diagnostics.remove(0);
         let alike = places.clone().fold(finding.clone(), |finding, place| finding.related(place, "here"));
         report.diagnostics = vec![alike];
-        assert!(render(&report, Format::Full).contains("many.properties:51:1 and 549 more\n"));
+        assert!(render(&report, Format::Full).contains("many.properties:6:1 and 594 more\n"));
 
         let different =
             places.fold(finding, |finding, place| finding.related(place, format!("at {}", place.start)));
@@ -123,7 +123,7 @@ error[KL130] cluster-id-mismatch: the ids differ
  2 | id=y
    :    - an id
    `----
-  note: the same at a.properties:3:4, a.properties:5:4
+  note: like the line above: a.properties:3:4, a.properties:5:4
         a.properties:1:4: used here through ID
         a.properties:4:4: an id
 ";

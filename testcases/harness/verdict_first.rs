@@ -125,7 +125,7 @@ fn odd_node(c: &mut Complaints) {
     ] {
         let report = lint(&compose(&changes));
         c.has(&run::render(&report, Format::Concise), &[message]);
-        c.has(&run::render(&report, Format::Full), &["9 more places"]);
+        c.has(&run::render(&report, Format::Full), &["like the line above: ", " and 5 more\n"]);
         let diagram = written(|out| output::picture::mermaid(&report, out));
         let marked: Vec<&str> =
             diagram.lines().filter(|line| line.contains("<b>") && line.contains(":::")).collect();
@@ -155,7 +155,7 @@ fn equal_connections(c: &mut Complaints) {
 /// A fault that twelve nodes share is listed once, and counted so.
 fn one_count(c: &mut Complaints) {
     let page = run::render(&lint(&compose(&[("b*", "KAFKA_NUM_IO_THREADS", "many")])), Format::Html);
-    c.has(&page, &["<p>Found 1 error in 12 places"]);
+    c.has(&page, &["<p>Found 1 error<"]);
     c.equal("listed errors", &1, &page.matches("<article class=\"error\"").count());
 }
 

@@ -31,7 +31,7 @@ pub(super) fn write(report: &Report, lines: &mut Lines) {
         lines.detail(&checks(&cluster.answers, lines));
     }
     if clusters.iter().any(|cluster| has_open_question(cluster)) {
-        lines.line("`kraftlint show` says what is not known, and why.");
+        lines.line("`kraftlint show` gives the reasons.");
     }
 }
 

@@ -17,8 +17,9 @@ use engine::diagnostic::{Diagnostic, HelpPart, Label};
 use engine::report::Report;
 use reading::source::Span;
 
-/// Places that one row lists, and rows of notes.
-const MOST_PLACES: usize = 50;
+/// The places with the same fault that are listed; those that only agree with another; and the rows of notes.
+const MOST_FAULTY: usize = 50;
+const MOST_AGREEING: usize = 5;
 const MOST_NOTES: usize = 12;
 /// Columns of the word before a row, such as `  help: `.
 const MARGIN: usize = 8;
@@ -98,7 +99,7 @@ impl<'v, 'r> Page<'v, 'r> {
     fn notes(&self, finding: &Diagnostic, places: &Places<'_>, names: &Names<'_>) -> Vec<String> {
         let mut notes = Vec::new();
         if !places.agreeing.is_empty() {
-            notes.push(format!("the same at {}", self.places(&places.agreeing)));
+            notes.push(format!("like the line above: {}", self.places(&places.agreeing)));
         }
         for (label, same) in places.notes.iter().take(MOST_NOTES) {
             let seen = self.seen(finding, label, names);
@@ -117,7 +118,7 @@ impl<'v, 'r> Page<'v, 'r> {
     }
 
     fn places(&self, places: &[Span]) -> String {
-        list(places.iter().map(|place| self.views.place(*place)), MOST_PLACES)
+        list(places.iter().map(|place| self.views.place(*place)), MOST_AGREEING)
     }
 
     /// `path:line:column: what is to be seen there`
@@ -149,7 +150,7 @@ impl<'v, 'r> Page<'v, 'r> {
                 _ => text,
             }
         };
-        list(fault.others.iter().map(other), MOST_PLACES)
+        list(fault.others.iter().map(other), MOST_FAULTY)
     }
 
     fn help(&self, fault: &Fault<'_>, names: &Names<'_>) -> Vec<String> {

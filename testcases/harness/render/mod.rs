@@ -131,7 +131,7 @@ fn values_files(c: &mut Complaints) {
         &output(&folder, &["show"]),
         &["values/kafka", "values-dev/kafka", "values-prod/kafka", "values-dev.yaml:2"],
     );
-    c.has(&output(&folder, &["graph"]), &["values-dev/kafka"]);
+    c.has(&output(&folder, &["graph"]), &["cluster values-dev - "]);
     edit(&folder, "values-prod.yaml", "8388608", "'8388608'");
     c.equal("exit code", &0, &run::run(&folder, &["--render"]).code);
     // All three have this fault.
@@ -313,7 +313,7 @@ fn before(c: &mut Complaints) {
     c.lacks(&news, &["KL505"]);
     c.has(
         &output(&new, &["changes", "--before", &old]),
-        &["values-dev/kafka", "message.max.bytes", "2097152", "1000000"],
+        &["Cluster values-dev: ", "message.max.bytes", "2097152", "1000000"],
     );
 }
 

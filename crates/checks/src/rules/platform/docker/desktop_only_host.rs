@@ -90,7 +90,8 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Finding> {
 }
 
 fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Finding> {
-    let start = value.as_str().find(HOST)?;
+    // `contains` is much quicker than `find`, and nearly no value has the name.
+    let start = Some(value.as_str()).filter(|value| value.contains(HOST))?.find(HOST)?;
     let process = cx.model.process(at)?;
     if process.instance.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
         return None;

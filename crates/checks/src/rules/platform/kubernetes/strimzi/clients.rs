@@ -34,8 +34,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A program in a pod of its own, whose protocol is known.
 pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
-    for connection in cx.connections() {
-        let Some((name, rest)) = connection.asked.as_str().split_once("-kafka-bootstrap") else { continue };
+    const SERVICE: &str = "-kafka-bootstrap";
+    for connection in cx.connections().iter().filter(|one| one.asked.as_str().contains(SERVICE)) {
+        let Some((name, rest)) = connection.asked.as_str().split_once(SERVICE) else { continue };
         let own = connection.credentials(cx.model, cx.cluster);
         let (Some(speaks), Some((_, port))) = (own.protocol.known(), rest.rsplit_once(':')) else { continue };
         let mut named = clusters(cx).filter(|cluster| cluster.is_at(connection.asked.as_str()));
