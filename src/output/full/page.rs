@@ -55,7 +55,7 @@ impl<'v, 'r> Page<'v, 'r> {
         let places = Places::of(finding, self.views.sources, |text| self.members.without_names(text));
 
         self.header(finding, names, out)?;
-        self.frames(finding, places.evidence, names, out)?;
+        self.frames(finding, &places, names, out)?;
         let notes = self.notes(finding, &places, names);
         self.beside("note", notes.iter().flat_map(|note| self.wrap(note)), out)?;
         self.beside("also", self.wrap(&self.others(fault, names)), out)?;
@@ -75,23 +75,18 @@ impl<'v, 'r> Page<'v, 'r> {
     fn frames(
         &self,
         finding: &Diagnostic,
-        evidence: Option<&Label>,
+        places: &Places<'_>,
         names: &Names<'_>,
         out: &mut dyn io::Write,
     ) -> io::Result<()> {
-        let mark = |label: &Label, is_wrong| Mark {
-            span: label.span,
-            text: about(finding, &label.message, names),
-            is_wrong,
-        };
-
         let mut marks = Vec::new();
-        if self.views.sources.is_whole_file(finding.primary.span) {
-            self.beside("file", self.wrap(&self.seen(finding, &finding.primary, names)), out)?;
-        } else {
-            marks.push(mark(&finding.primary, true));
+        for &(label, is_wrong) in &places.drawn {
+            if self.views.sources.is_whole_file(label.span) {
+                self.beside("file", self.wrap(&self.seen(finding, label, names)), out)?;
+            } else {
+                marks.push(Mark { span: label.span, text: about(finding, &label.message, names), is_wrong });
+            }
         }
-        marks.extend(evidence.map(|label| mark(label, false)));
         out.write_all(self.pen.draw(finding, &marks).as_bytes())
     }
 

@@ -9,11 +9,11 @@ use reading::source::{Sources, Span};
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 2000;
 
-/// The related labels of a finding.
+/// The labels of a finding.
 pub(super) struct Places<'d> {
-    /// The one that is drawn below the line to fix.
-    pub(super) evidence: Option<&'d Label>,
-    /// The places that say the same as the evidence.
+    /// The line to fix, then the one to compare it with; each with whether its value is wrong.
+    pub(super) drawn: Vec<(&'d Label, bool)>,
+    /// The places that say the same as the second.
     pub(super) agreeing: Vec<Span>,
     /// The others: each first label, with the places that say the same.
     pub(super) notes: Vec<(&'d Label, Vec<Span>)>,
@@ -44,9 +44,26 @@ impl<'d> Places<'d> {
             }
         }
 
-        let agreeing = if evidence.is_some() { groups.remove(0).1 } else { Vec::new() };
-        Places { evidence, agreeing, notes: groups }
+        let primary = &finding.primary;
+        let Some(evidence) = evidence else {
+            return Places { drawn: vec![(primary, true)], agreeing: Vec::new(), notes: groups };
+        };
+        let (_, agreeing) = groups.remove(0);
+
+        // A listener may show the fault, while the fix is in the protocol map. And several nodes may share a wrong value.
+        let is_fixed = is_changed_by_fix(finding, evidence);
+        let drawn = if is_fixed && !is_changed_by_fix(finding, primary) && agreeing.is_empty() {
+            vec![(evidence, true), (primary, false)]
+        } else {
+            vec![(primary, true), (evidence, is_fixed && value(evidence, sources) == value(primary, sources))]
+        };
+        Places { drawn, agreeing, notes: groups }
     }
+}
+
+fn is_changed_by_fix(finding: &Diagnostic, label: &Label) -> bool {
+    let mut edits = finding.fixes.iter().flat_map(|fix| &fix.edits);
+    edits.any(|edit| label.span.contains(edit.span) || edit.span.contains(label.span))
 }
 
 /// The best line to compare with: that of a node that is right, or else the first that does not only lead to a value.

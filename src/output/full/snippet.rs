@@ -27,7 +27,7 @@ const NARROWEST_LABEL: usize = 12;
 pub(super) struct Mark {
     pub(super) span: Span,
     pub(super) text: String,
-    /// It is the value to change, and not the evidence.
+    /// It is a value to change, and not only evidence.
     pub(super) is_wrong: bool,
 }
 
@@ -37,7 +37,7 @@ pub(super) struct Pen<'v, 'r> {
     evidence: Ink,
     views: &'v Views<'r>,
     width: usize,
-    gap: &'static str,
+    is_unicode: bool,
 }
 
 /// How one kind of mark looks.
@@ -63,11 +63,9 @@ impl Ink {
         };
         let signs = &mut theme.characters;
         (signs.underline, signs.underbar) = (underline, underline);
-        signs.ltop = match (options.unicode, is_wrong) {
-            (false, _) => '-',
-            (true, true) => signs.ltop,
-            (true, false) => signs.lcross,
-        };
+        if !options.unicode {
+            signs.ltop = '-';
+        }
         if options.color {
             let styles = &mut theme.styles;
             styles.highlights = vec![if is_wrong { styles.error } else { styles.error.blue() }.bold()];
@@ -80,7 +78,12 @@ impl Ink {
 impl<'v, 'r> Pen<'v, 'r> {
     pub(super) fn new(views: &'v Views<'r>, options: &Options, width: usize) -> Pen<'v, 'r> {
         let (wrong, evidence) = (Ink::new(options, true), Ink::new(options, false));
-        Pen { wrong, evidence, views, width, gap: if options.unicode { "…" } else { "..." } }
+        Pen { wrong, evidence, views, width, is_unicode: options.unicode }
+    }
+
+    /// What stands for the part of a line that is left out.
+    fn gap(&self) -> &'static str {
+        if self.is_unicode { "…" } else { "..." }
     }
 
     /// The lines of `marks` in their order, in one frame. They are places of `d`.
@@ -94,7 +97,10 @@ impl<'v, 'r> Pen<'v, 'r> {
         for on_line in marks.chunk_by(|a, b| line_of(a) == line_of(b)) {
             for (mark, snippet) in self.snippets(d, on_line, room) {
                 let (file, number) = line_of(mark);
-                let frame = self.frame(mark, snippet, room);
+                let mut frame = self.frame(mark, snippet, room);
+                if previous.is_some() && self.is_unicode {
+                    frame = frame.replacen('╭', "├", 1);
+                }
                 let pad = " ".repeat(gutter - digits(number));
                 let mut rows = frame.lines();
                 bottom = format!("{pad}{}\n", rows.next_back().unwrap_or_default());
@@ -120,7 +126,7 @@ impl<'v, 'r> Pen<'v, 'r> {
         let mut ranges = Vec::from_iter(marks.iter().map(|mark| first_line(view, mark.span)));
         ranges.order_by_key(|range| (range.start, range.end));
         let mut text = String::new();
-        let places = line::draw(view, d, view.shown_line(number, d), &ranges, room, self.gap, &mut text);
+        let places = line::draw(view, d, view.shown_line(number, d), &ranges, room, self.gap(), &mut text);
 
         let mut snippets = Vec::new();
         for mark in marks {
@@ -169,7 +175,7 @@ impl<'v, 'r> Pen<'v, 'r> {
         let view = self.views.get(d.primary.span.file)?;
         let range = first_line(view, d.primary.span);
         let mut out = String::new();
-        line::draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap, &mut out);
+        line::draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap(), &mut out);
         Some(out).filter(|_| !range.is_empty() && view.hidden(range, d).is_empty())
     }
 }
