@@ -181,7 +181,7 @@ fn unknown(c: &mut Complaints) {
 fn first_commit(c: &mut Complaints) {
     let ran = run::run(&files("first"), &["changes"]);
     c.equal("exit code", &0, &ran.code);
-    c.has(&ran.out, &[": new", "Added: prod/k1 (id 1)"]);
+    c.has(&ran.out, &[": new", "Added: k1 (id 1)"]);
 }
 
 fn mistakes(c: &mut Complaints) {

@@ -21,8 +21,8 @@ const NOT_UNDERSTOOD: &str = "Verdict: rolling restart, but not everything is kn
 fn on_disk(c: &mut Complaints) {
     let mut plan = plans_for("hosts-with-logins", c);
     plan("kafka.service", "-Xmx2g", "-Xmx4g", &[ROLL, "KAFKA_HEAP_OPTS", "-Xmx4g"]);
-    plan("limits.conf", "8G", "9G", &[ROLL, "Must restart: kafka1/server (id 1)\n", "limits.conf:2"]);
-    plan("default/kafka", "/var/log", "/srv/log", &[ROLL, "Must restart: kafka2/server (id 2)\n"]);
+    plan("limits.conf", "8G", "9G", &[ROLL, "Must restart: kafka1 (id 1)\n", "limits.conf:2"]);
+    plan("default/kafka", "/var/log", "/srv/log", &[ROLL, "Must restart: kafka2 (id 2)\n"]);
     plan("start.sh", "200000", "300000", &[ROLL, "start.sh:3"]);
     plan("log4j2.yaml", "WARN", "INFO", &[ROLL, "log4j2.yaml:2"]);
     plan("node.pem", "first", "second", &[ROLL, "certs/node.pem"]);

@@ -69,7 +69,7 @@ fn one_file_for_each_host(name: &str) -> PathBuf {
     let root = empty(name);
     for id in 1..=3 {
         let text = compose(id, "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093");
-        run::write(&root, &format!("compose.vm{id}.yml"), &text);
+        run::write(&root, format!("compose.vm{id}.yml"), &text);
     }
     root
 }
@@ -95,7 +95,7 @@ fn split(c: &mut Complaints) {
             .replace("services:\n  kafka:", &format!("  mq{id}:"))
             .replace(&format!("10.0.0.{id}"), &format!("mq{id}"))
     };
-    run::write(&root, "compose.yml", &format!("services:\n{}{}{}", service(1), service(2), service(3)));
+    run::write(&root, "compose.yml", format!("services:\n{}{}{}", service(1), service(2), service(3)));
 
     let ran = run::run(&root, &["."]);
     c.has(&ran.out, &["error[KL140]"]);
