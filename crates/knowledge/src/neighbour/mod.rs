@@ -589,7 +589,13 @@ fn dotted(name: &str) -> String {
 
 /// Does `key` agree with the start of the pattern? Most keys differ after a few letters.
 fn may_fit(pattern: &str, key: &str) -> bool {
-    pattern.bytes().zip(key.bytes()).find(|(a, b)| a != b || *a == b'*').is_none_or(|(a, _)| a == b'*')
+    let mut key = key.bytes();
+    for own in pattern.bytes().take_while(|byte| *byte != b'*') {
+        if key.next().is_some_and(|theirs| theirs != own) {
+            return false;
+        }
+    }
+    true
 }
 
 /// The part of `key` that the pattern covers up to its last `*`, with the dot behind it: `kafka.clusters.0.` for

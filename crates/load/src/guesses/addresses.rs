@@ -50,12 +50,23 @@ fn is_pod(model: &Model, client: &Client) -> bool {
 /// The files do not show DNS, so a full name that no node has may stand for all brokers.
 fn aliases(model: &Model, client: &Client, guesses: &mut Guesses) {
     for (_, servers) in client.bootstrap.iter().filter(|(_, servers)| servers.as_str().contains('.')) {
+        if names_only_brokers(model, servers.as_str()) {
+            continue;
+        }
+
         let mut hosts = grouping::servers(servers).into_iter().filter_map(|(host, _)| host);
         let Some(host) = hosts.find(|host| may_be_alias(model, host)) else { continue };
 
         let text = format!("This assumes that {host} is not an alias or a load balancer for the brokers.");
         guesses.add(Guess::new(Premise::Together, text), [Subject::Text(servers.place())]);
     }
+}
+
+/// Most lists do, which shows without parsing them.
+fn names_only_brokers(model: &Model, servers: &str) -> bool {
+    servers
+        .split(',')
+        .all(|one| one.rsplit_once(':').is_some_and(|(host, _)| !model.claimed(host).is_empty()))
 }
 
 fn may_be_alias(model: &Model, host: &str) -> bool {

@@ -88,6 +88,8 @@ pub(crate) fn clusters(
                 .map(|n| report::Node {
                     connections: routes.as_ref().map(|routes| routes.of_node(cluster, n)).unwrap_or_default(),
                     host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
+                    // `Cluster::lacks_nodes` asks for them.
+                    voters: (wanted > Detail::Names || !cluster.complete).then(|| voters(n)).flatten(),
                     ..node(sources, n, refused.get(&n.at).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
@@ -154,7 +156,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         versions: known(node.versions, early),
         roles: node.roles().map(knowledge::kafka::role::Roles::names),
         unknown_image: node.unknown_image,
-        voters: entries(node, VOTERS).or_else(|| node.lookup(VOTERS).is_unset().then(Vec::new)),
         ..report::Node::default()
     };
     if wanted == Detail::Names {
@@ -214,6 +215,10 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         settings: settings(node, wanted),
         ..named
     }
+}
+
+fn voters(node: &Node) -> Option<Vec<String>> {
+    entries(node, VOTERS).or_else(|| node.lookup(VOTERS).is_unset().then(Vec::new))
 }
 
 /// The entries of a list; `None` if it is not set, or a part is unknown.

@@ -10,7 +10,9 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
     let reader = notes.reader;
     for file in reader.sources.ids() {
         let source = reader.sources.file(file);
-        let is_template_of_cloud = || reader.mentions(file, &["AWS::EC2::", "AWS::AutoScaling::"]);
+        let is_template_of_cloud = || {
+            reader.mentions(file, &["AWS::"]) && reader.mentions(file, &["AWS::EC2::", "AWS::AutoScaling::"])
+        };
         let counts =
             notes.is_for_other_tool(file) || is_cloud_config(source.bytes()) || is_template_of_cloud();
         if !counts || !keys::has_sign(source.bytes()) {
