@@ -33,7 +33,7 @@ pub(super) fn without_nodes(reader: &mut Reader<'_>, found: &Found, servers: &Se
         if matches!(role, Role::Properties | Role::Yaml)
             && !with_nodes.contains(file)
             && let Some(Suspicion::Copy(original) | Suspicion::Backup(original)) =
-                servers::suspicion(reader, found, path)
+                servers::suspect_name(found, path)
             && !servers::is_declared(reader, found, path, *file)
         {
             reader.log.note(path, false, by_name(&original));

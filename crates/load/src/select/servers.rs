@@ -202,19 +202,23 @@ pub(super) fn is_declared(reader: &Reader<'_>, found: &Found, path: &str, file: 
     found.named.contains(&file) || of_clusters.any(|declared| declared == path)
 }
 
-pub(super) fn suspicion(reader: &Reader<'_>, found: &Found, file: &str) -> Option<Suspicion> {
-    if let Some(copy) = file_names::copy(file) {
-        let has_original = found.files.binary_search_by(|(other, _)| other.path.cmp(&copy.original)).is_ok();
-        let has_usual_extension = matches!(role_of(file), Some(Role::Properties | Role::Yaml));
-        let original = path::file_name(&copy.original).to_owned();
-        if copy.is_backup && (has_original || !has_usual_extension) {
-            return Some(Suspicion::Backup(original));
-        }
-        if has_original {
-            return Some(Suspicion::Copy(original));
-        }
-    }
+fn suspicion(reader: &Reader<'_>, found: &Found, file: &str) -> Option<Suspicion> {
+    suspect_name(found, file).or_else(|| suspect_folder(reader, file))
+}
 
+pub(super) fn suspect_name(found: &Found, file: &str) -> Option<Suspicion> {
+    let copy = file_names::copy(file)?;
+    let has_original = found.files.binary_search_by(|(other, _)| other.path.cmp(&copy.original)).is_ok();
+    let has_usual_extension = matches!(role_of(file), Some(Role::Properties | Role::Yaml));
+
+    let original = path::file_name(&copy.original).to_owned();
+    if copy.is_backup && (has_original || !has_usual_extension) {
+        return Some(Suspicion::Backup(original));
+    }
+    has_original.then_some(Suspicion::Copy(original))
+}
+
+fn suspect_folder(reader: &Reader<'_>, file: &str) -> Option<Suspicion> {
     let depth = reader.names.below_root(file).matches('/').count();
     let mut folders = path::folders_above(file).take(depth);
     let is_suspect =

@@ -60,21 +60,22 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
 }
 
 fn may_change_nodes(reader: &Reader<'_>, file: FileId) -> bool {
-    const TOOLS: [&str; 10] = [
-        ".properties",
-        "kubectl",
-        "oc ",
-        "helm ",
-        "kustomize ",
-        "k8s",
-        "scale",
-        "docker service",
-        "sed ",
-        "yq ",
-    ];
-    reader.mentions(file, &TOOLS)
-        && (reader.mentions(file, &["scale", "replicas", "patch", "edit", "set env", "sed "])
-            || keys::has_sign(reader.sources.file(file).bytes()))
+    const TOOLS: [&str; 8] =
+        [".properties", "kubectl", "helm ", "kustomize ", "k8s", "scale", "docker service", "yq "];
+    let text = reader.sources.file(file).bytes();
+    if has_command(text, "sed ") {
+        return true;
+    }
+    (reader.mentions(file, &TOOLS) || has_command(text, "oc "))
+        && (reader.mentions(file, &["scale", "replicas", "patch", "edit", "set env"]) || keys::has_sign(text))
+}
+
+/// `sed`, but not `used`.
+fn has_command(text: &[u8], start: &str) -> bool {
+    let follows_letter = |at: usize| text.get(at.wrapping_sub(1)).is_some_and(u8::is_ascii_alphabetic);
+    // In a quoted YAML string, a line may begin behind `\n`.
+    let follows_escape = |at: usize| text.get(at.wrapping_sub(2)) == Some(&b'\\');
+    memchr::memmem::find_iter(text, start).any(|at| !follows_letter(at) || follows_escape(at))
 }
 
 /// The steps of a pipeline, and the tasks of a playbook.

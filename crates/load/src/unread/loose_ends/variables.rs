@@ -18,8 +18,8 @@ struct User<'m> {
 
 pub(super) fn notice(notes: &mut Notes<'_>) {
     let (reader, model) = (notes.reader, notes.model);
-    let setters = setters(reader, model);
-    if setters.is_empty() {
+    let others = other_files(reader, model);
+    if others.is_empty() && model.unread.is_empty() {
         return;
     }
 
@@ -31,7 +31,7 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
         return;
     }
 
-    for file in setters {
+    for file in setters(reader, model, others) {
         let code = reader.code(file);
         for (name, value) in code.slice().split(b'\n').flat_map(assignments) {
             for user in users.get(name.as_str()).into_iter().flatten().take(MAX_NODES) {
@@ -114,12 +114,16 @@ fn values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Touch, &'m Text)> {
     all
 }
 
-/// The files whose variables may reach Compose, but were not used.
-fn setters(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
+/// Those that no deployment or container reads.
+fn other_files(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
     let mut used = model.files_of_deployments();
     used.extend(model.deployments.iter().flat_map(|deployment| &deployment.env_files));
     used.extend(reader.in_containers.iter().chain(&reader.sourced));
+    reader.sources.ids().filter(|file| !used.contains(file)).collect()
+}
 
+/// The files whose variables may reach Compose, but were not used.
+fn setters(reader: &Reader<'_>, model: &Model, others: Vec<FileId>) -> Vec<FileId> {
     let may_set = |file: &FileId| match role_of(reader.sources.name(*file)) {
         Some(Role::Script) => reader.says(*file, &["compose", "stack deploy", "export ", ".env"]),
         Some(Role::Yaml) => {
@@ -128,8 +132,7 @@ fn setters(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
         _ => is_for_direnv(reader.sources.name(*file)),
     };
     let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
-    let others = reader.sources.ids().filter(|file| !used.contains(file)).filter(may_set);
-    others.chain(env_files.map(|unread| unread.span.file)).collect()
+    others.into_iter().filter(may_set).chain(env_files.map(|unread| unread.span.file)).collect()
 }
 
 pub(super) fn is_for_direnv(file: &str) -> bool {
