@@ -30,6 +30,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_advertised_endpoint::check, &[KL225]),
     run(controller_without_host::check, &[KL228]),
     cluster(loopback_advertised_controller::check, &[KL229]),
+    founding(&crate::rules::founding::controller_port::CHECK, &[]),
     cluster(controller_port_not_exposed::check, &[KL240]),
     deployment(host_port_clash::check, &[KL242]),
     cluster(host_port_clash::on_machines, &[KL242]),

@@ -13,6 +13,8 @@ use crate::rules::engine::consequences;
 use crate::rules::engine::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::rules::engine::health::Health;
 use crate::rules::engine::revision::Revision;
+use crate::rules::founding::answers::Judgements;
+use crate::rules::founding::outcome::Founding;
 use crate::rules::lookups::brokers::Brokers;
 use crate::rules::state::catching_up;
 use crate::rules::state::view::OneState;
@@ -36,6 +38,7 @@ enum Sees {
     File(fn(&OneFile<'_>, &mut Sink)),
     Deployment(fn(&OneDeployment<'_>, &mut Sink)),
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
+    Founding(&'static Founding),
     Brokers(fn(&OneCluster<'_>, &Brokers<'_>, &mut Sink)),
     Clients(fn(&OneCluster<'_>, &mut Sink)),
     Node(fn(&OneNode<'_>, &mut Sink)),
@@ -72,6 +75,11 @@ pub(crate) const fn deployment(check: fn(&OneDeployment<'_>, &mut Sink), rules: 
 /// Sees one cluster at a time.
 pub(crate) const fn cluster(check: fn(&OneCluster<'_>, &mut Sink), rules: &'static [Code]) -> Check {
     Check { sees: Sees::Cluster(check), rules }
+}
+
+/// Like [`cluster`], for one of the six checks that also give an answer.
+pub(crate) const fn founding(check: &'static Founding, rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Founding(check), rules }
 }
 
 /// Like [`cluster`], for a check that needs the number of brokers. It does not run if that is unknown.
@@ -175,8 +183,15 @@ fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRe
     found
 }
 
+/// What the checks of one revision give.
+pub(crate) struct Searched {
+    pub(crate) found: Sink,
+    /// One for each cluster.
+    pub(crate) judgements: Vec<Judgements>,
+}
+
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
-pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Sink {
+pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Searched {
     let cx = Context::new(loaded, settings);
     let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
@@ -195,6 +210,7 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
             }
             Sees::Deployment(_)
             | Sees::Cluster(_)
+            | Sees::Founding(_)
             | Sees::Brokers(_)
             | Sees::Clients(_)
             | Sees::Node(_)
@@ -208,12 +224,18 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
         part.chunks(BATCH).flat_map(|batch| in_deployments(checks, &cx, batch)).collect()
     }));
     let clusters: Vec<_> = loaded.clusters.entries().collect();
-    found.extend(parallel::in_parts(&clusters, |part| {
+    let results = parallel::in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
-    }));
+    });
+    let mut judgements = Vec::new();
+    for (own, judged) in results {
+        found.extend(own);
+        judgements.push(judged);
+    }
+
     consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
-    found
+    Searched { found, judgements }
 }
 
 /// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.
@@ -234,15 +256,25 @@ fn in_deployments(
     found
 }
 
-fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &Cluster)]) -> Sink {
-    let mut all: Vec<_> =
-        clusters.iter().map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new())).collect();
+fn in_clusters(
+    checks: &[&[Check]],
+    cx: &Context<'_>,
+    clusters: &[(ClusterRef, &Cluster)],
+) -> Vec<(Sink, Judgements)> {
+    let mut all: Vec<_> = clusters
+        .iter()
+        .map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new(), Judgements::default()))
+        .collect();
     for check in checks.iter().copied().flatten() {
-        for (one, found) in &mut all {
+        for (one, found, judgements) in &mut all {
             match check.sees {
                 Sees::Cluster(_) if one.cluster.nodes.is_empty() => {}
                 Sees::Cluster(look) | Sees::Clients(look) => {
                     check.run(found, |out| look(one, out), |finding| finding.cluster = Some(one.at));
+                }
+                Sees::Founding(founding) => {
+                    let look = |out: &mut Sink| judgements.add(founding, one, out);
+                    check.run(found, look, |finding| finding.cluster = Some(one.at));
                 }
                 Sees::Brokers(look) => {
                     let Some(brokers) = Brokers::of(one) else { continue };
@@ -267,10 +299,15 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
             }
         }
     }
-    all.into_iter().flat_map(|(_, found)| found).collect()
+    all.into_iter().map(|(_, found, judgements)| (found, judgements)).collect()
 }
 
 impl Check {
+    pub(crate) fn as_founding(&self) -> Option<&'static Founding> {
+        let Sees::Founding(founding) = self.sees else { return None };
+        Some(founding)
+    }
+
     /// Lets the check `look`, and adds `whose` each finding is, which a check could forget. Makes sure in tests that the row names every
     /// rule that the check reports.
     fn run(&self, out: &mut Sink, look: impl FnOnce(&mut Sink), whose: impl Fn(&mut Finding)) {

@@ -32,6 +32,8 @@ pub(crate) struct Context<'m> {
     all_clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
+    pub(crate) loose_limits:
+        std::sync::OnceLock<HashMap<ClusterRef, crate::rules::founding::outcome::LooseLimits>>,
 }
 
 impl<'m> Context<'m> {
@@ -45,6 +47,7 @@ impl<'m> Context<'m> {
             all_clusters: clusters,
             cluster_of,
             mirrors: HashMap::default(),
+            loose_limits: std::sync::OnceLock::new(),
         };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx
@@ -177,7 +180,7 @@ pub(crate) struct OneCluster<'m> {
     pub(crate) cluster: &'m Cluster,
     listed: Vec<Listed<'m>>,
     connections: Vec<Connection<'m>>,
-    calls: [OnceCell<Vec<Call<'m>>>; 2],
+    calls: [Vec<Call<'m>>; 2],
     /// For `lookups::object_storage`, which many rules ask.
     pub(crate) replaces_replicas: OnceCell<bool>,
 }
@@ -192,7 +195,7 @@ impl<'m> OneCluster<'m> {
             cluster,
             listed,
             connections,
-            calls: Default::default(),
+            calls: [Side::Controllers, Side::Brokers].map(|side| calls::calls(context.nodes(cluster), side)),
             replaces_replicas: OnceCell::new(),
         }
     }
@@ -254,8 +257,7 @@ impl<'m> OneCluster<'m> {
     /// How its nodes connect to the controllers or to the brokers, as far as that is known.
     pub(crate) fn calls(&self, side: Side) -> &[Call<'m>] {
         let [controllers, brokers] = &self.calls;
-        let known = if side == Side::Controllers { controllers } else { brokers };
-        known.get_or_init(|| calls::calls(self.nodes(self.cluster), side))
+        if side == Side::Controllers { controllers } else { brokers }
     }
 
     /// May this subject differ from the files for one of its nodes? See [`Model::is_in_doubt`].

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::check::Searched;
 use super::context::Context;
 use super::deletions::{self, NewLines};
 use super::directives::Suppressions;
@@ -44,7 +45,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 
 /// The same, also with what the step from an earlier revision does to the clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
-    let mut found = check::search(&CHECKS, &loaded, settings);
+    let Searched { mut found, judgements } = check::search(&CHECKS, &loaded, settings);
     let mut clusters = clusters::clusters(&loaded, &found, settings.detail);
     let is_compared = before.is_some() || !settings.states.is_empty();
     if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
@@ -63,7 +64,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     let mut health = keep_causes(&mut found, &loaded);
     // A state may be old, so its findings hide no others.
     found.extend(check::search_states(&CHECKS, before, &cx, &loaded.clusters));
-    for (cluster, answers) in clusters.iter_mut().zip(answers::of(&cx, &loaded.clusters, &found, &suspected))
+    for (cluster, answers) in
+        clusters.iter_mut().zip(answers::of(&cx, &loaded.clusters, judgements, &found, &suspected))
     {
         cluster.doubts.retain(|doubt| !answers::settle(&answers.all, doubt));
         cluster.answers = answers.all;

@@ -8,7 +8,7 @@ use crate::rules::{
 };
 
 /// The table of checks, a part for each theme.
-pub(super) const CHECKS: [&[Check]; 23] = [
+pub(crate) const CHECKS: [&[Check]; 23] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,

@@ -1,6 +1,6 @@
 //! Whether the address in a voter list is one that its controller has.
 
-use super::proof::{Missing, Subject};
+use super::outcome::{Missing, Subject};
 use crate::rules::prelude::*;
 
 /// Are these two addresses of the same kind, but not the same? A name may stand for any IP address.

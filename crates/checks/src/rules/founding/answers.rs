@@ -1,43 +1,46 @@
-//! Puts findings and proofs together into six answers for each cluster.
+//! Puts findings and outcomes together into six answers for each cluster.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
-use super::proof::{Lack, LooseLimits, Missing, Proof, Proven, Reliance, Subject};
-use super::{
-    cluster_id, controller_listener, controller_port, guard, loose_limits, message_sizes, node_ids, voters,
-};
+use super::outcome::{Founding, Judgement, Lack, Missing, Outcome, Subject};
+use super::{guard, loose_limits};
 use crate::report::{Answer, FoundingCheck, Status};
+use crate::rules::engine::{check::Check, table};
 use crate::rules::files::partly_seen::reported::Reported;
 use crate::rules::prelude::*;
 use model::{Clusters, Doubt};
-use reading::parallel;
 
-struct Row {
-    check: FoundingCheck,
-    is_broken_by: fn(&Finding) -> bool,
-    prove: fn(&Subject<'_>) -> Proof,
-    relies_on: Reliance,
+const ANOTHER_FAULT: &str = "it depends on another fault";
+
+/// The six checks, in the order of their answers.
+static CHECKS: LazyLock<Vec<&Founding>> = LazyLock::new(|| {
+    let mut all = Vec::from_iter(table::CHECKS.into_iter().flatten().filter_map(Check::as_founding));
+    all.order_by_key(|founding| founding.check);
+    all
+});
+
+/// What the six checks have made of one cluster.
+#[derive(Default)]
+pub(crate) struct Judgements(Vec<(FoundingCheck, Judgement)>);
+
+impl Judgements {
+    /// Runs one check.
+    pub(crate) fn add<'m>(&mut self, founding: &Founding, one: &'m OneCluster<'m>, out: &mut Sink) {
+        let members = Vec::from_iter(one.members());
+        let Some(&first) = members.first() else { return };
+        let loose_limits = one.loose_limits.get_or_init(|| loose_limits::by_cluster(one));
+        let loose_limits = loose_limits.get(&one.at).copied().unwrap_or_default();
+        let subject = Subject { one, members, first, loose_limits };
+
+        let judgement = match (founding.judge)(&subject, out) {
+            Ok(Outcome::Broken) => Ok(Outcome::Broken),
+            Ok(outcome) => guard::pass(&subject, &founding.relies_on).map(|()| outcome),
+            Err(missing) => Err(missing),
+        };
+        self.0.push((founding.check, judgement));
+    }
 }
-
-macro_rules! row {
-    ($check:ident, $file:ident) => {
-        Row {
-            check: FoundingCheck::$check,
-            is_broken_by: $file::is_broken_by,
-            prove: $file::prove,
-            relies_on: $file::RELIES_ON,
-        }
-    };
-}
-
-const CHECKS: [Row; 6] = [
-    row!(NodeIds, node_ids),
-    row!(Voters, voters),
-    row!(ClusterId, cluster_id),
-    row!(ControllerPort, controller_port),
-    row!(MessageSizes, message_sizes),
-    row!(ControllerListener, controller_listener),
-];
 
 /// Does it report a fault that one of the six checks is about?
 pub(crate) fn is_founding(finding: &Finding) -> bool {
@@ -84,21 +87,14 @@ pub(crate) struct Answers {
 pub(crate) fn of(
     cx: &Context<'_>,
     clusters: &Clusters,
+    judgements: Vec<Judgements>,
     found: &[Finding],
     suspected: &Faults,
 ) -> Vec<Answers> {
-    let judge = Judge {
-        cx,
-        faults: Faults::among(cx, found),
-        suspected,
-        loose_limits: loose_limits::by_cluster(cx),
-        reported: Reported::among(cx, found),
-    };
+    let judge =
+        Judge { cx, faults: Faults::among(cx, found), suspected, reported: Reported::among(cx, found) };
 
-    let clusters = Vec::from_iter(clusters.entries());
-    parallel::in_parts(&clusters, |part| {
-        part.iter().map(|(at, cluster)| judge.cluster(*at, cluster)).collect()
-    })
+    clusters.entries().zip(judgements).map(|((at, cluster), own)| judge.cluster(at, cluster, own)).collect()
 }
 
 /// Has a check looked at the value behind this doubt, and found that it fits?
@@ -111,28 +107,24 @@ struct Judge<'m> {
     cx: &'m Context<'m>,
     faults: Faults,
     suspected: &'m Faults,
-    loose_limits: HashMap<ClusterRef, LooseLimits>,
     reported: Reported,
 }
 
 impl Judge<'_> {
-    fn cluster(&self, at: ClusterRef, cluster: &Cluster) -> Answers {
+    fn cluster(&self, at: ClusterRef, cluster: &Cluster, Judgements(mut judgements): Judgements) -> Answers {
         let mut answers = Answers::default();
-        let members = Vec::from_iter(self.cx.nodes(cluster));
-        let Some(&first) = members.first() else { return answers };
-        let loose_limits = self.loose_limits.get(&at).copied().unwrap_or_default();
-        let subject = Subject { context: self.cx, cluster, members, first, loose_limits };
+        let Some(first) = self.cx.nodes(cluster).next() else { return answers };
         let mut own_gaps = Reported::default();
 
-        for row in &CHECKS {
-            if let Some(faults) = self.faults.0.get(&(at, row.check)) {
-                answers.all.push(self.broken(row.check, faults));
+        judgements.order_by_key(|(check, _)| *check);
+        for (check, judgement) in judgements {
+            if let Some(faults) = self.faults.0.get(&(at, check)) {
+                answers.all.push(self.broken(check, faults));
                 continue;
             }
 
-            let proof = self.without_suspicion(at, row.check).and_then(|()| (row.prove)(&subject));
-            let proof = proof.and_then(|proven| guard::pass(&subject, &row.relies_on).map(|()| proven));
-            if let Err(missing) = &proof
+            let judgement = self.without_suspicion(at, check).and(judgement);
+            if let Err(missing) = &judgement
                 && missing.lack == Lack::ToSupply
                 && self.cx.settings_for(&gap(missing).node(first)).strict
                 && !self.reported.has(self.cx, missing.place)
@@ -141,9 +133,9 @@ impl Judge<'_> {
                 answers.gaps.push(gap(missing).node(first).cluster(at));
             }
 
-            let lacks_verdict = proof.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
+            let lacks_verdict = judgement.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
             let rules = if lacks_verdict { self.broken_rules(at) } else { Vec::new() };
-            answers.all.push(Answer { rules, ..self.answer(row.check, proof) });
+            answers.all.push(Answer { rules, ..self.answer(check, judgement) });
         }
         answers
     }
@@ -154,12 +146,12 @@ impl Judge<'_> {
     }
 
     fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {
-        // The proof of the voters finds out by itself whether one of them has no node.
+        // The check of the voters finds out by itself whether one of them has no node.
         let mut suspected = self.suspected.0.get(&(at, check)).into_iter().flatten();
         let Some((_, place)) = suspected.find(|(code, _)| *code != Code::KL118) else {
             return Ok(());
         };
-        Err(Missing::undecided("it depends on another fault".to_owned(), *place))
+        Err(Missing::undecided(ANOTHER_FAULT.to_owned(), *place))
     }
 
     fn broken(&self, check: FoundingCheck, faults: &[(Code, Span)]) -> Answer {
@@ -179,12 +171,13 @@ impl Judge<'_> {
         }
     }
 
-    fn answer(&self, check: FoundingCheck, proof: Proof) -> Answer {
+    fn answer(&self, check: FoundingCheck, judgement: Judgement) -> Answer {
         let plain =
             |status, reason| Answer { check, status, reason, help: None, span: None, rules: Vec::new() };
-        match proof {
-            Ok(Proven::Holds(compared)) => plain(Status::Holds, compared),
-            Ok(Proven::NotApplicable(why)) => plain(Status::NotApplicable, why),
+        match judgement {
+            Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
+            Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
+            Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
             Err(Missing { what, place, help, .. }) => Answer {
                 help: Some(help),
                 span: Some(self.cx.sources.origin(place)),

@@ -1,7 +1,8 @@
 //! All nodes have the same cluster id.
 
-use super::proof::{
-    Lack, Members, Missing, Proof, Proven, Reliance, SINGLE_NODE, Subject, USES_ZOOKEEPER, not_applicable,
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Lack, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
+    USES_ZOOKEEPER, does_not_apply,
 };
 use crate::rules::identity::cluster_ids::{comparable, effective, source};
 use crate::rules::platform::wording::supply;
@@ -10,10 +11,13 @@ use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use reading::jinja::StandIn;
 
 /// Many keep the id as a secret, so `--strict` does not ask for it.
-pub(super) const RELIES_ON: Reliance =
+const RELIES_ON: Reliance =
     Reliance { lack: Lack::BeyondFiles, ..Reliance::on(&["cluster.id"], Members::All) };
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::ClusterId, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     match finding.code {
         Code::KL130 | Code::KL131 | Code::KL132 | Code::KL133 => true,
         Code::KL134 => finding.has_key("cluster.id"),
@@ -31,15 +35,15 @@ enum Identity {
     Made(StandIn),
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
-    let Some(first) = cx.kraft_nodes().next() else { return not_applicable(USES_ZOOKEEPER) };
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
+    let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
     if cx.is_single_node() {
-        return not_applicable(SINGLE_NODE);
+        return does_not_apply(SINGLE_NODE);
     }
     if let Some(why) = supply::cluster_id(cx, first)
         && cx.members.iter().all(|node| has_same_maker(node, first))
     {
-        return not_applicable(why);
+        return does_not_apply(why);
     }
 
     let expected = given_to(cx, first)?;
@@ -54,7 +58,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
     }
     cx.all_nodes()?;
 
-    Ok(Proven::Holds(match shared {
+    Ok(Outcome::Holds(match shared {
         Identity::Value(_) => format!("every node has the id that {first} gets from {}", source(expected)),
         Identity::Source(..) | Identity::Made(_) => "all nodes take it from the same place".to_owned(),
     }))

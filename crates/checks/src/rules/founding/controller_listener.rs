@@ -1,7 +1,8 @@
 //! No broker uses a controller listener as its inter-broker listener.
 
-use super::proof::{
-    Members, Missing, Proof, Proven, ROLES, Reliance, Subject, USES_ZOOKEEPER, not_applicable,
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, ROLES, Reliance, Subject, USES_ZOOKEEPER,
+    does_not_apply,
 };
 use crate::rules::prelude::*;
 
@@ -9,18 +10,21 @@ const NAMES: &str = "controller.listener.names";
 const BY_NAME: &str = "inter.broker.listener.name";
 const BY_PROTOCOL: &str = "security.inter.broker.protocol";
 
-pub(super) const RELIES_ON: Reliance = Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any);
+const RELIES_ON: Reliance = Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any);
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::ControllerListener, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     matches!(finding.code, Code::KL210 | Code::KL216)
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
     if cx.uses_zookeeper() {
-        return not_applicable(USES_ZOOKEEPER);
+        return does_not_apply(USES_ZOOKEEPER);
     }
     if cx.operator_sets(&[NAMES, BY_NAME, BY_PROTOCOL]) {
-        return not_applicable("the operator chooses both listeners");
+        return does_not_apply("the operator chooses both listeners");
     }
 
     let mut compared = 0;
@@ -35,9 +39,9 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
     }
 
     if compared == 0 {
-        return not_applicable("no broker is in these files");
+        return does_not_apply("no broker is in these files");
     }
-    Ok(Proven::Holds(format!("it differs from the inter-broker listener on {}", count(compared, "node"))))
+    Ok(Outcome::Holds(format!("it differs from the inter-broker listener on {}", count(compared, "node"))))
 }
 
 fn compare(cx: &Subject<'_>, node: &Node) -> Result<(), Missing> {

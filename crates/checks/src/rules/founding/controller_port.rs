@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::addresses;
-use super::proof::{
-    Members, Missing, Proof, Proven, Reliance, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, not_applicable,
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SERVERS, Subject,
+    USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
 use crate::rules::lookups::quorum_addresses::{self, QuorumAddress};
 use crate::rules::platform::wording::supply;
@@ -15,10 +16,13 @@ use model::quorum::may_be_controller;
 
 const NAMES: &str = "controller.listener.names";
 
-pub(super) const RELIES_ON: Reliance =
+const RELIES_ON: Reliance =
     Reliance { port: Some(port), ..Reliance::on(&["listeners", NAMES, VOTERS, SERVERS], Members::Any) };
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::ControllerPort, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     match finding.code {
         Code::KL211 | Code::KL229 | Code::KL240 => true,
         Code::KL117 | Code::KL124 => finding.has_key("listeners"),
@@ -27,12 +31,12 @@ pub(super) fn is_broken_by(finding: &Finding) -> bool {
     }
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
     if cx.uses_zookeeper() {
-        return not_applicable(USES_ZOOKEEPER);
+        return does_not_apply(USES_ZOOKEEPER);
     }
     if cx.operator_sets(&["listeners", VOTERS, SERVERS]) {
-        return not_applicable("the operator opens it");
+        return does_not_apply("the operator opens it");
     }
 
     let controllers = Vec::from_iter(cx.kraft_nodes().filter(|node| may_be_controller(node)));
@@ -51,7 +55,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
     }
 
     let ports = Vec::from_iter(ports.iter().map(u16::to_string));
-    Ok(Proven::Holds(format!("each controller listens where the nodes look for it: {}", join_names(&ports))))
+    Ok(Outcome::Holds(format!("each controller listens where the nodes look for it: {}", join_names(&ports))))
 }
 
 /// A single node reaches itself, whatever is closed.

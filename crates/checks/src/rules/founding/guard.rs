@@ -4,7 +4,7 @@
 //! not used touches that, the answer is "not known".
 
 use super::loose_limits;
-use super::proof::{Members, Missing, Reliance, Subject};
+use super::outcome::{Members, Missing, Reliance, Subject};
 use crate::rules::platform::wording::supply;
 use crate::rules::platform::{barriers, reserved_keys};
 use crate::rules::prelude::*;

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::proof::{LooseLimits, Missing, Sizes, Subject};
+use super::outcome::{LooseLimits, Missing, Sizes, Subject};
 use crate::rules::prelude::*;
 use model::LooseLimit;
 use model::inferred::Inferred;

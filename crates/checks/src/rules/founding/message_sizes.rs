@@ -1,6 +1,9 @@
 //! All brokers have one limit, and they and the topics accept what producers may send.
 
-use super::proof::{Members, Missing, Proof, Proven, Reliance, Sizes, Subject, first_hole, not_applicable};
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, Sizes, Subject, does_not_apply,
+    first_hole,
+};
 use crate::rules::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, UNKNOWN, is_internal};
 use crate::rules::sizes::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
@@ -11,10 +14,13 @@ use reading::state::{Number, State};
 const WRITE_NUMBER: &str = "Write the number there, or give its variable a value.";
 const COMPARE: &str = "Make sure that it fits the limits of the producers. Then accept this gap.";
 
-pub(super) const RELIES_ON: Reliance =
+const RELIES_ON: Reliance =
     Reliance { sizes: Some(sizes), ..Reliance::on(&[MESSAGE_MAX_BYTES], Members::Any) };
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::MessageSizes, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     matches!(finding.code, Code::KL401 | Code::KL403 | Code::KL406 | Code::KL412)
 }
 
@@ -25,21 +31,21 @@ struct Request<'m> {
     place: Span,
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
     let brokers = brokers(cx);
     if brokers.is_empty() {
-        return not_applicable("no broker is in these files");
+        return does_not_apply("no broker is in these files");
     }
 
     let largest = largest_request(cx)?;
     let has_one_limit = cx.is_single_node() || cx.operator_sets(&[MESSAGE_MAX_BYTES]);
     if largest.is_none() && has_one_limit {
-        return not_applicable("no client is known to set a limit");
+        return does_not_apply("no client is known to set a limit");
     }
 
     let accepted = inherited_limit(cx, &brokers)?;
     let Some(largest) = largest else {
-        return not_applicable(&format!(
+        return does_not_apply(&format!(
             "no client is known to set a limit; brokers accept {accepted} bytes"
         ));
     };
@@ -68,7 +74,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         let what = format!("{} may send {bytes} bytes, but the saved state shows {value}", client.name);
         return Err(Missing::beyond_files(what, span, "Apply the files, and save the state again."));
     }
-    Ok(Proven::Holds(format!("producers send at most {bytes} bytes, and {accepted} are accepted")))
+    Ok(Outcome::Holds(format!("producers send at most {bytes} bytes, and {accepted} are accepted")))
 }
 
 fn brokers<'m>(cx: &Subject<'m>) -> Vec<&'m Node> {

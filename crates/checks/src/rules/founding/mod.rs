@@ -1,18 +1,17 @@
-//! The answers of the six founding checks.
+//! What the six founding checks share.
 //!
-//! A rule only speaks when it can prove a fault, so its silence proves nothing. Each check therefore has a
-//! file here that proves the opposite. It returns what it compared or what it lacks, and has no third way
-//! out. It also declares what it relies on, so that `guard` can ask about all that was not read. `answers`
-//! puts findings, proofs and the guard together.
+//! Each of them is a `Founding` in the folder of its rule. It compares its values once, and that gives its
+//! findings and its outcome. It also declares what it relies on, so that `guard` can ask about all that was
+//! not read. `answers` turns the outcomes into what the user sees.
 
 mod addresses;
 pub(super) mod answers;
-mod cluster_id;
-mod controller_listener;
-mod controller_port;
+pub(super) mod cluster_id;
+pub(super) mod controller_listener;
+pub(super) mod controller_port;
 mod guard;
-mod loose_limits;
-mod message_sizes;
-mod node_ids;
-mod proof;
-mod voters;
+pub(super) mod loose_limits;
+pub(super) mod message_sizes;
+pub(super) mod node_ids;
+pub(super) mod outcome;
+pub(super) mod voters;

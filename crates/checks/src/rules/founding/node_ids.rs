@@ -2,12 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use super::proof::{Members, Missing, Proof, Proven, Reliance, SINGLE_NODE, Subject, not_applicable};
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
+    does_not_apply,
+};
 use crate::rules::prelude::*;
 
-pub(super) const RELIES_ON: Reliance = Reliance::on(&["node.id", "broker.id"], Members::All);
+const RELIES_ON: Reliance = Reliance::on(&["node.id", "broker.id"], Members::All);
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::NodeIds, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     match finding.code {
         Code::KL101 | Code::KL102 | Code::KL103 | Code::KL115 | Code::KL608 | Code::KL851 => true,
         Code::KL940 => finding.has_key("node.id") || finding.has_key("broker.id"),
@@ -15,12 +21,12 @@ pub(super) fn is_broken_by(finding: &Finding) -> bool {
     }
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
     if cx.operator_sets(&["node.id", "broker.id"]) {
-        return not_applicable("the operator chooses the ids");
+        return does_not_apply("the operator chooses the ids");
     }
     if cx.is_single_node() {
-        return not_applicable(SINGLE_NODE);
+        return does_not_apply(SINGLE_NODE);
     }
 
     let mut owners: BTreeMap<i32, &Node> = BTreeMap::new();
@@ -34,12 +40,12 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         }
     }
     if owners.is_empty() {
-        return not_applicable("ZooKeeper chooses the ids");
+        return does_not_apply("ZooKeeper chooses the ids");
     }
     cx.all_nodes()?;
 
     let ids = Vec::from_iter(owners.keys().map(i32::to_string));
-    Ok(Proven::Holds(format!("each node has its own id: {}", join_names(&ids))))
+    Ok(Outcome::Holds(format!("each node has its own id: {}", join_names(&ids))))
 }
 
 fn gets_id_from_zookeeper(node: &Node) -> bool {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::addresses;
-use super::proof::{
-    Members, Missing, Proof, Proven, ROLES, Reliance, SERVERS, Subject, USES_ZOOKEEPER, VOTERS,
-    not_applicable,
+use super::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, ROLES, Reliance, SERVERS, Subject,
+    USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
 use crate::rules::lookups::voter_lists::leads_to;
 use crate::rules::prelude::*;
@@ -13,10 +13,12 @@ use knowledge::kafka::voter;
 use model::connections::{Peer, Route, Wanted};
 use model::quorum::is_meant_as_controller;
 
-pub(super) const RELIES_ON: Reliance =
-    Reliance::on(&[VOTERS, SERVERS, ROLES, "node.id"], Members::Controllers);
+const RELIES_ON: Reliance = Reliance::on(&[VOTERS, SERVERS, ROLES, "node.id"], Members::Controllers);
 
-pub(super) fn is_broken_by(finding: &Finding) -> bool {
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::Voters, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
     use Code::*;
     match finding.code {
         KL110 | KL111 | KL112 | KL113 | KL114 | KL116 | KL118 | KL119 | KL120 | KL122 | KL123 | KL124
@@ -27,10 +29,10 @@ pub(super) fn is_broken_by(finding: &Finding) -> bool {
     }
 }
 
-pub(super) fn prove(cx: &Subject<'_>) -> Proof {
-    let Some(first) = cx.kraft_nodes().next() else { return not_applicable(USES_ZOOKEEPER) };
+fn judge(cx: &Subject<'_>, _: &mut Sink) -> Judgement {
+    let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
     if cx.operator_sets(&[VOTERS, SERVERS]) {
-        return not_applicable("the operator writes the voters");
+        return does_not_apply("the operator writes the voters");
     }
 
     let expected = cx.quorum(first)?;
@@ -56,7 +58,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
     };
     cx.all_nodes()?;
     addresses::fit_voters(cx)?;
-    Ok(Proven::Holds(compared))
+    Ok(Outcome::Holds(compared))
 }
 
 /// Equal lists are of no use if the controllers have other ids.

@@ -11,6 +11,7 @@ mod stale_meta_properties;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
+    founding(&crate::rules::founding::cluster_id::CHECK, &[]),
     cluster(cluster_id_mismatch::check, &[KL130]),
     state(cluster_id_mismatch::running::check, &[KL130]),
     cluster(missing_cluster_id::check, &[KL131]),

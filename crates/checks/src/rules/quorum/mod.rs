@@ -25,6 +25,7 @@ mod voters_differ;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
+    founding(&crate::rules::founding::node_ids::CHECK, &[]),
     cluster(duplicate_node_id::check, &[KL101]),
     cluster(duplicate_voter_id::check, &[KL112]),
     cluster(duplicate_voter_address::check, &[KL136]),
@@ -32,6 +33,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(voters_differ::other_cluster::check, &[KL116]),
     cluster(voter_address_mismatch::check, &[KL117]),
     cluster(voter_address_mismatch::initial_controllers::check, &[KL117]),
+    founding(&crate::rules::founding::voters::CHECK, &[]),
     cluster(voter_without_node::check, &[KL118]),
     cluster(unresolvable_voter_host::check, &[KL119]),
     cluster(unresolvable_voter_host::misspelt::check, &[KL119]),

@@ -14,6 +14,7 @@ mod oversized_request_limit;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
+    founding(&crate::rules::founding::message_sizes::CHECK, &[]),
     cluster(message_size_mismatch::check, &[KL401]),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),

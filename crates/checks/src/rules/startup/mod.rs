@@ -29,6 +29,7 @@ pub(super) const CHECKS: &[Check] = &[
             KL223, KL224, KL230, KL231, KL234,
         ],
     ),
+    founding(&crate::rules::founding::controller_listener::CHECK, &[]),
     cluster_or_clients(values::check, &[KL202, KL505]),
     node(storage::check, &[KL301]),
     node(relations::check, &[KL404]),

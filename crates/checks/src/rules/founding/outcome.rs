@@ -2,50 +2,64 @@
 
 use std::ops::Deref;
 
+pub(crate) use crate::report::FoundingCheck;
 use crate::rules::lookups::quorum_addresses;
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use model::LooseLimit;
 use model::quorum::is_meant_as_controller;
 
-pub(super) type Proof = Result<Proven, Missing>;
+/// One of the six checks that every cluster gets an answer to.
+pub(crate) struct Founding {
+    pub(crate) check: FoundingCheck,
+    /// Compares the values, and reports those that contradict each other.
+    pub(crate) judge: fn(&Subject<'_>, &mut Sink) -> Judgement,
+    /// Its own findings, and those of other rules about the same values, such as an id that is not a number.
+    pub(crate) is_broken_by: fn(&Finding) -> bool,
+    pub(crate) relies_on: Reliance,
+}
 
-pub(super) enum Proven {
+/// The outcome of a check, or why it is not known.
+pub(crate) type Judgement = Result<Outcome, Missing>;
+
+pub(crate) enum Outcome {
     /// What was compared.
     Holds(String),
+    /// It has reported an error or a warning.
+    Broken,
     /// Why there is nothing to compare.
-    NotApplicable(String),
+    DoesNotApply(String),
 }
 
-pub(super) fn not_applicable(why: &str) -> Proof {
-    Ok(Proven::NotApplicable(why.to_owned()))
+pub(crate) fn does_not_apply(why: &str) -> Judgement {
+    Ok(Outcome::DoesNotApply(why.to_owned()))
 }
 
-pub(super) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
-pub(super) const SINGLE_NODE: &str = "there is only one node";
+pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
+pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
-/// What a proof relies on.
-pub(super) struct Reliance {
+/// What a check relies on.
+pub(crate) struct Reliance {
     /// The keys whose values it compares.
-    pub(super) keys: &'static [&'static str],
-    pub(super) members: Members,
+    pub(crate) keys: &'static [&'static str],
+    pub(crate) members: Members,
     /// The port that must be open, if there is one.
-    pub(super) port: Option<fn(&Subject<'_>) -> Option<u16>>,
+    pub(crate) port: Option<fn(&Subject<'_>) -> Option<u16>>,
     /// The sizes that every other limit must fit.
-    pub(super) sizes: Option<fn(&Subject<'_>) -> Sizes>,
+    pub(crate) sizes: Option<fn(&Subject<'_>) -> Sizes>,
     /// What kind of gap it is if one of these is touched.
-    pub(super) lack: Lack,
+    pub(crate) lack: Lack,
 }
 
 impl Reliance {
-    pub(super) const fn on(keys: &'static [&'static str], members: Members) -> Reliance {
+    pub(crate) const fn on(keys: &'static [&'static str], members: Members) -> Reliance {
         Reliance { keys, members, port: None, sizes: None, lack: Lack::ToSupply }
     }
 }
 
 /// The nodes of which no further copies may run.
 #[derive(Clone, Copy)]
-pub(super) enum Members {
+pub(crate) enum Members {
     /// Their number does not matter.
     Any,
     Controllers,
@@ -53,30 +67,30 @@ pub(super) enum Members {
 }
 
 /// What is known about the sizes of a cluster's messages.
-pub(super) struct Sizes {
+pub(crate) struct Sizes {
     /// The most that a producer sends, if there is one.
-    pub(super) sent: Option<i64>,
+    pub(crate) sent: Option<i64>,
     /// The least that a broker or topic accepts, if there is a broker.
-    pub(super) accepted: Option<Result<i64, Missing>>,
+    pub(crate) accepted: Option<Result<i64, Missing>>,
 }
 
 /// Of the limits that belong to no cluster: the largest of a producer, and the smallest of a topic or broker.
 #[derive(Clone, Copy, Default)]
-pub(super) struct LooseLimits {
-    pub(super) sent: Option<LooseLimit>,
-    pub(super) accepted: Option<LooseLimit>,
+pub(crate) struct LooseLimits {
+    pub(crate) sent: Option<LooseLimit>,
+    pub(crate) accepted: Option<LooseLimit>,
 }
 
 /// What keeps a check from an answer.
-pub(super) struct Missing {
-    pub(super) what: String,
-    pub(super) place: Span,
-    pub(super) help: &'static str,
-    pub(super) lack: Lack,
+pub(crate) struct Missing {
+    pub(crate) what: String,
+    pub(crate) place: Span,
+    pub(crate) help: &'static str,
+    pub(crate) lack: Lack,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Lack {
+pub(crate) enum Lack {
     /// The owner can put it into the files or accept the gap, so `--strict` asks for that.
     ToSupply,
     BeyondFiles,
@@ -85,15 +99,15 @@ pub(super) enum Lack {
 }
 
 impl Missing {
-    pub(super) fn to_supply(what: String, place: Span, help: &'static str) -> Missing {
+    pub(crate) fn to_supply(what: String, place: Span, help: &'static str) -> Missing {
         Missing { what, place, help, lack: Lack::ToSupply }
     }
 
-    pub(super) fn beyond_files(what: String, place: Span, help: &'static str) -> Missing {
+    pub(crate) fn beyond_files(what: String, place: Span, help: &'static str) -> Missing {
         Missing { what, place, help, lack: Lack::BeyondFiles }
     }
 
-    pub(super) fn undecided(what: String, place: Span) -> Missing {
+    pub(crate) fn undecided(what: String, place: Span) -> Missing {
         Missing {
             what,
             place,
@@ -104,29 +118,28 @@ impl Missing {
 }
 
 /// The cluster that a check answers for.
-pub(super) struct Subject<'m> {
-    pub(super) context: &'m Context<'m>,
-    pub(super) cluster: &'m Cluster,
-    pub(super) members: Vec<&'m Node>,
-    pub(super) first: &'m Node,
-    pub(super) loose_limits: LooseLimits,
+pub(crate) struct Subject<'m> {
+    pub(crate) one: &'m OneCluster<'m>,
+    pub(crate) members: Vec<&'m Node>,
+    pub(crate) first: &'m Node,
+    pub(crate) loose_limits: LooseLimits,
 }
 
 impl<'m> Subject<'m> {
-    pub(super) fn kraft_nodes(&self) -> impl Iterator<Item = &'m Node> {
+    pub(crate) fn kraft_nodes(&self) -> impl Iterator<Item = &'m Node> {
         self.members.iter().copied().filter(|node| node.is_kraft())
     }
 
-    pub(super) fn uses_zookeeper(&self) -> bool {
+    pub(crate) fn uses_zookeeper(&self) -> bool {
         self.kraft_nodes().next().is_none()
     }
 
     /// Does an operator make the nodes, while the user overrides none of these keys?
-    pub(super) fn operator_sets(&self, keys: &[&str]) -> bool {
+    pub(crate) fn operator_sets(&self, keys: &[&str]) -> bool {
         self.members.iter().all(|node| keys.iter().all(|key| supply::is_left_to_operator(node, key)))
     }
 
-    pub(super) fn is_single_node(&self) -> bool {
+    pub(crate) fn is_single_node(&self) -> bool {
         let has_one_voter = self.first.voter_ids().is_some_and(|ids| ids.len() == 1);
         self.members.len() == 1
             && self.model.copies(self.first) == Some(1)
@@ -135,7 +148,7 @@ impl<'m> Subject<'m> {
     }
 
     /// Makes sure that no voter is missing from the files.
-    pub(super) fn all_nodes(&self) -> Result<(), Missing> {
+    pub(crate) fn all_nodes(&self) -> Result<(), Missing> {
         let Some(node) = self.kraft_nodes().next() else { return Ok(()) };
         if self.cluster.complete || self.cluster.declared {
             return Ok(());
@@ -156,13 +169,13 @@ impl<'m> Subject<'m> {
     }
 
     /// The voters of a node, or else its bootstrap servers.
-    pub(super) fn quorum(&self, node: &'m Node) -> Result<&'m Setting, Missing> {
+    pub(crate) fn quorum(&self, node: &'m Node) -> Result<&'m Setting, Missing> {
         let filled = |key| node.settings.get(key).filter(|setting| !setting.value.as_str().trim().is_empty());
         filled(VOTERS).or_else(|| filled(SERVERS)).ok_or_else(|| self.missing(node, VOTERS))
     }
 
     /// The value of a key, set or by default.
-    pub(super) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Missing> {
+    pub(crate) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Missing> {
         let lookup = node.lookup(key);
         match lookup.known() {
             Some(value) if lookup.set().is_some() || node.image_known => Ok(value),
@@ -171,7 +184,7 @@ impl<'m> Subject<'m> {
     }
 
     /// Says why a key has no value that can be compared.
-    pub(super) fn missing(&self, node: &Node, key: &str) -> Missing {
+    pub(crate) fn missing(&self, node: &Node, key: &str) -> Missing {
         if let Some(setting) = node.settings.get(key) {
             let Some(place) = first_hole(&setting.value) else {
                 return Missing::undecided(format!("{key} of {node} is not valid"), setting.value.span());
@@ -203,19 +216,19 @@ impl<'m> Subject<'m> {
     }
 }
 
-pub(super) const ROLES: &str = "process.roles";
-pub(super) const VOTERS: &str = "controller.quorum.voters";
-pub(super) const SERVERS: &str = "controller.quorum.bootstrap.servers";
+pub(crate) const ROLES: &str = "process.roles";
+pub(crate) const VOTERS: &str = "controller.quorum.voters";
+pub(crate) const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
-pub(super) fn first_hole(value: &Text) -> Option<Span> {
+pub(crate) fn first_hole(value: &Text) -> Option<Span> {
     let at = value.as_str().find(HOLE)?;
     Some(value.slice().range(at..at + HOLE.len_utf8()).span())
 }
 
 impl<'m> Deref for Subject<'m> {
-    type Target = Context<'m>;
+    type Target = OneCluster<'m>;
 
-    fn deref(&self) -> &Context<'m> {
-        self.context
+    fn deref(&self) -> &OneCluster<'m> {
+        self.one
     }
 }
