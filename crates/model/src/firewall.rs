@@ -3,6 +3,10 @@
 use std::net::Ipv4Addr;
 use std::ops::RangeInclusive;
 
+use crate::node::Node;
+use crate::scripted::Scripted;
+use crate::stack::Stack;
+use crate::{Model, machine};
 use reading::source::Span;
 
 /// The program that manages a firewall.
@@ -73,4 +77,62 @@ impl Firewall {
 /// rule is `Closed`, which is for all ports and callers.
 pub fn is_inactive(rule: &Rule) -> bool {
     rule.passage == Passage::Closed && (*rule.ports.start() > 0 || rule.callers.is_some())
+}
+
+/// A rule that keeps one node from a port of another, or may do so.
+#[derive(Debug, Clone, Copy)]
+pub struct Wall<'m> {
+    /// The rule that decides.
+    pub rule: &'m Rule,
+    /// The firewall that has it.
+    pub firewall: &'m Firewall,
+    /// The address of the node that connects, if it is known.
+    pub caller: Option<Ipv4Addr>,
+}
+
+impl Wall<'_> {
+    /// Do the files show that the connection fails?
+    pub fn is_certain(&self) -> bool {
+        self.rule.passage != Passage::Unknown
+    }
+}
+
+/// What stands in the way when `from` connects to `port` on the machine of `to`.
+pub fn between<'m>(model: &'m Model, from: &Node, to: &'m Node, port: u16) -> Option<Wall<'m>> {
+    let firewalls = around(model, to);
+    if firewalls.is_empty() || !is_remote(to, from) {
+        return None;
+    }
+
+    let caller = address_as_voter(from);
+    let walls = firewalls
+        .iter()
+        .filter_map(|firewall| Some(Wall { rule: firewall.rule(port, caller)?, firewall, caller }));
+    walls.filter(|wall| wall.rule.passage != Passage::Open).min_by_key(|wall| !wall.is_certain())
+}
+
+/// The firewalls that connections from other machines to this node must pass.
+pub fn around<'m>(model: &'m Model, node: &Node) -> &'m [Firewall] {
+    // Docker's rules for a published port come before those of the firewall.
+    if matches!(node.stack, Stack::Container | Stack::Unknown) {
+        return &[];
+    }
+    match (Scripted::of(model, node.at).firewalls.as_slice(), &node.host) {
+        ([], Some(host)) => model.firewalls.get(&host.machine).map(Vec::as_slice).unwrap_or_default(),
+        (of_scripts, _) => of_scripts,
+    }
+}
+
+fn is_remote(node: &Node, peer: &Node) -> bool {
+    match (&node.host, &peer.host) {
+        (Some(own), Some(other)) => own.machine != other.machine,
+        (None, None) => machine::differs(node, peer) || node.is_for_each_voter(),
+        _ => false,
+    }
+}
+
+/// The address at which a host is managed may be in another network, so only that in the voter list counts.
+fn address_as_voter(node: &Node) -> Option<Ipv4Addr> {
+    let (_, voters) = node.voters()?;
+    voters.get(node.id()?)?.host()?.parse().ok()
 }

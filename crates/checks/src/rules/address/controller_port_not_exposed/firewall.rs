@@ -1,122 +1,63 @@
 //! A firewall on the machine of a controller that keeps its peers out.
 
-use std::net::Ipv4Addr;
-
 use crate::rules::prelude::*;
-use model::firewall::{Firewall, Manager, Passage, Rule, is_inactive};
-use model::scripted::Scripted;
-use model::{machine, quorum};
+use model::firewall::{Manager, Passage, Wall, is_inactive};
 
-/// Further nodes are not looked at as callers.
-const MAX_CALLERS: usize = 16;
+pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+    let Wall { rule, firewall, caller } = wall;
+    let for_others = firewall.rule(port, None).filter(|rule| rule.passage == Passage::Open);
+    let callers = caller.zip(for_others).map_or_else(|| "its peers".to_owned(), |(one, _)| one.to_string());
+    let message = format!("the firewall of {node} does not let {callers} reach the controller port {port}");
+    let label = match rule.passage {
+        Passage::Denied => "blocks it",
+        _ if is_inactive(rule) => "needs --permanent, and a reload after it",
+        _ => "blocks all that no rule allows",
+    };
+    let advice = if node.host.as_ref().is_some_and(|host| host.place.is_some()) {
+        format!("Add this task: {}", task(port, wall))
+    } else {
+        format!("If this script sets up its host, add this command: {}", command(port, wall))
+    };
 
-/// A rule that keeps a peer from the controller port, or may do so.
-pub(crate) struct Barrier<'m> {
-    pub(crate) rule: &'m Rule,
-    node: &'m Node,
-    firewall: &'m Firewall,
-    /// The listener, or else the voter, that has the port.
-    place: Slice<'m>,
-    port: u16,
-    caller: Option<Ipv4Addr>,
+    Finding::new(Code::KL240, rule.place, message)
+        .severity(Severity::Warning)
+        .label(label)
+        .related_if(controller_port(node).map(|(_, place)| place), "the controller listener")
+        .help(format!(
+            "Nodes on other hosts cannot connect to this controller, and without a majority of \
+             controllers the cluster does not form. {advice}"
+        ))
+        .node(node)
+        .key("firewall")
 }
 
-impl<'m> Barrier<'m> {
-    pub(crate) fn before(cx: &Context<'m>, cluster: &'m Cluster, node: &'m Node) -> Option<Self> {
-        let of_scripts = Scripted::of(cx.model, node.at).firewalls.as_slice();
-        let firewalls = match of_scripts {
-            [] => cx.model.firewalls.get(&node.host.as_ref()?.machine)?,
-            _ => of_scripts,
-        };
-        // Docker's rules for a published port come before those of the firewall.
-        if !quorum::is_meant_as_controller(node) || matches!(node.stack, Stack::Container | Stack::Unknown) {
-            return None;
+fn command(port: u16, wall: Wall<'_>) -> String {
+    match wall.firewall.manager {
+        Manager::Ufw => {
+            let position = if wall.rule.passage == Passage::Denied { "prepend " } else { "" };
+            format!("ufw {position}allow from <network of the nodes> to any port {port} proto tcp")
         }
-        let (port, place) = controller_port(node)?;
-
-        let mut barriers = Vec::new();
-        for peer in cx.nodes(cluster).filter(|peer| is_remote(node, peer)).take(MAX_CALLERS) {
-            let caller = address_as_voter(peer);
-            for firewall in firewalls {
-                let rule = firewall.rule(port, caller).filter(|rule| rule.passage != Passage::Open);
-                barriers.extend(rule.map(|rule| Barrier { rule, node, firewall, place, port, caller }));
-            }
-        }
-        barriers.into_iter().min_by_key(|barrier| !barrier.is_certain())
-    }
-
-    pub(super) fn is_certain(&self) -> bool {
-        self.rule.passage != Passage::Unknown
-    }
-
-    pub(super) fn finding(&self) -> Finding {
-        let &Barrier { rule, node, firewall, place, port, caller } = self;
-        let for_others = firewall.rule(port, None).filter(|rule| rule.passage == Passage::Open);
-        let callers =
-            caller.zip(for_others).map_or_else(|| "its peers".to_owned(), |(one, _)| one.to_string());
-        let message =
-            format!("the firewall of {node} does not let {callers} reach the controller port {port}");
-        let label = match rule.passage {
-            Passage::Denied => "blocks it",
-            _ if is_inactive(rule) => "needs --permanent, and a reload after it",
-            _ => "blocks all that no rule allows",
-        };
-        let advice = if node.host.as_ref().is_some_and(|host| host.place.is_some()) {
-            format!("Add this task: {}", self.task())
-        } else {
-            format!("If this script sets up its host, add this command: {}", self.command())
-        };
-
-        Finding::new(Code::KL240, rule.place, message)
-            .severity(Severity::Warning)
-            .label(label)
-            .related_value(place, "the controller listener")
-            .help(format!(
-                "Nodes on other hosts cannot connect to this controller, and without a majority of \
-                 controllers the cluster does not form. {advice}"
-            ))
-            .node(node)
-            .key("firewall")
-    }
-
-    fn command(&self) -> String {
-        let port = self.port;
-        match self.firewall.manager {
-            Manager::Ufw => {
-                let position = if self.rule.passage == Passage::Denied { "prepend " } else { "" };
-                format!("ufw {position}allow from <network of the nodes> to any port {port} proto tcp")
-            }
-            Manager::Firewalld => format!(
-                "firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=<network of the nodes> \
-                 port port={port} protocol=tcp accept' && firewall-cmd --reload"
-            ),
-        }
-    }
-
-    fn task(&self) -> String {
-        let port = self.port;
-        match self.firewall.manager {
-            Manager::Ufw => {
-                let position = if self.rule.passage == Passage::Denied { ", insert: 1" } else { "" };
-                format!(
-                    "community.general.ufw: {{rule: allow, port: \"{port}\", proto: tcp, \
-                     src: <network of the nodes>{position}}}"
-                )
-            }
-            Manager::Firewalld => format!(
-                "ansible.posix.firewalld: {{rich_rule: \"rule family=ipv4 \
-                 source address=<network of the nodes> port port={port} protocol=tcp accept\", \
-                 state: enabled, permanent: true, immediate: true}}"
-            ),
-        }
+        Manager::Firewalld => format!(
+            "firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=<network of the nodes> \
+             port port={port} protocol=tcp accept' && firewall-cmd --reload"
+        ),
     }
 }
 
-fn is_remote(node: &Node, peer: &Node) -> bool {
-    match (&node.host, &peer.host) {
-        (Some(own), Some(other)) => own.machine != other.machine,
-        (None, None) => machine::differs(node, peer) || node.is_for_each_voter(),
-        _ => false,
+fn task(port: u16, wall: Wall<'_>) -> String {
+    match wall.firewall.manager {
+        Manager::Ufw => {
+            let position = if wall.rule.passage == Passage::Denied { ", insert: 1" } else { "" };
+            format!(
+                "community.general.ufw: {{rule: allow, port: \"{port}\", proto: tcp, \
+                 src: <network of the nodes>{position}}}"
+            )
+        }
+        Manager::Firewalld => format!(
+            "ansible.posix.firewalld: {{rich_rule: \"rule family=ipv4 \
+             source address=<network of the nodes> port port={port} protocol=tcp accept\", \
+             state: enabled, permanent: true, immediate: true}}"
+        ),
     }
 }
 
@@ -130,8 +71,32 @@ fn controller_port(node: &Node) -> Option<(u16, Slice<'_>)> {
     Some((voter.port()?, voter.entry))
 }
 
-/// The address at which a host is managed may be in another network, so only that in the voter list counts.
-fn address_as_voter(node: &Node) -> Option<Ipv4Addr> {
-    let (_, voters) = node.voters()?;
-    voters.get(node.id()?)?.host()?.parse().ok()
+/// A rule that keeps a peer from the controller port, or may do so.
+pub(crate) struct Barrier<'m> {
+    pub(crate) rule: &'m model::firewall::Rule,
+    node: &'m Node,
+    port: u16,
+    wall: Wall<'m>,
+}
+
+impl<'m> Barrier<'m> {
+    pub(crate) fn before(cx: &Context<'m>, cluster: &'m Cluster, node: &'m Node) -> Option<Self> {
+        if model::firewall::around(cx.model, node).is_empty() || !model::quorum::is_meant_as_controller(node)
+        {
+            return None;
+        }
+        let (port, _) = controller_port(node)?;
+
+        let walls = cx.nodes(cluster).filter_map(|peer| model::firewall::between(cx.model, peer, node, port));
+        let wall = walls.min_by_key(|wall| !wall.is_certain())?;
+        Some(Barrier { rule: wall.rule, node, port, wall })
+    }
+
+    pub(super) fn is_certain(&self) -> bool {
+        self.wall.is_certain()
+    }
+
+    pub(super) fn finding(&self) -> Finding {
+        finding(self.node, self.port, self.wall)
+    }
 }
