@@ -30,6 +30,7 @@ mod limits;
 mod logs;
 mod lsp;
 mod markers;
+mod node_verdicts;
 mod noise;
 mod order;
 mod page;
@@ -84,6 +85,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(ansible::trials());
     trials.extend(clients::trials());
     trials.extend(sample::of(clusters::trials()));
+    trials.extend(verdicts::trials());
     trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
@@ -93,7 +95,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());
     trials.extend(servers::trials());
-    trials.extend(verdicts::trials());
+    trials.extend(node_verdicts::trials());
     trials.extend(images::trials());
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());

@@ -1,56 +1,114 @@
-//! `starts` is unknown only if something outside the files decides.
+//! Random clusters with slips were booted on real Kafka (`oracle/kafka/boot/record-verdicts`). Where the files
+//! decide what became of a cluster, its `verdict` says the same, and is seldom `at-risk` or `unknown`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
 
 use libtest_mimic::Trial;
+use serde::Deserialize;
 use serde_json::Value;
 
-use super::{cli, run, trial};
+use super::view::text;
+use super::{Complaints, cli, recorded, run, trial};
 
-const SERVER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@localhost:9093\n\
-    controller.listener.names=QUORUM\nlisteners=APPS://localhost:9092,QUORUM://localhost:9093\ninter.broker.listener.name=APPS\n\
-    listener.security.protocol.map=QUORUM:PLAINTEXT,APPS:";
+const CAUTIOUS: [&str; 2] = ["at-risk", "unknown"];
+const MOST_CAUTIOUS: usize = 6;
+const FEWEST_DECIDED: usize = 50;
 
-const PLAIN: &str = "SASL_PLAINTEXT\nsasl.enabled.mechanisms=PLAIN\nsasl.mechanism.inter.broker.protocol=PLAIN\n\
-    listener.name.apps.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
-    username=\"a\" password=\"b\" user_a=\"b\";";
+/// A line of the recording.
+#[derive(Deserialize)]
+struct Drawn {
+    seed: u32,
+    slips: Vec<String>,
+    /// Why the files do not decide its fate. Empty if they do.
+    undecided: Vec<String>,
+    files: BTreeMap<String, String>,
+    fate: Fate,
+}
+
+#[derive(Debug, Deserialize)]
+struct Fate {
+    nodes: BTreeMap<String, String>,
+    leaders: Vec<String>,
+    followers: Vec<String>,
+    brokers: Vec<String>,
+    write: String,
+    group_read: String,
+}
+
+impl Fate {
+    fn verdict(&self) -> &'static str {
+        if self.leaders.len() != 1 || self.brokers.is_empty() {
+            return "fails";
+        }
+
+        for (node, state) in &self.nodes {
+            let has_joined =
+                self.leaders.contains(node) || self.followers.contains(node) || self.brokers.contains(node);
+            if state != "runs" || !has_joined {
+                return "partly";
+            }
+        }
+
+        if self.write == "works" && self.group_read == "works" { "forms" } else { "unusable" }
+    }
+}
 
 pub(super) fn trials() -> Vec<Trial> {
-    let server = |rest: &str| vec![("server.properties", format!("{SERVER}{rest}\n"))];
-    let client = |class: &str| {
-        vec![(
-            "consumer.properties",
-            format!("bootstrap.servers=10.0.0.1:9092\ngroup.id=a\nsasl.login.class={class}\n"),
-        )]
-    };
-    let container = |command: &str| {
-        let service = format!(
-            "image: shop/java:1, volumes: ['./server.properties:/c/server.properties'], command: {command}"
-        );
-        [server("PLAINTEXT"), vec![("compose.yml", format!("services:\n  bus: {{{service}}}\n"))]].concat()
-    };
-    let start = "sh -c 'kafka-storage.sh format -g -t q1Sh-9_ISia_zwGINzRvyQ -c /c/server.properties && kafka-server-start.sh /c/server.properties'";
-    let all = [
-        ("unused TLS", server("PLAINTEXT,OLD:SSL"), Some(true)),
-        ("used TLS", server("SSL\nssl.keystore.location=/a.jks\nssl.keystore.password=b"), None),
-        ("PLAIN", server(PLAIN), Some(true)),
-        (
-            "a login of a plugin",
-            server(&PLAIN.replace("org.apache.kafka.common.security.plain.Plain", "shop.Own")),
-            None,
-        ),
-        ("an unused class of Java", client("java.lang.String"), Some(true)),
-        ("an unused class of a plugin", client("shop.Login"), None),
-        ("a start command", container(start), Some(true)),
-        ("an unseen start script", container("/start-kafka.sh"), None),
-    ];
-    let one = |(name, files, starts): (&'static str, Vec<(&'static str, String)>, Option<bool>)| {
-        trial(format!("verdicts::{name}"), move |c| {
-            let folder = cli::empty(&format!("verdict of {name}"));
-            files.iter().for_each(|(path, text)| std::fs::write(folder.join(path), text).unwrap());
-            let out = run::run(&folder, &["--format", "json", "--kafka-version", "4.1.2"]).out;
-            let cluster = &serde_json::from_str::<Value>(&out).unwrap()["clusters"][0];
-            let subject = cluster["nodes"].get(0).unwrap_or(&cluster["clients"][0]);
-            c.equal("starts", &Some(&Value::from(starts)), &subject.get("starts"));
-        })
-    };
-    all.into_iter().map(one).collect()
+    vec![trial("verdicts::booted clusters", replay)]
+}
+
+/// One test, because the cautious verdicts are counted over all clusters.
+fn replay(complaints: &mut Complaints) {
+    let clusters = decided();
+    complaints.check(clusters.len() >= FEWEST_DECIDED, || format!("only {} clusters count", clusters.len()));
+
+    let mut cautious = Vec::new();
+    for cluster in &clusters {
+        let Drawn { seed, slips, fate, .. } = cluster;
+        let (said, truth) = (ask(cluster), fate.verdict());
+        let mismatch = format!("seed {seed}, {}: `{said}` instead of `{truth}`", slips.join(" and "));
+        if CAUTIOUS.contains(&said.as_str()) {
+            cautious.push(mismatch);
+        } else if said != truth {
+            complaints.add(format!("{mismatch}\n    {fate:?}"));
+        }
+    }
+
+    complaints.check(cautious.len() <= MOST_CAUTIOUS, || {
+        format!("more than {MOST_CAUTIOUS} verdicts are cautious:\n{}", cautious.join("\n"))
+    });
+}
+
+fn decided() -> Vec<Drawn> {
+    recorded::cases("verdicts")
+        .into_iter()
+        .map(|line| serde_json::from_value::<Drawn>(line).unwrap())
+        .filter(|cluster| cluster.undecided.is_empty())
+        .collect()
+}
+
+fn ask(cluster: &Drawn) -> String {
+    let folder = cli::empty(&format!("booted-{}", cluster.seed));
+    for (path, content) in &cluster.files {
+        run::write(&folder, path, content);
+    }
+
+    let mut said = verdicts(&folder, &["--isolated", "--format", "json"]);
+    // After some slips, only the user knows that the nodes belong together.
+    if said.len() > 1 {
+        said = verdicts(&folder, &["--isolated", "--format", "json", "--one-cluster"]);
+    }
+    said.join(", ")
+}
+
+/// The verdict of each cluster that has nodes.
+fn verdicts(folder: &Path, arguments: &[&str]) -> Vec<String> {
+    let report: Value = serde_json::from_str(&run::run(folder, arguments).out).unwrap();
+    let clusters = report["clusters"].as_array().unwrap();
+    clusters
+        .iter()
+        .filter(|cluster| !cluster["nodes"].as_array().unwrap().is_empty())
+        .map(|cluster| text(&cluster["verdict"]).to_owned())
+        .collect()
 }

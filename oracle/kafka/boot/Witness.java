@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The client that watches a plan being followed. It also formats storage, and serves many clusters, because a new JVM is expensive.
+ * The client that uses the drawn clusters. It also formats storage, and serves many clusters, because a new JVM is expensive.
  *
  * <p>Each line of standard input is a request, with tabs between its words: the arguments of {@code kafka-storage}, or an action, the
  * client's property file and the action's arguments. Each request makes one attempt, with new connections. Its answer is a line with the
@@ -83,7 +84,8 @@ public final class Witness {
             case "create" -> create();
             case "write" -> write(words[2]);
             case "in-sync" -> requireInSync(List.of(words).subList(2, words.length));
-            case "read" -> read();
+            case "read" -> read(false);
+            case "read-in-group" -> read(true);
             default -> throw new IllegalArgumentException(words[0]);
         }
     }
@@ -133,12 +135,22 @@ public final class Witness {
         }
     }
 
-    private void read() {
+    private void read(boolean inGroup) {
+        if (inGroup) {
+            // A new group does not wait for the member of an earlier attempt.
+            settings.put("group.id", UUID.randomUUID().toString());
+            settings.put("auto.offset.reset", "earliest");
+            settings.put("enable.auto.commit", false);
+        }
         settings.put("allow.auto.create.topics", false);
         settings.put("fetch.max.wait.ms", 50);
         var partitions = IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(TOPIC, number)).toList();
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(partitions);
+            if (inGroup) {
+                join(consumer);
+            } else {
+                consumer.assign(partitions);
+            }
             consumer.seekToBeginning(partitions);
             var ends = consumer.endOffsets(partitions);
             long deadline = System.currentTimeMillis() + ATTEMPT_MS;
@@ -148,6 +160,20 @@ public final class Witness {
                 }
                 consumer.poll(Duration.ofMillis(200)).forEach(message -> messages.add(message.key()));
             }
+            if (inGroup) {
+                consumer.commitSync();
+            }
+        }
+    }
+
+    private static void join(KafkaConsumer<?, ?> consumer) {
+        consumer.subscribe(List.of(TOPIC));
+        long deadline = System.currentTimeMillis() + ATTEMPT_MS;
+        while (consumer.assignment().isEmpty()) {
+            if (System.currentTimeMillis() > deadline) {
+                throw new IllegalStateException("the group got no partitions");
+            }
+            consumer.poll(Duration.ofMillis(200));
         }
     }
 }

@@ -19,6 +19,11 @@ SHAPES = {
 }
 
 
+def seed_range(text: str) -> range:
+    first, _, last = text.partition("-")
+    return range(int(first), int(last or first) + 1)
+
+
 def draw(seed: int) -> Drawn:
     random = Random(seed)
     before = cluster(random, RELEASES[seed % len(RELEASES)])

@@ -1,21 +1,24 @@
 """Starts the earlier files of a change, follows the steps of a plan, and notes what a client and the quorum go through."""
 
 import contextlib
+import pathlib
 import re
 import shlex
 import shutil
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from change import Files
+from installation import archive
 from logs import shorten, telling
 from machines import INSTALLED, SERVER, SMALL, Machines
 from rollout import machine_of, servers
 
 from plans import leader, witness
 from plans.design import BROKER, CONFIG, CONTROLLER
-from plans.recording import AFTER, BEFORE, Drawn, Run, Step
+from plans.draw import single_node
+from plans.recording import AFTER, BEFORE, Drawn, Run, Step, difference
 
 # Limits in seconds. Neither an election nor a busy machine must pass for an outage.
 START = 150
@@ -42,6 +45,15 @@ def retry(check: Check, seconds: int) -> str:
 def require(check: Check) -> None:
     if error := retry(check, PATIENCE):
         raise Fault(error)
+
+
+def settings_in(config: pathlib.Path) -> leader.Server:
+    return dict(re.findall(r"^([\w.]+)=(.*)", config.read_text(), re.MULTILINE))
+
+
+def format_arguments(unit: str, config: pathlib.Path) -> list[str]:
+    [command] = re.findall(r"kafka-storage\.sh (.*)", unit)
+    return [str(config) if word == CONFIG else word for word in shlex.split(command)]
 
 
 class Follower(Machines):
@@ -150,11 +162,8 @@ class Follower(Machines):
             unit = files[f"{machine}/kafka.service"]
             self.releases[machine] = INSTALLED.findall(unit)[0]
             config = self.write(path, files[path])
-            self.up[path] = dict(re.findall(r"^([\w.]+)=(.*)", config.read_text(), re.MULTILINE))
-
-            [command] = re.findall(r"kafka-storage\.sh (.*)", unit)
-            words = [str(config) if word == CONFIG else word for word in shlex.split(command)]
-            if error := self.ask(self.releases[machine], words).error:
+            self.up[path] = settings_in(config)
+            if error := self.ask(self.releases[machine], format_arguments(unit, config)).error:
                 raise Fault(f"{machine} cannot be formatted: {error}")
 
         for path in paths:
@@ -195,3 +204,12 @@ class Follower(Machines):
     def ask(self, release: str, words: list[str]) -> witness.Answer:
         answer = witness.ask(release, self.hosts, words)
         return witness.Answer(shorten(answer.error, self.root), answer.messages)
+
+
+def archive_classes(releases: Sequence[str], network: int) -> None:
+    """The first server of a release takes long to stop, which must not happen during a recording."""
+    for release in releases:
+        if not archive(release).exists():
+            design = single_node(release)
+            change = Drawn(0, release, [], client=design.client(), files=difference(design.files(), design.files()))
+            Follower(change, network).follow(Run("nothing", []))

@@ -1,0 +1,1 @@
+"""Random clusters with slips, and what becomes of them on real Kafka."""
