@@ -7,9 +7,11 @@ use std::io;
 
 use super::steps::{as_html, help_parts, how_to_accept};
 use super::summary::{noun, summary};
-use super::{Views, count, plain};
+use super::{Views, count, plain, verdict};
+use crate::names::ClusterNames;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
+use reading::sort::Order as _;
 
 /// Characters that a comment on GitHub may have ("Body is too long (maximum is 65536 characters)"). Bytes are counted, of
 /// which there are never fewer; the rest is for the line that says how many are left out.
@@ -24,12 +26,13 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
     let tail = inline(&summary(report).chars().take(LONGEST_SUMMARY).collect::<String>());
+    let verdicts = verdicts(report);
     if counts.is_empty() {
-        return writeln!(out, "**kraftlint**: {tail}");
+        return write!(out, "**kraftlint**: {tail}\n{verdicts}");
     }
     let accept = how_to_accept(&report.diagnostics).map(|how| format!("{}\n\n", inline(&how)));
     let tail = accept.unwrap_or_default() + &tail;
-    let mut text = format!("### kraftlint: {}\n", counts.join(", "));
+    let mut text = format!("### kraftlint: {}\n{verdicts}", counts.join(", "));
     let mut left_out = 0;
     for (severity, n) in sections {
         if n == 0 {
@@ -59,6 +62,27 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
         ));
     }
     writeln!(out, "{text}\n{tail}")
+}
+
+/// A paragraph for each of the clusters that fare worst.
+fn verdicts(report: &Report) -> String {
+    const MOST_CLUSTERS: usize = 8;
+    const LONGEST_SENTENCE: usize = 500;
+    let names = ClusterNames::new(report);
+    let mut clusters = Vec::from_iter(report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()));
+    clusters.order_by_key(|cluster| verdict::kind(cluster));
+
+    let mut text = String::new();
+    for cluster in clusters.iter().take(MOST_CLUSTERS) {
+        let sentence = verdict::sentence(cluster, names.get(&cluster.name));
+        let sentence: String = plain(&sentence).chars().take(LONGEST_SENTENCE).collect();
+        text.push_str(&format!("\n**{}**: {}\n", verdict::kind(cluster).name(), inline(&sentence)));
+    }
+    if clusters.len() > MOST_CLUSTERS {
+        let rest = count(clusters.len() - MOST_CLUSTERS, "more cluster");
+        text.push_str(&format!("\n`kraftlint show` has the verdict on {rest}.\n"));
+    }
+    text
 }
 
 /// One finding as a list item. It has no blank line, which would space out all items.

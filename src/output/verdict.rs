@@ -1,11 +1,12 @@
 //! What `show`, the HTML page and the picture say first about a cluster: whether it forms, and what may fail.
 
-use super::count;
+use super::summary::list;
+use super::{capital, count};
 use crate::members::Members;
 use crate::names::{ClusterNames, Names, UNNAMED};
 use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::{Code, Severity};
-use engine::report::{Cluster, Forms, Obstacle, Report, Tolerance};
+use engine::report::{Cluster, ClusterVerdict, Obstacle, Report, Tolerance};
 use engine::rules::join_names;
 use reading::sort::distinct;
 use std::collections::BTreeSet;
@@ -40,23 +41,49 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
     let (obstacles, names) = (formation.obstacles.as_slice(), Names::of(cluster));
     let others = errors.iter().filter(|code| obstacles.iter().all(|obstacle| obstacle.code != **code));
     let others: Vec<String> = others.map(|code| format!("{} {}", code.id(), code.name())).collect();
+    let verdict = ClusterVerdict::of(formation);
     let mut lines = Vec::new();
     if !others.is_empty() {
-        let but = if formation.forms == Forms::Yes { "But it has" } else { "It also has" };
+        let but = if verdict == ClusterVerdict::Forms { "But it has" } else { "It also has" };
         lines.push(format!("{but} errors: {}.", join_names(&others)));
     }
     // What is broken today survives no failure.
     if obstacles.is_empty() && others.is_empty() {
         lines.extend(cluster.tolerance.iter().flat_map(tolerance));
     }
-    let severity = match formation.forms {
-        Forms::No | Forms::NotFully => Some(Severity::Error),
-        _ if !obstacles.is_empty() || !others.is_empty() => Some(Severity::Warning),
-        Forms::Unknown => Some(Severity::Info),
-        Forms::Yes => None,
+    let severity = match verdict {
+        ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Some(Severity::Error),
+        ClusterVerdict::AtRisk => Some(Severity::Warning),
+        _ if !others.is_empty() => Some(Severity::Warning),
+        ClusterVerdict::Unknown => Some(Severity::Info),
+        ClusterVerdict::Forms => None,
     };
     let lines = Vec::from_iter(lines.iter().map(|line| names.in_answer(line).into_owned()));
     Some(Verdict { summary: names.in_answer(&formation.summary).into_owned(), severity, obstacles, lines })
+}
+
+/// `Cluster prod (vm1, vm2, vm3) does not form: no broker can join it.`
+pub(super) fn sentence(cluster: &Cluster, name: &str) -> String {
+    const MOST_NODES: usize = 8;
+    let names = Names::of(cluster);
+    let nodes = list(cluster.nodes.iter().map(|node| names.get(&node.name).to_owned()), MOST_NODES);
+    let title = match name {
+        UNNAMED => format!("the cluster of {nodes}"),
+        _ if cluster.nodes.iter().all(|node| node.name == name) => format!("the cluster of {name}"),
+        _ => format!("cluster {name} ({nodes})"),
+    };
+
+    let Some(formation) = &cluster.formation else { return capital(&title) };
+    let summary = names.in_answer(&formation.summary);
+    match summary.strip_prefix("This cluster") {
+        Some(rest) => capital(&title) + rest,
+        None => summary.replacen("this cluster", &title, 1),
+    }
+}
+
+/// The verdict in one word.
+pub(super) fn kind(cluster: &Cluster) -> ClusterVerdict {
+    cluster.formation.as_ref().map_or(ClusterVerdict::Unknown, ClusterVerdict::of)
 }
 
 /// `: vm1 and vm2`, the nodes that are at fault.

@@ -32,6 +32,7 @@ mod lsp;
 mod markers;
 mod node_verdicts;
 mod noise;
+mod one_answer;
 mod order;
 mod page;
 mod pages;
@@ -110,6 +111,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
     trials.extend(layouts::trials(&subjects));
+    trials.extend(one_answer::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
     trials.extend(noise::trials(&subjects));
     trials.extend(advice::trials(&subjects));

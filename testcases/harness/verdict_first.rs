@@ -90,7 +90,7 @@ fn broken(c: &mut Complaints) {
     c.has(&shown(&sound), &["\n  This cluster forms", "If 1 of 3 controllers fails, the quorum still works"]);
     for (change, verdict) in [
         (("c1", "CLUSTER_ID", OTHER_ID), "This cluster does not form"),
-        (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "But it has errors: KL310"),
+        (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "This cluster starts, but cannot be used"),
     ] {
         let report = lint(&compose(&[change]));
         let page = run::render(&report, Format::Html);

@@ -12,3 +12,4 @@ pub mod settings;
 mod answer;
 mod english;
 mod finding;
+mod verdict;

@@ -3,6 +3,7 @@
 pub use crate::answer::{Answer, FoundingCheck, Status};
 use crate::diagnostic::deletion::EARLIER;
 use crate::diagnostic::{Code, Diagnostic, Severity};
+pub use crate::verdict::ClusterVerdict;
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
 use model::{ClusterRef, Doubt, Model, Table};
@@ -151,13 +152,13 @@ pub struct Formation {
 /// Does a cluster form?
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forms {
-    /// Nothing in the files keeps a node out.
+    /// All nodes join. If there are obstacles, writes or consumer groups fail.
     Yes,
     /// At least one node stays out. The others may form a cluster.
     NotFully,
     /// It gets no quorum, or no broker.
     No,
-    /// A warning speaks against it, or the files do not show enough.
+    /// It depends on who leads or on a warning, or the files do not show enough.
     Unknown,
 }
 
@@ -173,7 +174,7 @@ impl Forms {
     }
 }
 
-/// The findings of one rule that keep nodes from starting or from joining.
+/// The findings of one rule that keep nodes from starting, from joining or from serving clients.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Obstacle {
     /// The rule.

@@ -51,6 +51,15 @@ pub fn addresses(node: &Node) -> Option<Vec<Address<'_>>> {
     (!all.is_empty()).then_some(all)
 }
 
+/// Whether the node names static voters; `None` if that is unknown.
+pub fn has_static_voters(node: &Node) -> Option<bool> {
+    match node.settings.get("controller.quorum.voters") {
+        Some(setting) if setting.value.slice().is_all_hole() => None,
+        Some(setting) => Some(!setting.value.as_str().trim().is_empty()),
+        None => node.is_complete().then_some(false),
+    }
+}
+
 /// Are its controllers on several machines?
 pub fn spans_hosts(node: &Node) -> bool {
     let Some(list) = list(node) else { return false };

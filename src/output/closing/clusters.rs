@@ -3,16 +3,15 @@
 use std::collections::BTreeMap;
 
 use super::super::answers::style;
-use super::super::summary::list;
+use super::super::verdict::{kind, sentence};
 use super::super::{BOLD, GOOD, capital, paint, plain};
 use super::lines::Lines;
-use crate::names::{ClusterNames, Names, UNNAMED};
+use crate::names::ClusterNames;
 use engine::diagnostic::Severity;
-use engine::report::{Answer, Cluster, Forms, FoundingCheck, Report, Status};
+use engine::report::{Answer, Cluster, ClusterVerdict, FoundingCheck, Report, Status};
 
-/// Clusters that get their own lines, and how many of their nodes are named.
+/// Clusters that get their own lines.
 const MOST_CLUSTERS: usize = 4;
-const MOST_NODES: usize = 8;
 
 const CHECKS: usize = 6;
 
@@ -27,7 +26,8 @@ pub(super) fn write(report: &Report, lines: &mut Lines) {
 
     let names = ClusterNames::new(report);
     for cluster in &clusters {
-        lines.line(&verdict(cluster, names.get(&cluster.name), lines));
+        let sentence = sentence(cluster, names.get(&cluster.name));
+        lines.line(&lines.painted(style_of(kind(cluster)), &plain(&sentence)));
         lines.detail(&checks(&cluster.answers, lines));
     }
     if clusters.iter().any(|cluster| has_open_question(cluster)) {
@@ -38,39 +38,16 @@ pub(super) fn write(report: &Report, lines: &mut Lines) {
 /// Nothing is missing for a check that only waits for a fault to be fixed.
 fn has_open_question(cluster: &Cluster) -> bool {
     let is_open = |answer: &Answer| answer.status == Status::Unknown && answer.rules.is_empty();
-    let may_not_form = cluster.formation.as_ref().is_some_and(|formation| formation.forms == Forms::Unknown);
-    may_not_form || cluster.answers.iter().any(is_open)
+    kind(cluster) == ClusterVerdict::Unknown || cluster.answers.iter().any(is_open)
 }
 
-fn forms(cluster: &Cluster) -> Forms {
-    cluster.formation.as_ref().map_or(Forms::Unknown, |formation| formation.forms)
-}
-
-fn style_of(forms: Forms) -> &'static str {
-    match forms {
-        Forms::Yes => GOOD,
-        Forms::No | Forms::NotFully => paint(Severity::Error),
-        Forms::Unknown => BOLD,
+fn style_of(verdict: ClusterVerdict) -> &'static str {
+    match verdict {
+        ClusterVerdict::Forms => GOOD,
+        ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => paint(Severity::Error),
+        ClusterVerdict::AtRisk => paint(Severity::Warning),
+        ClusterVerdict::Unknown => BOLD,
     }
-}
-
-/// `Cluster prod (vm1, vm2, vm3) does not form: no broker can join it.`
-fn verdict(cluster: &Cluster, name: &str, lines: &Lines) -> String {
-    let names = Names::of(cluster);
-    let nodes = list(cluster.nodes.iter().map(|node| names.get(&node.name).to_owned()), MOST_NODES);
-    let title = match name {
-        UNNAMED => format!("the cluster of {nodes}"),
-        _ if cluster.nodes.iter().all(|node| node.name == name) => format!("the cluster of {name}"),
-        _ => format!("cluster {name} ({nodes})"),
-    };
-
-    let Some(formation) = &cluster.formation else { return plain(&capital(&title)).into_owned() };
-    let summary = names.in_answer(&formation.summary);
-    let sentence = match summary.strip_prefix("This cluster") {
-        Some(rest) => capital(&title) + rest,
-        None => summary.replacen("this cluster", &title, 1),
-    };
-    lines.painted(style_of(formation.forms), &plain(&sentence))
 }
 
 /// `Broken: node ids. Holds: voters, cluster id.`
@@ -94,12 +71,14 @@ fn word(status: Status, lines: &Lines) -> String {
 fn counted(clusters: &[&Cluster], lines: &mut Lines) {
     let mut text = format!("Do the {} clusters form, as far as the files show?", clusters.len());
     for (which, answer) in [
-        (Forms::No, "No"),
-        (Forms::NotFully, "Not with all nodes"),
-        (Forms::Unknown, "Not known"),
-        (Forms::Yes, "Yes"),
+        (ClusterVerdict::Fails, "No"),
+        (ClusterVerdict::Partly, "Not with all nodes"),
+        (ClusterVerdict::Unusable, "Not usable"),
+        (ClusterVerdict::AtRisk, "At risk"),
+        (ClusterVerdict::Unknown, "Not known"),
+        (ClusterVerdict::Forms, "Yes"),
     ] {
-        let number = clusters.iter().filter(|cluster| forms(cluster) == which).count();
+        let number = clusters.iter().filter(|cluster| kind(cluster) == which).count();
         if number > 0 {
             text.extend([" ", &lines.painted(style_of(which), &format!("{answer}: {number}."))]);
         }

@@ -8,7 +8,9 @@ use crate::output::Views;
 use crate::output::answers::{self, JsonAnswer};
 use engine::diagnostic::mask;
 use engine::kafka::version::VersionSet;
-use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
+use engine::report::{
+    Client, Cluster, ClusterVerdict, Connection, Evidence, Formation, Node, Report, Setting, Tolerance,
+};
 use reading::source::Span;
 
 #[derive(Serialize)]
@@ -19,6 +21,7 @@ pub(super) struct JsonCluster<'a> {
     kafka_versions: Vec<&'static str>,
     nodes: Vec<JsonNode<'a>>,
     clients: Vec<JsonClient<'a>>,
+    verdict: Option<&'static str>,
     answers: Vec<JsonAnswer<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     tools: Option<Vec<JsonTool<'a>>>,
@@ -171,6 +174,7 @@ pub(super) fn cluster<'a>(
         kafka_versions: names(cluster.versions()),
         nodes: cluster.nodes.iter().map(|n| node(n, report, settings)).collect(),
         clients: cluster.clients.iter().map(|c| client(c, report, settings.is_some())).collect(),
+        verdict: cluster.formation.as_ref().map(|formation| ClusterVerdict::of(formation).name()),
         answers: cluster.answers.iter().map(|answer| answers::json(answer, report)).collect(),
         tools: settings.map(|_| {
             let tools = cluster.tools.iter();

@@ -36,6 +36,8 @@ pub(crate) struct Finding {
     pub(crate) only_in: Option<VersionSet>,
     /// An operator refuses the whole cluster for it, and not only the nodes that it names.
     pub(crate) stops_cluster: bool,
+    /// The nodes that do not start, if the finding is about something else, such as a file that they read.
+    pub(crate) stops: Vec<NodeRef>,
     /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
     /// It is only a hint because of a guess. Whether the cluster forms is still open.
@@ -111,6 +113,7 @@ impl Finding {
             refused_by: meta.refused_by,
             refused_in: VersionSet::NONE,
             stops_cluster: false,
+            stops: Vec::new(),
             is_tolerated: false,
             is_guessed: false,
             counts_brokers: false,
@@ -262,6 +265,12 @@ impl Finding {
     /// Says why nothing here depends on the line, if that is so.
     pub(crate) fn idle_if(self, is_idle: bool, reason: &'static str) -> Finding {
         if is_idle { Finding { correction: Some(Correction::Idle(reason)), ..self } } else { self }
+    }
+
+    /// Says that these nodes do not start because of it.
+    pub(crate) fn stopping<'n>(mut self, nodes: impl IntoIterator<Item = &'n Node>) -> Finding {
+        self.stops.extend(nodes.into_iter().map(|node| node.at));
+        self
     }
 
     /// Says that an operator refuses the whole cluster.

@@ -24,6 +24,7 @@ mod engine;
 mod lookups;
 mod prelude;
 mod report;
+mod verdict;
 
 mod address;
 mod changes;

@@ -23,7 +23,7 @@ use reading::text::{Slice, Text};
 
 pub use answer::{Answer, Route, Wanted, on_port};
 pub use onward::Onward;
-pub use peers::{Peer, is_missing_copy};
+pub use peers::{answer_to_probe, is_missing_copy};
 pub use ways_in::{WayIn, default_host, way_in};
 
 /// Where a program runs, which decides what names and ports mean to it.

@@ -2,7 +2,6 @@
 //!
 //! Each advertised broker listener is checked once and gets at most one of these findings.
 
-use super::peers::Peers;
 use super::projects::{Projects, in_one_project, is_plain};
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
@@ -12,12 +11,12 @@ use crate::rules::quorum::unresolvable_voter_host::misspelt;
 use knowledge::neighbour::proxy::may_be_proxy;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
+use model::links::Barrier;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let look = Look {
         cx,
-        peers: Peers::new(cx, cluster, Node::serves_clients),
         callers: Callers::new(cx),
         deployments: Projects::new(cx, cluster, Node::serves_clients),
         in_one_project: in_one_project(cx, cluster),
@@ -37,7 +36,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 struct Look<'c, 'm> {
     cx: &'c OneCluster<'m>,
-    peers: Peers<'m>,
     callers: Callers<'c, 'm>,
     deployments: Projects<'m>,
     in_one_project: bool,
@@ -99,6 +97,15 @@ impl<'m> Look<'_, 'm> {
             }
             Resolved::OtherService | Resolved::Unknown => None,
         }
+    }
+
+    /// If this is the listener `between` brokers: one that runs elsewhere and does not get to it, and why not.
+    fn blocked_peer(&self, node: &Node, between: bool) -> Option<(&'m Node, Barrier<'m>)> {
+        let link = self.cx.links.to_broker(node)?;
+        if !between || link.from == node {
+            return None;
+        }
+        Some((link.from, link.barrier()?))
     }
 
     /// KL228: a container's id as host name, advertised to clients that connect through a published port.
@@ -165,7 +172,7 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Finding> {
         let entry = advertised.listener.entry;
         let host = advertised.listener.host.as_str();
-        if let Some(peer) = self.peers.elsewhere(self.cx, node).filter(|_| between) {
+        if let Some((peer, _)) = self.blocked_peer(node, between) {
             let within = node.stack == Stack::Container
                 && node.process.is_some()
                 && node.process.map(|at| at.deployment) == peer.process.map(|at| at.deployment);
@@ -240,6 +247,15 @@ impl<'m> Look<'_, 'm> {
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
         let (what, entry) = match self.cx.model.through(node, port) {
+            Through::To(p, _)
+                if !is_local(p)
+                    && matches!(
+                        self.blocked_peer(node, between),
+                        Some((_, Barrier::PublishedElsewhere(_)))
+                    ) =>
+            {
+                return Some(published_elsewhere(node, advertised, p));
+            }
             Through::To(p, target) if target == own => {
                 // A loopback address needs the port on the host's loopback only.
                 let is_there = to_machine || p.host_ip.as_deref() == Some(host);
@@ -492,10 +508,10 @@ impl<'m> Look<'_, 'm> {
             return None;
         }
         // Other containers of the project use this name; programs on the host may know it too.
-        let peer = self
-            .peers
-            .elsewhere(self.cx, node)
-            .filter(|p| between && self.cx.model.resolve(p, host) == Resolved::Node(node));
+        let peer = match self.blocked_peer(node, between) {
+            Some((peer, Barrier::WrongPort { through: None, .. })) => Some(peer),
+            _ => None,
+        };
         let from_host = match self.cx.model.through(node, port) {
             Through::To(p, target) if target == own => Some(p),
             Through::Unknown if !(between && self.cx.model.platform(node.process).has_flat_network()) => {
@@ -552,11 +568,10 @@ impl<'m> Look<'_, 'm> {
         {
             return None;
         }
-        let peer = self.peers.elsewhere(self.cx, node).filter(|p| {
-            between
-                && p.process.is_some_and(|at| at.deployment == deployment)
-                && self.cx.model.resolve(p, host) == Resolved::Outside(host.into())
-        });
+        let peer = match self.blocked_peer(node, between) {
+            Some((peer, Barrier::UnknownName)) => Some(peer),
+            _ => None,
+        };
         let message =
             format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
         let finding = Finding::at(Code::KL227, advertised.listener.host, message)
@@ -581,6 +596,21 @@ impl<'m> Look<'_, 'm> {
             )),
         })
     }
+}
+
+/// KL241, as a warning: a router may forward one address to the other.
+fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: &Port) -> Finding {
+    let Listener { host, port_text, .. } = advertised.listener;
+    let message = format!(
+        "{} advertises {host} to the other brokers, but publishes port {port_text} on another address",
+        node.title()
+    );
+    Finding::at(Code::KL241, entry.text.slice(), message)
+        .severity(Severity::Warning)
+        .label("only open at this address")
+        .related_value(advertised.listener.entry, "the address that other brokers connect to")
+        .help("Other brokers cannot fetch from this one. Use the same address in both places.")
+        .key("ports")
 }
 
 /// Does a tunnel, or a proxy on the host, lead from the advertised address to the listener?

@@ -4,9 +4,9 @@
 //! static voter list instead (KAFKA-20380).
 
 use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
-use crate::rules::lookups::quorum_addresses;
 use crate::rules::platform::containers::is_named_by_id;
 use crate::rules::prelude::*;
+use model::links::asked;
 
 /// A controller whose listener has no host, at a published port.
 struct Nameless<'m> {
@@ -120,7 +120,7 @@ fn leads_in(cx: &Context<'_>, server: &Asked<'_>, Nameless { node, listener }: &
 /// The hosts in the node's list of controllers that are machines, and not containers.
 fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
     let mut machines = Vec::new();
-    for one in quorum_addresses::all(node).into_iter().flatten() {
+    for one in asked::all(node).into_iter().flatten() {
         if let Some(host) = one.address.host.known()
             && let Resolved::Outside(host) = cx.model.resolve(node, host)
             && (address::is_ip(&host) || !cx.model.on_shared_network(node))

@@ -2,20 +2,19 @@
 //!
 //! If the voter list has another address for it, KL117 reports that; if the list says loopback too, KL120 does.
 
-use super::peers::Peers;
 use super::sent_astray::Callers;
 use crate::rules::prelude::*;
+use model::links::{Barrier, Link, Peers};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
-    let members = Peers::new(cx, cluster, |n| n.is_controller() || n.is_broker());
-    let brokers = Peers::new(cx, cluster, Node::is_broker);
+    let members = Peers::new(cx.model, cluster, |n| n.is_controller() || n.is_broker());
     let callers = Callers::new(cx);
     for node in cx.nodes(cluster) {
         let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
         let quorum = if node.is_controller() { node.controller_listeners() } else { None };
         for listener in quorum.unwrap_or_default().iter().filter(|l| bound(l)) {
-            let Some(peer) = members.elsewhere(cx, node) else { continue };
+            let Some(peer) = members.elsewhere(cx.model, node) else { continue };
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
                 .related(peer.anchor, "connects to it from elsewhere")
                 .severity(Severity::Error)
@@ -32,7 +31,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let inter = node.inter_broker();
         for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
             let between = inter.as_ref().is_some_and(|inter| inter.name() == listener.name);
-            let peer = brokers.elsewhere(cx, node).filter(|_| between);
+            let link = cx.links.to_broker(node).filter(|link| between && link.barrier().is_some());
+            let peer = link.map(|link| link.from).filter(|peer| *peer != node);
             let unbound = format!("{}://:{}", listener.name, listener.port_text);
             let help = format!(
                 "Only the same host or container can reach a listener that is bound to loopback. Bind it to all interfaces ({unbound}), and \
@@ -57,6 +57,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 finding(node, listener, format!("but advertises {}", advertised.host))
                     .related_value(advertised.entry, "clients are sent here")
                     .help(format!("Nothing answers at the advertised address. Leave out the host in `listeners`: {unbound}."))
+            } else if let Some(link) = link.filter(|link| is_own_name(cx, link)) {
+                finding(node, listener, format!("but advertises {}", link.asked.address.host))
+                    .related_value(link.asked.entry, "clients are sent here")
+                    .help(help)
             } else {
                 continue;
             };
@@ -72,19 +76,37 @@ fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {
     Finding::at(Code::KL245, listener.entry, message).label("bound to loopback").node(node).key("listeners")
 }
 
+/// The name of a container leads to its address on the network, even from inside.
+fn is_own_name(cx: &Context<'_>, link: &Link<'_>) -> bool {
+    matches!(link.barrier(), Some(Barrier::BoundToLoopback(_)))
+        && link.from.stack == Stack::Container
+        && link.asked.host().is_some_and(|host| cx.model.resolve(link.from, host) == Resolved::Own)
+}
+
 /// What a node outside of containers advertises for a listener, if that is the same port at an address of the network.
-fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<'_>) -> Option<Listener<'m>> {
+fn for_other_machines<'m>(
+    cx: &OneCluster<'m>,
+    node: &'m Node,
+    listener: &Listener<'_>,
+) -> Option<Listener<'m>> {
     // Such names are usually entered for the machine itself, and Docker Desktop forwards its own.
     const LOCAL: [&str; 6] = [".internal", ".local", ".localdomain", ".localhost", ".test", ".nip.io"];
     let advertised = node.advertised()?.1.iter().find(|l| l.name == listener.name)?;
     let host = advertised.host().filter(|host| {
-        host.contains('.') && !address::stays_on_machine(host) && !address::is_wildcard(host)
+        (host.contains('.') || is_used_by_peers(cx, node, host))
+            && !address::stays_on_machine(host)
+            && !address::is_wildcard(host)
     })?;
     let is_astray = node.process.is_none()
         && advertised.port()? == listener.port()?
         && !LOCAL.iter().any(|end| host.ends_with(end))
         && !cx.model.is_in_doubt(node, Aspect::Ports, listener.port_text.as_str());
     is_astray.then_some(advertised)
+}
+
+/// Do other machines reach the node under this name? Then it does not stand for its loopback address.
+fn is_used_by_peers(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
+    cx.links.to_broker(node).is_some_and(|link| link.from != node && link.asked.host() == Some(host))
 }
 
 /// The `ports` entry that publishes a container's listener.

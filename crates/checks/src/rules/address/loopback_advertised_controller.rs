@@ -3,12 +3,12 @@
 //! Source: `KafkaRaftClient`, `UpdateVoterHandler` (3.9 … 4.4): from 3.9 on, the leader sends the addresses that it advertises.
 //! Booted clusters of 3.9.2 and 4.3.1 with a wrong address in a dynamic quorum.
 
-use super::peers::Peers;
 use crate::rules::prelude::*;
+use model::links::Peers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
-    let peers = Peers::new(cx, cx.cluster, |n| n.is_controller() || n.is_broker());
+    let peers = Peers::new(cx.model, cx.cluster, |n| n.is_controller() || n.is_broker());
     let mut found: Option<Finding> = None;
     for node in cx.members().filter(|n| n.is_controller() && n.versions.meets(sends)) {
         let (Some((_, names)), Some((setting, advertised))) = (node.controller_names(), node.advertised())
@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         });
         // One text may stand for several machines or pods.
         let is_several = node.is_for_each_voter() || cx.model.copies(node).is_some_and(|copies| copies > 1);
-        let peer = peers.elsewhere(cx, node).or(is_several.then_some(node));
+        let peer = peers.elsewhere(cx.model, node).or(is_several.then_some(node));
         let (Some(wrong), Some(peer)) = (wrong, peer) else { continue };
         // Usually all controllers have the same mistake.
         if let Some(finding) = found.take() {

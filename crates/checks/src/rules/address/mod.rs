@@ -1,7 +1,7 @@
 //! Ports and addresses between nodes.
 
 mod advertised;
-pub(super) mod controller_port_not_exposed;
+mod controller_port_not_exposed;
 mod controller_without_host;
 mod duplicate_advertised_endpoint;
 mod for_others;
@@ -13,7 +13,6 @@ mod missing_client_listener;
 mod mixed_up;
 mod moved_port;
 mod only_exposed;
-pub(super) mod peers;
 mod ports_on_host_network;
 pub(super) mod projects;
 mod publish_fix;
@@ -30,8 +29,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_advertised_endpoint::check, &[KL225]),
     run(controller_without_host::check, &[KL228]),
     cluster(loopback_advertised_controller::check, &[KL229]),
-    founding(&crate::rules::founding::controller_port::CHECK, &[]),
-    cluster(controller_port_not_exposed::check, &[KL240]),
+    founding(&controller_port_not_exposed::CHECK, &[KL240]),
     deployment(host_port_clash::check, &[KL242]),
     cluster(host_port_clash::on_machines, &[KL242]),
     cluster(published_ports::check, &[KL243, KL244]),

@@ -3,10 +3,15 @@
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    if cx.deployment.fragment {
+        return;
+    }
+
     // One finding for each service without a health check that others wait for.
     let mut reported: HashMap<ProcessRef, Finding> = HashMap::default();
     let mut order = Vec::new();
-    for waiting in cx.deployment.processes.iter().filter(|_| !cx.deployment.fragment) {
+    for (own, waiting) in cx.processes() {
+        let stopped = cx.model.node_of(own);
         for dependency in waiting.depends_on.iter().filter(|d| d.required) {
             let Some(condition) =
                 dependency.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))
@@ -15,7 +20,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             };
             let Some(at) = cx.model.process_named(cx.at, dependency.service.as_str()) else { continue };
             if let Some(finding) = reported.remove(&at) {
-                reported.insert(at, finding.related_text(condition, "this waits too"));
+                reported.insert(at, finding.related_text(condition, "this waits too").stopping(stopped));
                 continue;
             }
             let Some(on) = cx.model.process(at).filter(|s| s.health_test.is_none()) else { continue };
@@ -33,7 +38,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                     "`docker compose up` stops: `dependency failed to start: container {name} has no healthcheck configured`. Add a \
                      healthcheck to {name}, or wait with condition: service_started."
                 ))
-                .key("depends_on");
+                .stopping(stopped).key("depends_on");
             order.push(at);
             finding.cluster = node.and_then(|node| cx.cluster_of(node));
             reported.insert(at, finding);

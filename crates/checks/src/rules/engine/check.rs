@@ -18,6 +18,7 @@ use crate::rules::founding::outcome::Founding;
 use crate::rules::lookups::brokers::Brokers;
 use crate::rules::state::catching_up;
 use crate::rules::state::view::OneState;
+use crate::rules::verdict::wiring::Wiring;
 use crate::settings::Settings;
 use model::change::{Side, compare};
 use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded};
@@ -188,6 +189,8 @@ pub(crate) struct Searched {
     pub(crate) found: Sink,
     /// One for each cluster.
     pub(crate) judgements: Vec<Judgements>,
+    /// Also one for each cluster.
+    pub(crate) wirings: Vec<Wiring>,
 }
 
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
@@ -227,15 +230,16 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
     let results = parallel::in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
     });
-    let mut judgements = Vec::new();
-    for (own, judged) in results {
+    let (mut judgements, mut wirings) = (Vec::new(), Vec::new());
+    for (own, judged, wiring) in results {
         found.extend(own);
         judgements.push(judged);
+        wirings.push(wiring);
     }
 
     consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
-    Searched { found, judgements }
+    Searched { found, judgements, wirings }
 }
 
 /// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.
@@ -260,7 +264,7 @@ fn in_clusters(
     checks: &[&[Check]],
     cx: &Context<'_>,
     clusters: &[(ClusterRef, &Cluster)],
-) -> Vec<(Sink, Judgements)> {
+) -> Vec<(Sink, Judgements, Wiring)> {
     let mut all: Vec<_> = clusters
         .iter()
         .map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new(), Judgements::default()))
@@ -299,7 +303,7 @@ fn in_clusters(
             }
         }
     }
-    all.into_iter().map(|(_, found, judgements)| (found, judgements)).collect()
+    all.into_iter().map(|(one, found, judgements)| (found, judgements, Wiring::of(&one.links))).collect()
 }
 
 impl Check {

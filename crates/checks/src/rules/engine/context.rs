@@ -14,6 +14,7 @@ use crate::rules::platform::wording::container::{Wording, wording};
 use crate::settings::Settings;
 use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
+use model::links::Links;
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
     Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
@@ -179,6 +180,8 @@ pub(crate) struct OneCluster<'m> {
     pub(crate) at: ClusterRef,
     pub(crate) cluster: &'m Cluster,
     listed: Vec<Listed<'m>>,
+    /// What happens when its nodes connect to each other.
+    pub(crate) links: Links<'m>,
     connections: Vec<Connection<'m>>,
     calls: [Vec<Call<'m>>; 2],
     /// For `lookups::object_storage`, which many rules ask.
@@ -194,6 +197,7 @@ impl<'m> OneCluster<'m> {
             at,
             cluster,
             listed,
+            links: Links::of(context.model, cluster),
             connections,
             calls: [Side::Controllers, Side::Brokers].map(|side| calls::calls(context.nodes(cluster), side)),
             replaces_replicas: OnceCell::new(),

@@ -21,7 +21,8 @@ use crate::rules::changes::kept_volumes;
 use crate::rules::founding::answers::{self, Faults};
 use crate::rules::platform;
 use crate::rules::report::print::repeats::{self, Printed};
-use crate::rules::report::{clusters, formation, merge, odd_ones, print};
+use crate::rules::report::{clusters, merge, odd_ones, print};
+use crate::rules::verdict::{self, start::Refusals};
 use crate::settings::{Detail, Settings};
 use model::{Loaded, Model};
 
@@ -45,7 +46,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 
 /// The same, also with what the step from an earlier revision does to the clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
-    let Searched { mut found, judgements } = check::search(&CHECKS, &loaded, settings);
+    let Searched { mut found, judgements, wirings } = check::search(&CHECKS, &loaded, settings);
     let mut clusters = clusters::clusters(&loaded, &found, settings.detail);
     let is_compared = before.is_some() || !settings.states.is_empty();
     if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
@@ -61,6 +62,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);
     weigh::findings(&mut found, &cx, &loaded.clusters);
+    let refusals = Refusals::among(&found);
     let mut health = keep_causes(&mut found, &loaded);
     // A state may be old, so its findings hide no others.
     found.extend(check::search_states(&CHECKS, before, &cx, &loaded.clusters));
@@ -74,11 +76,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     odd_ones::find(&mut found, &loaded.model, &loaded.sources);
     platform::kubernetes::numbered_ids::advise(&mut found, &loaded.model);
-    for (cluster, formation) in
-        clusters.iter_mut().zip(formation::of(&loaded.model, &loaded.clusters, &found))
-    {
-        cluster.formation = formation;
-    }
+    verdict::add(&mut clusters, &cx, &loaded.clusters, &wirings, &found, &refusals);
 
     // A fault that costs nothing here is still a fault, so the verdicts and answers have seen it in full.
     stakes::lower(&mut found, &cx, &loaded.clusters);

@@ -47,6 +47,11 @@ pub(crate) fn is_founding(finding: &Finding) -> bool {
     CHECKS.iter().any(|row| (row.is_broken_by)(finding))
 }
 
+/// The same without the message sizes, which keep no node out.
+pub(crate) fn is_about_forming(finding: &Finding) -> bool {
+    CHECKS.iter().any(|row| row.check != FoundingCheck::MessageSizes && (row.is_broken_by)(finding))
+}
+
 /// The rules and places of the errors and warnings that break each check.
 pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<(Code, Span)>>);
 

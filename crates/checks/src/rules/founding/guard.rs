@@ -4,7 +4,7 @@
 //! not used touches that, the answer is "not known".
 
 use super::loose_limits;
-use super::outcome::{Members, Missing, Reliance, Subject};
+use super::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};
 use crate::rules::platform::wording::supply;
 use crate::rules::platform::{barriers, reserved_keys};
 use crate::rules::prelude::*;
@@ -24,7 +24,6 @@ const CLUSTER_ID: &str = "cluster.id";
 
 const WRITE_IT_DOWN: &str = "Make this change in the files of the nodes, and remove the command.";
 const RENDER: &str = "Add --render, so that the overlay is applied.";
-const OPEN_PORT: &str = "Make sure that it lets all nodes reach the controllers. Then accept this gap.";
 
 struct Guard<'m> {
     cx: &'m Subject<'m>,
@@ -181,8 +180,8 @@ fn guesses(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     None
 }
 
-/// Firewalls and policies that were read, but of which no rule can tell whether they close the port.
+/// Containers and policies that were read, but of which no rule can tell whether they close the port.
 fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let (barrier, place) = barriers::around(guard.cx, guard.cx.cluster, node, guard.port?)?;
+    let (barrier, place) = barriers::around(guard.cx, node, guard.port?)?;
     Some(Missing::to_supply(format!("{barrier} may close it for {node}"), place, OPEN_PORT))
 }

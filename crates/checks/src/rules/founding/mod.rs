@@ -4,14 +4,11 @@
 //! findings and its outcome. It also declares what it relies on, so that `guard` can ask about all that was
 //! not read. `answers` turns the outcomes into what the user sees.
 
-mod addresses;
 pub(super) mod answers;
 pub(super) mod cluster_id;
 pub(super) mod controller_listener;
-pub(super) mod controller_port;
 mod guard;
 pub(super) mod loose_limits;
 pub(super) mod message_sizes;
 pub(super) mod node_ids;
 pub(super) mod outcome;
-pub(super) mod voters;

@@ -3,10 +3,10 @@
 use std::ops::Deref;
 
 pub(crate) use crate::report::FoundingCheck;
-use crate::rules::lookups::quorum_addresses;
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use model::LooseLimit;
+use model::links::asked;
 use model::quorum::is_meant_as_controller;
 
 /// One of the six checks that every cluster gets an answer to.
@@ -36,6 +36,8 @@ pub(crate) fn does_not_apply(why: &str) -> Judgement {
 }
 
 pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
+pub(crate) const OPEN_PORT: &str =
+    "Make sure that it lets all nodes reach the controllers. Then accept this gap.";
 pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
 /// What a check relies on.
@@ -157,7 +159,7 @@ impl<'m> Subject<'m> {
         // A controller may have a wrong id, and need not say under which name it runs.
         let quorum = self.quorum(node)?;
         let controllers = self.members.iter().filter(|member| is_meant_as_controller(member)).count();
-        if quorum_addresses::all(node).is_some_and(|all| all.len() <= controllers) {
+        if asked::all(node).is_some_and(|all| all.len() <= controllers) {
             return Ok(());
         }
 

@@ -9,5 +9,4 @@ pub(crate) mod links;
 pub(crate) mod minor_release;
 pub(crate) mod numbers;
 pub(crate) mod object_storage;
-pub(crate) mod quorum_addresses;
 pub(crate) mod voter_lists;

@@ -42,15 +42,6 @@ pub(crate) fn listed<'m>(nodes: impl Iterator<Item = &'m Node>) -> Vec<Listed<'m
     listed.collect()
 }
 
-/// Whether the node names static voters; `None` if that is unknown.
-pub(crate) fn has_static_voters(node: &Node) -> Option<bool> {
-    match node.settings.get("controller.quorum.voters") {
-        Some(setting) if setting.value.slice().is_all_hole() => None,
-        Some(setting) => Some(!setting.value.as_str().trim().is_empty()),
-        None => node.is_complete().then_some(false),
-    }
-}
-
 /// What the address of a voter resolves to on the node that lists it.
 pub(crate) fn leads_to<'m, 'h>(model: &'m Model, from: &Node, voter: &Voter<'h>) -> Resolved<'m, 'h> {
     match voter.host() {

@@ -2,10 +2,10 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::voter;
-use model::connections::{Peer, Route, Wanted};
+use model::links::{Barrier, Link};
+use model::quorum::has_static_voters;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 
@@ -55,30 +55,43 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     Some(finding)
 }
 
-fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
-    let setting = node.settings.get(KEY)?;
-    let servers = voter::bootstrap_servers(setting.value.slice());
-    let peer = Peer { model: cx.model, cluster: cx.cluster, node, wanted: Wanted::Controller };
-
-    let mut wrong = Vec::new();
-    for server in &servers {
-        let address = server.address.as_ref()?;
-        match peer.route(address.host.known()?, address.port()?) {
-            Route::Controller(_) | Route::Unknown => {}
-            route => wrong.push((server.entry, route)),
+/// What is at the address of a link, if that is for this rule to report.
+fn wrong_end(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<String> {
+    link.asked.host()?;
+    let what = match link.barrier()? {
+        Barrier::UnknownName => "a name that nothing in its project has",
+        Barrier::NoSharedNetwork => "on a network that it does not use",
+        Barrier::Localhost if link.from.stack == Stack::Container => "a port where no controller listens",
+        _ if !link.is_identified => return None,
+        Barrier::WrongPort { listener: Some(listener), .. } => {
+            return Some(format!("the broker listener {}", listener.name));
         }
-    }
-
-    let (first, route) = wrong.first()?;
-    let all = wrong.len() == servers.len();
-    let entries: Vec<&str> = wrong.iter().map(|(entry, _)| entry.as_str()).collect();
-    let what = match route {
-        Route::Broker(answer) => format!("the broker listener {}", answer.listener.name),
-        _ => "a port where no controller listens".to_owned(),
+        Barrier::WrongPort { .. } if !may_be_unseen_controller(cx, link) => {
+            "a port where no controller listens"
+        }
+        _ => return None,
     };
+    Some(what.to_owned())
+}
+
+/// Outside of a container, a node that is not in the files may have the port. But then the controller beside it lists that, too.
+fn may_be_unseen_controller(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
+    let Some(to) = link.to else { return true };
+    let theirs = cx.links.listed_on(to);
+    let may_list = theirs.is_empty()
+        || theirs.iter().any(|other| other.asked.port().is_none_or(|port| Some(port) == link.asked.port()));
+    to.stack != Stack::Container && may_list
+}
+
+fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
+    let wrong =
+        Vec::from_iter(cx.links.listed_on(node).iter().filter_map(|link| Some((link, wrong_end(cx, link)?))));
+    let (first, what) = wrong.first()?;
+    let all = wrong.len() == list::filled(first.asked.setting.value.slice()).count();
+    let entries: Vec<&str> = wrong.iter().map(|(link, _)| link.asked.entry.as_str()).collect();
     let message =
         format!("{} looks for the controllers at {}, which is {what}", node.title(), join_names(&entries));
-    let mut finding = Finding::at(Code::KL124, *first, message)
+    let mut finding = Finding::at(Code::KL124, first.asked.entry, message)
         .label("not a controller listener")
         .severity(if all { Severity::Error } else { Severity::Warning })
         .help(if all {
@@ -90,8 +103,8 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         })
         .node(node)
         .keys([KEY, "listeners"]);
-    if let Route::Broker(answer) = route {
-        finding = finding.related_value(answer.listener.entry, "for clients and brokers");
+    if let Some(Barrier::WrongPort { listener: Some(listener), .. }) = first.barrier() {
+        finding = finding.related_value(listener.entry, "for clients and brokers");
     }
     let controllers = cx.members().filter(|n| n.is_controller());
     let listener = controllers.filter_map(|n| Some((n, *n.controller_listeners()?.first()?))).next();

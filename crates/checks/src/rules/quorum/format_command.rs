@@ -3,11 +3,11 @@
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
 use crate::rules::lookups::formats;
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
 use knowledge::script::Format;
 use model::Meta;
+use model::quorum::has_static_voters;
 use model::scripted::Scripted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

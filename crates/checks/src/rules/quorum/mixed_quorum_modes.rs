@@ -2,9 +2,9 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::script::Format;
+use model::quorum::has_static_voters;
 
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 

@@ -1,7 +1,8 @@
-//! KL117 and KL124 without hosts or ids: none of the controllers that an entry may mean has its port.
+//! KL117 and KL124 without hosts or ids: a controller that an entry means does not have its port.
 
-use crate::rules::lookups::quorum_addresses::{self, QuorumAddress};
 use crate::rules::prelude::*;
+use model::links::{Barrier, Link};
+use model::quorum::may_be_controller;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The checks that know more come first.
@@ -9,28 +10,21 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
 
-    let mut seen = HashSet::default();
-    for node in cx.members().filter(|node| node.is_kraft()) {
-        let all = quorum_addresses::readable(node);
-        let mut new = all.iter().filter(|asked| seen.insert(asked.entry.as_str()));
-        if let Some(finding) = new.find_map(|asked| judge(cx, node, asked, all.len())) {
-            return out.push(finding);
-        }
-    }
+    out.extend(cx.links.listed.iter().find_map(|link| finding(cx, link)));
 }
 
-fn judge(cx: &OneCluster<'_>, from: &Node, asked: &QuorumAddress<'_>, entries: usize) -> Option<Finding> {
-    let port = asked.address.port()?;
-    let candidates = Vec::from_iter(cx.members().filter(|node| asked.may_be(node)));
-    if candidates.iter().any(|node| may_listen(cx, node, port)) {
-        return None;
-    }
+fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
+    let Barrier::WrongPort { through, .. } = link.barrier()? else { return None };
+    let (from, asked, first) = (link.from, link.asked, link.to?);
+    let port = asked.port()?;
 
-    let first = *candidates.first()?;
-    let is_identified = asked.id.is_some() && first.id().is_some();
-    let are_all_here = is_identified || candidates.len() >= entries || first.is_for_each_voter();
-    let is_judged = asked.address.host.known().is_some() && (is_identified || first.process.is_some());
-    if !are_all_here || is_judged || cx.is_in_doubt(Aspect::Ports, port.to_string().as_str()) {
+    let has_id = asked.id.is_some() && first.id().is_some();
+    let is_judged = asked.host().is_some() && (has_id || cx.model.is_numbered(first));
+    let are_all_here = || {
+        let controllers = cx.members().filter(|node| may_be_controller(node)).count();
+        has_id || first.is_for_each_voter() || controllers >= cx.links.listed_on(from).len()
+    };
+    if is_judged || !are_all_here() || cx.is_in_doubt(Aspect::Ports, port.to_string().as_str()) {
         return None;
     }
 
@@ -39,7 +33,9 @@ fn judge(cx: &OneCluster<'_>, from: &Node, asked: &QuorumAddress<'_>, entries: u
     let key = asked.setting.key();
     let code = if key == "controller.quorum.voters" { Code::KL117 } else { Code::KL124 };
 
-    let message = format!("{key} has port {port}, but the controller listener of {first} is on {own}");
+    let onward = through.map(|(_, target)| format!(", which leads to port {target}")).unwrap_or_default();
+    let message =
+        format!("{key} has port {port}{onward}, but the controller listener of {first} is on {own}");
     let finding = Finding::at(code, asked.address.port, message)
         .severity(Severity::Warning)
         .label("no controller listens here")
@@ -50,14 +46,4 @@ fn judge(cx: &OneCluster<'_>, from: &Node, asked: &QuorumAddress<'_>, entries: u
         .node(from)
         .keys([key, "listeners"]);
     Some(finding)
-}
-
-fn may_listen(cx: &Context<'_>, node: &Node, port: u16) -> bool {
-    let Some(listeners) = node.controller_listeners() else { return true };
-    if listeners.iter().any(|listener| listener.port().is_none_or(|own| own == port || own == 0)) {
-        return true;
-    }
-
-    let maps_ports = node.process.is_some_and(|at| cx.model.maps_ports(at) != Some(false));
-    maps_ports && matches!(cx.model.through(node, port), Through::To(..) | Through::Unknown)
 }

@@ -6,11 +6,11 @@ use std::sync::LazyLock;
 
 use super::format_command::has_open_choice;
 use crate::rules::lookups::formats;
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::image::Formatting;
 use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
+use model::quorum::has_static_voters;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -13,6 +13,7 @@ use crate::rules::startup::values::undecided;
 use crate::settings::Detail;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::version::Release;
+use model::links::Links;
 use model::{Deployed as _, Doubt, Evidence, Loaded, Table};
 use reading::source::Sources;
 
@@ -77,7 +78,8 @@ pub(crate) fn clusters(
     };
     clusters
         .iter()
-        .map(|cluster| report::Cluster {
+        .map(|cluster| (cluster, if routes.is_some() { Links::of(model, cluster) } else { Links::default() }))
+        .map(|(cluster, links)| report::Cluster {
             name: cluster.name.clone(),
             complete: attendance::has_every_voter(model, cluster),
             evidence: cluster.evidence.clone(),
@@ -86,7 +88,10 @@ pub(crate) fn clusters(
                 .iter()
                 .filter_map(|n| model.nodes.get(*n))
                 .map(|n| report::Node {
-                    connections: routes.as_ref().map(|routes| routes.of_node(cluster, n)).unwrap_or_default(),
+                    connections: routes
+                        .as_ref()
+                        .map(|routes| routes.of_node(cluster, &links, n))
+                        .unwrap_or_default(),
                     host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
                     // `Cluster::lacks_nodes` asks for them.
                     voters: (wanted > Detail::Names || !cluster.complete).then(|| voters(n)).flatten(),

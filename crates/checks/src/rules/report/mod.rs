@@ -2,7 +2,6 @@
 
 mod attendance;
 pub(crate) mod clusters;
-pub(crate) mod formation;
 pub(crate) mod merge;
 pub(crate) mod odd_ones;
 pub(crate) mod outside;

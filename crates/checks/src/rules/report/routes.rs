@@ -5,9 +5,9 @@ use crate::report;
 use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
 use crate::rules::lookups::calls::{Call, Side};
 use crate::rules::prelude::*;
-use knowledge::kafka::voter;
-use model::connections::{Answer, Peer, Wanted};
+use model::connections::{Answer, Wanted, answer_to_probe};
 use model::health::{HealthCheck, health_checks};
+use model::links::{Barrier, Link, Links, Way};
 use model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of, connections};
 
 /// To how many others the connections of a node are shown.
@@ -80,38 +80,25 @@ impl<'m> Routes<'m> {
     }
 
     /// The connections of a node to the controllers, to the other brokers, and to itself in its health check.
-    pub(crate) fn of_node(&self, cluster: &'m Cluster, node: &'m Node) -> Vec<report::Connection> {
-        let peer = Peer { model: self.model, cluster, node, wanted: Wanted::Broker };
-        let quorum = Peer { wanted: Wanted::Controller, ..peer };
-
-        let voters = node.voters().into_iter().flat_map(|(_, voters)| voters.iter());
-        let others = voters.filter(|voter| voter.id.is_none() || voter.id != node.id());
-        let voters = others.take(FEW).map(|voter| {
-            let answer = answer(quorum, voter.host().zip(voter.port()));
-            asks(voter.entry.split_once(b'@').map_or(voter.entry, |(_, address)| address), answer)
-        });
-        let mut all: Vec<_> = voters.chain(to_bootstrap_servers(quorum)).collect();
+    pub(crate) fn of_node(
+        &self,
+        cluster: &'m Cluster,
+        links: &Links<'m>,
+        node: &'m Node,
+    ) -> Vec<report::Connection> {
+        let others =
+            links.listed_on(node).iter().filter(|link| link.asked.id.is_none() || link.asked.id != node.id());
+        let mut all = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
         add_login(&mut all, "quorum", Call::of(Side::Controllers, node));
 
-        let mut others = self.to_brokers(peer);
-        add_login(&mut others, "replication", Call::of(Side::Brokers, node));
-        all.extend(others);
-        all.extend(of_health_checks(peer));
-        all
-    }
-
-    fn to_brokers(&self, peer: Peer<'m>) -> Vec<report::Connection> {
-        let Some(inter) = peer.node.inter_broker() else { return Vec::new() };
-        if !peer.node.is_broker() {
-            return Vec::new();
+        if node.is_broker() {
+            let others = links.to_brokers.iter().filter(|link| link.to != Some(node));
+            let mut others = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
+            add_login(&mut others, "replication", Call::of(Side::Brokers, node));
+            all.extend(others);
         }
-
-        let others = self.brokers(peer.cluster).filter(|other| *other != peer.node).take(FEW);
-        let advertised = others.flat_map(Node::advertised_listeners).map(|advertised| advertised.listener);
-        advertised
-            .filter(|listener| listener.name == inter.name())
-            .map(|listener| asks(address(listener.entry), answer(peer, listener.host().zip(listener.port()))))
-            .collect()
+        all.extend(of_health_checks(self.model, cluster, node));
+        all
     }
 
     fn brokers(&self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
@@ -120,35 +107,32 @@ impl<'m> Routes<'m> {
     }
 }
 
-fn to_bootstrap_servers(peer: Peer<'_>) -> Vec<report::Connection> {
-    if peer.node.voters().is_some() {
-        return Vec::new();
-    }
-    let setting = peer.node.settings.get("controller.quorum.bootstrap.servers");
-    let servers = setting.map(|setting| voter::bootstrap_servers(setting.value.slice())).unwrap_or_default();
-
-    let ask = |server: &voter::Server<'_>| {
-        let address = server.address.and_then(|address| address.host.known().zip(address.port()));
-        asks(server.entry, answer(peer, address))
+/// A link as `caller` sees it, with the listener that answers, even if it is the wrong one.
+fn of_link<'m>(link: &Link<'m>, caller: &'m Node) -> report::Connection {
+    let on = |node| Wanted::Broker.on_port(node, link.asked.port()?).answer();
+    let answer = match link.way {
+        _ if !link.is_identified || link.asked.host().is_none() => None,
+        Way::Reaches(listener) | Way::Blocked(Barrier::WrongPort { listener: Some(listener), .. }) => {
+            link.to.map(|node| Answer { node, listener })
+        }
+        Way::Blocked(Barrier::OtherNode(other)) => on(other),
+        Way::Blocked(Barrier::Localhost) => on(caller),
+        Way::Blocked(_) | Way::Unknown(_) => None,
     };
-    servers.iter().take(FEW).map(ask).collect()
+
+    let entry = link.asked.entry;
+    asks(entry.split_once(b'@').map_or(address(entry), |(_, address)| address), answer)
 }
 
-fn of_health_checks(peer: Peer<'_>) -> Vec<report::Connection> {
-    let checks = health_checks(peer.model, peer.node.process);
+fn of_health_checks(model: &Model, cluster: &Cluster, node: &Node) -> Vec<report::Connection> {
+    let checks = health_checks(model, node.process);
     let asked = checks.iter().flat_map(HealthCheck::commands).filter_map(asked).flatten();
     let connection = |asked: Asked<'_>| report::Connection {
         asked: format!("{}:{}", asked.host, asked.port),
         purpose: Some("health check"),
-        ..asks(asked.place, answer(peer, Some((asked.host, asked.port))))
+        ..asks(asked.place, answer_to_probe(model, cluster, node, asked.host, asked.port))
     };
     asked.take(FEW).map(connection).collect()
-}
-
-/// The listener that answers `peer`, if host and port are known.
-fn answer<'m>(peer: Peer<'m>, address: Option<(&str, u16)>) -> Option<Answer<'m>> {
-    let (host, port) = address?;
-    peer.answer(host, port)
 }
 
 /// A connection of which only the address and the answer are known.

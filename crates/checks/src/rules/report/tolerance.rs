@@ -2,9 +2,9 @@
 
 use crate::report::{MayFail, Tolerance};
 use crate::rules::lookups::numbers::number;
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::neighbour::Created;
+use model::quorum::has_static_voters;
 use reading::source::Sources;
 use reading::state::{Quorum, State};
 

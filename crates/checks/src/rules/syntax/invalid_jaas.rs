@@ -3,6 +3,7 @@
 use crate::rules::prelude::*;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
+use model::JaasFile;
 use reading::source::Content;
 
 const HELP: &str = "Java reads nothing of the login, so whoever uses it stops with \"Configuration Error\" or \"Could not find a … entry\". Write the \
@@ -10,7 +11,9 @@ const HELP: &str = "Java reads nothing of the login, so whoever uses it stops wi
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
-        out.append(&mut in_file(cx, file));
+        for finding in in_file(cx, file) {
+            out.push(finding.stopping(cx.nodes_near(file).filter(|node| needs_file(cx, node, file))));
+        }
     }
     for neighbour in &cx.model.neighbours {
         out.extend(in_settings(&|| neighbour.title(), &neighbour.settings));
@@ -26,6 +29,20 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.extend(tool.process().and_then(|at| absent(cx, at, settings)));
         }
     }
+}
+
+/// Does the node take its logins from this file?
+fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
+    let Some(process) = cx.process_of(node) else { return false };
+    let Some(named) = process.values().find_map(|options| JaasFile::named_in(options.as_str())) else {
+        return false;
+    };
+
+    let has_own = node.settings.iter().any(|setting| setting.key().ends_with("sasl.jaas.config"));
+    let uses_sasl = node.listeners().is_some_and(|(_, all)| {
+        all.names().any(|name| node.protocol_of(name).is_some_and(|protocol| protocol.starts_with("SASL")))
+    });
+    uses_sasl && !has_own && process.file_at(named).as_deref() == Some(cx.sources.name(file))
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {

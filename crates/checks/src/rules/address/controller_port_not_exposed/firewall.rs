@@ -70,33 +70,3 @@ fn controller_port(node: &Node) -> Option<(u16, Slice<'_>)> {
     let voter = voters.get(node.id()?)?;
     Some((voter.port()?, voter.entry))
 }
-
-/// A rule that keeps a peer from the controller port, or may do so.
-pub(crate) struct Barrier<'m> {
-    pub(crate) rule: &'m model::firewall::Rule,
-    node: &'m Node,
-    port: u16,
-    wall: Wall<'m>,
-}
-
-impl<'m> Barrier<'m> {
-    pub(crate) fn before(cx: &Context<'m>, cluster: &'m Cluster, node: &'m Node) -> Option<Self> {
-        if model::firewall::around(cx.model, node).is_empty() || !model::quorum::is_meant_as_controller(node)
-        {
-            return None;
-        }
-        let (port, _) = controller_port(node)?;
-
-        let walls = cx.nodes(cluster).filter_map(|peer| model::firewall::between(cx.model, peer, node, port));
-        let wall = walls.min_by_key(|wall| !wall.is_certain())?;
-        Some(Barrier { rule: wall.rule, node, port, wall })
-    }
-
-    pub(super) fn is_certain(&self) -> bool {
-        self.wall.is_certain()
-    }
-
-    pub(super) fn finding(&self) -> Finding {
-        finding(self.node, self.port, self.wall)
-    }
-}

@@ -2,9 +2,9 @@
 //!
 //! A client uses the same protocol and login for every broker, and has to reach each of them.
 
-use crate::rules::address::peers::runs;
 use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
+use model::links::runs;
 
 /// How many listeners of a cluster are compared.
 const FEW: usize = 8;
@@ -19,7 +19,7 @@ struct Aspect<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers = || cx.members().filter(|node| node.is_broker() && runs(cx, node));
+    let brokers = || cx.members().filter(|node| node.is_broker() && runs(cx.model, node));
     // With one listener each, all of them are for the brokers themselves.
     let Some(first) = brokers().find(|node| node.broker_listeners().is_some_and(|all| all.len() > 1)) else {
         return;

@@ -6,7 +6,7 @@ use super::quorum_names::without_pods;
 use super::service_names::is_defined;
 use crate::rules::lookups::voter_lists::Listed;
 use crate::rules::prelude::*;
-use crate::rules::quorum::voter_address_mismatch::of_own_entry;
+use crate::rules::quorum::voter_address_mismatch;
 use model::{Pod, StatefulSet};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// These pods get their ids when they start. A voter with the name of one of them is that controller.
-fn wrong_port(cx: &Context<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
+fn wrong_port(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
     let node = list.node;
     if node.id().is_some() || !node.is_controller() || !pod.starts_as_usual(node) {
         return None;
@@ -32,8 +32,8 @@ fn wrong_port(cx: &Context<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet)
 
     let prefix = format!("{}-", set.name.as_str());
     let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == Resolved::Own;
-    let mut own = list.voters.iter().filter(|voter| voter.host().is_some_and(is_own));
-    own.find_map(|voter| of_own_entry(list, voter))
+    let mut own = cx.links.listed_on(node).iter().filter(|link| link.asked.host().is_some_and(is_own));
+    own.find_map(|link| voter_address_mismatch::finding(cx, &[link]))
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.

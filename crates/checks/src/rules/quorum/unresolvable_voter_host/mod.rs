@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use crate::rules::address::projects::in_one_project;
-use crate::rules::lookups::voter_lists::{Listed, leads_to};
+use crate::rules::lookups::voter_lists::Listed;
 use crate::rules::prelude::*;
 use model::EndpointKind;
+use model::links::{Barrier, Link};
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
@@ -24,8 +25,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let owners = Owners::new(cx, cluster);
     for list in cx.listed() {
         let mut missing = 0;
-        for voter in list.voters.iter() {
-            let Some(host) = unresolvable(cx, list, &voter, &owners) else { continue };
+        for (voter, link) in list.voters.iter().zip(cx.links.listed_on(list.node)) {
+            let Some(host) = unresolvable(link) else { continue };
             missing += 1;
             hits.entry(host).or_default().push((list, voter));
         }
@@ -41,12 +42,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// An address that Docker gives to any container, in the order in which they start.
 fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owners<'_>) -> Option<Finding> {
     let address: Ipv4Addr = voter.host()?.parse().ok()?;
-    let [first, second, ..] = address.octets();
+    let [first, second, third, last] = address.octets();
     let owner = owners.of(voter)?;
     let (at, process) = (owner.process?, cx.model.process(owner.process?)?);
     let deployment = cx.model.deployment_of(at)?;
     // Docker's own range. A machine may have such an address, too, but then the port is published.
-    let is_dockers = first == 172 && (17..32).contains(&second);
+    let is_dockers = first == 172 && (17..32).contains(&second) && third == 0 && last != 1;
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
     let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
@@ -92,37 +93,12 @@ impl<'m> Owners<'m> {
     }
 }
 
-/// The host, if nothing in the project has this name. A voter without a node in the project may be on another machine.
-fn unresolvable(
-    cx: &Context<'_>,
-    list: &Listed<'_>,
-    voter: &Voter<'_>,
-    owners: &Owners<'_>,
-) -> Option<String> {
-    let deployment = list.node.process?.deployment;
-    let owner = owners.of(voter)?;
-    let inside = owner.process.is_some_and(|at| at.deployment == deployment);
-    if !inside
-        || list.node.stack != Stack::Container
-        || owner.stack != Stack::Container
-        || cx.model.on_shared_network(list.node) && may_have_other_names(cx, owner)
-    {
-        return None;
+/// The host in lower case, if the node that lists it cannot resolve it.
+fn unresolvable(link: &Link<'_>) -> Option<String> {
+    match link.barrier()? {
+        Barrier::UnknownName | Barrier::NoSharedNetwork => Some(link.asked.host()?.to_lowercase()),
+        _ => None,
     }
-    let Resolved::Outside(host) = leads_to(cx.model, list.node, voter) else { return None };
-    // If the port is published, the name may be that of the machine.
-    let published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
-    let plain = !host.contains('.') && !host.contains(':');
-    let unknown = plain && !published && cx.model.is_nobodys(deployment, &host);
-    (unknown || is_apart(cx, list, &host)).then(|| host.into_owned())
-}
-
-/// Can something outside the project give the node a name? Another project on its network cannot, but a file that includes this one can,
-/// and so can the DNS of Kubernetes or of the machine's own network.
-fn may_have_other_names(cx: &Context<'_>, node: &Node) -> bool {
-    let Some(at) = node.process else { return true };
-    cx.model.maps_ports(at) == Some(false)
-        || cx.model.deployment_of(at).is_none_or(|deployment| deployment.fragment)
 }
 
 /// Whether the name exists, but only on networks that the node is not on.

@@ -3,10 +3,10 @@
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
 use crate::rules::lookups::formats;
-use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool::{self, InitialController};
 use model::connections::{Route, on_port};
+use model::quorum::has_static_voters;
 
 const ONLY_AT_FIRST: &str = "The list only counts when an empty directory is formatted.";
 

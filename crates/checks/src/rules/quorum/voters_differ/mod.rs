@@ -1,8 +1,9 @@
-//! KL116: voter lists that are not the same set on all nodes.
+//! The check of the voters, and KL116: voter lists that are not the same set on all nodes.
 //!
 //! Kafka never compares the lists. Each node counts votes and looks for the leader by its own, so the
 //! cluster may work until the wrong controller wins an election.
 
+mod agreed;
 mod difference;
 mod mismatch;
 pub(super) mod other_cluster;
@@ -10,21 +11,51 @@ mod reference;
 
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::advice::existing_data::KEEP_VOTERS;
+use crate::rules::founding::outcome::{
+    self, Founding, FoundingCheck, Judgement, Members, ROLES, Reliance, SERVERS, Subject, VOTERS,
+};
 use crate::rules::lookups::voter_lists::{Listed, agreed_voters};
 use crate::rules::prelude::*;
 use difference::{Difference, agree, describe};
 use mismatch::{Mismatch, Outcome};
-
-const VOTERS: &str = "controller.quorum.voters";
 
 const SAME_LIST: &str = "Use the same voter list on every node, brokers included.";
 
 /// How many other lists a finding shows.
 const MOST_SHOWN: usize = 16;
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) const CHECK: Founding = Founding {
+    check: FoundingCheck::Voters,
+    judge,
+    is_broken_by,
+    relies_on: Reliance::on(&[VOTERS, SERVERS, ROLES, "node.id"], Members::Controllers),
+};
+
+fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+    let differing = compare(cx);
+    if differing.is_empty() {
+        return agreed::answer(cx);
+    }
+    out.extend(differing);
+    Ok(outcome::Outcome::Broken)
+}
+
+fn is_broken_by(finding: &Finding) -> bool {
+    use Code::*;
+    match finding.code {
+        KL110 | KL111 | KL112 | KL113 | KL114 | KL116 | KL118 | KL119 | KL120 | KL122 | KL123 | KL124
+        | KL128 | KL136 | KL140 | KL249 => true,
+        KL940 => finding.has_key(VOTERS),
+        KL117 => !finding.has_key("listeners"),
+        _ => false,
+    }
+}
+
+/// One finding for each list that differs from the reference.
+fn compare(cx: &OneCluster<'_>) -> Sink {
+    let mut out = Sink::new();
     let lists: Vec<&Listed<'_>> = cx.listed().iter().filter(|list| !list.voters.incomplete).collect();
-    let Some(reference) = reference::choose(cx, &lists) else { return };
+    let Some(reference) = reference::choose(cx, &lists) else { return out };
 
     let agreeing = lists.iter().filter(|list| agree(list, reference));
     let agreeing: Vec<&str> = agreeing.map(|list| list.node.name.as_str()).collect();
@@ -38,6 +69,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = with_evidence(finding, &mismatch, &lists);
         out.push(with_help(cx, finding, &mismatch, controllers_agree));
     }
+    out
 }
 
 /// Points at the first entry that must change. If entries are only missing, it points at the whole list.

@@ -1,0 +1,150 @@
+//! A controller in a container whose port is not published where the nodes look for it.
+
+use crate::finding::advice::PortToOpen;
+use crate::rules::address::only_exposed;
+use crate::rules::address::projects::project_of;
+use crate::rules::address::publish_fix::publish;
+use crate::rules::lookups::voter_lists::is_on_loopback;
+use crate::rules::prelude::*;
+use model::is_local;
+use model::links::{Barrier, Link, Source};
+
+struct Controller<'m> {
+    node: &'m Node,
+    process: &'m Process,
+    /// Where it listens.
+    container_port: u16,
+    /// Where its peers connect.
+    host: Slice<'m>,
+    host_port: u16,
+    /// All nodes are on one machine, so the name of the container would do.
+    is_beside_peers: bool,
+}
+
+pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
+    let (node, host_port) = (link.to?, link.asked.port()?);
+    let listener = node.controller_listeners().and_then(|listeners| listeners.first().copied());
+    let container_port = match listener {
+        Some(listener) => listener.port()?,
+        // Without an image, the service only adds to one in another file, which may publish the port.
+        None if cx.image_of(node).is_none() => return None,
+        None => host_port,
+    };
+    let (process, host) = (cx.process_of(node)?, link.asked.address.host);
+    let is_one_project =
+        cx.cluster.complete && cx.some_peers(node).all(|peer| project_of(peer) == project_of(node));
+    let has_one_host = cx.links.listed_on(node).len() > 1
+        && cx.links.listed_on(node).iter().all(|other| other.asked.host() == Some(host.as_str()));
+    let is_beside_peers = host.known().is_some() && (is_one_project || has_one_host);
+    let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
+
+    let mapping = match link.barrier()? {
+        Barrier::PublishedElsewhere(entry) => Some(entry),
+        _ => process
+            .instance
+            .ports
+            .iter()
+            .find(|entry| entry.protocol == "tcp" && entry.target.covers(container_port)),
+    };
+    let mut finding = match mapping {
+        Some(entry) => controller.wrongly_published(entry),
+        None => controller.not_published(cx),
+    };
+
+    let why = match is_beside_peers {
+        true => {
+            "The address of a machine only leads to published ports, even from a container on that machine."
+        }
+        false => "Nodes on other hosts cannot reach this controller, so it cannot join the quorum.",
+    };
+    finding = finding
+        .related_if(entry(link, node), "its peers connect here")
+        .related_if(listener.map(|listener| listener.entry), "the controller listener")
+        .help(why);
+    if mapping.is_none()
+        && let Some(remark) = only_exposed::remark(process, container_port)
+    {
+        finding = finding.advise(remark);
+    }
+    let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
+    finding = finding.advise(Advice::OpenPort(port));
+
+    // A name server may have the address of the container for a name.
+    let is_name = !address::is_ip(host.as_str()) && !address::is_docker_host(host.as_str());
+    if is_name && host.known().is_some() && (is_one_project || cx.model.on_shared_network(node)) {
+        finding = finding
+            .severity(Severity::Warning)
+            .advise(format!("This assumes that {host} is a machine, because no container has that name."));
+    }
+    Some(finding.node(node).keys(["ports", "controller.quorum.voters"]))
+}
+
+/// The entry in its own voter list is nearest to the line to change.
+fn entry<'m>(link: &Link<'m>, node: &'m Node) -> Option<Slice<'m>> {
+    if link.asked.source == Source::Controller && link.asked.setting.key() == "listeners" {
+        return None;
+    }
+    match link.asked.id.and_then(|id| node.voters()?.1.get(id)) {
+        Some(own) if !is_on_loopback(&own) => Some(own.entry),
+        _ => Some(link.asked.entry),
+    }
+}
+
+impl Controller<'_> {
+    fn not_published(&self, cx: &Context<'_>) -> Finding {
+        let &Controller { node, process, container_port, host_port, .. } = self;
+        let message = format!(
+            "{} does not publish its controller port {container_port}, but {}",
+            node.title(),
+            self.peers()
+        );
+
+        let finding = match process.instance.ports_key {
+            Some(key) if process.instance.ports.iter().any(|entry| entry.publishes(host_port)) => {
+                Finding::new(Code::KL240, key, message)
+                    .label(format!("no entry publishes {host_port} over TCP"))
+            }
+            Some(key) => {
+                Finding::new(Code::KL240, key, message).label(format!("no entry publishes {host_port}"))
+            }
+            None => Finding::new(Code::KL240, process.name.span(), message).label("publishes no ports"),
+        };
+        publish(cx, node, process, (host_port, container_port), finding)
+    }
+
+    fn wrongly_published(&self, entry: &Port) -> Finding {
+        let &Controller { node, container_port, host, host_port, .. } = self;
+        let published = |how: String| {
+            let message = format!("{} publishes its controller port {container_port} {how}", node.title());
+            Finding::at(Code::KL240, entry.text.slice(), message)
+        };
+
+        if is_local(entry) {
+            return published(format!("on loopback only, but {}", self.peers()))
+                .label("only this host can connect to it");
+        }
+        if let Some(bound) = &entry.host_ip
+            && entry.publishes(host_port)
+        {
+            // A router may forward one address to the other.
+            let finding = published(format!("on {bound} only, but its peers connect to {host}"));
+            return finding.severity(Severity::Warning).label("another address of the machine");
+        }
+
+        match entry.published.filter(|range| range.end != 0) {
+            Some(range) => {
+                published(format!("as {}, but its peers connect to port {host_port}", range.start))
+                    .label(format!("published as {}", range.start))
+            }
+            None => published(format!("on a random host port, but its peers connect to port {host_port}"))
+                .label("Docker chooses the host port"),
+        }
+    }
+
+    fn peers(&self) -> String {
+        match self.is_beside_peers {
+            true => format!("the nodes look for it at the machine's address {}", self.host),
+            false => "its peers are on other hosts".to_owned(),
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! The answer if no two lists differ. It holds if all of them are known, and their links lead to the controllers.
+
+use crate::rules::founding::outcome::{
+    Judgement, Missing, Outcome, ROLES, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, does_not_apply,
+};
+use crate::rules::prelude::*;
+use model::links::{Gap, Link, Way};
+use model::quorum::is_meant_as_controller;
+
+pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
+    let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
+    if cx.operator_sets(&[VOTERS, SERVERS]) {
+        return does_not_apply("the operator writes the voters");
+    }
+
+    let is_static = cx.quorum(first)?.key() == VOTERS;
+    for node in cx.kraft_nodes() {
+        let list = cx.quorum(node)?;
+        cx.value(node, list.key())?;
+        if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {
+            let what =
+                format!("the files do not show that {node} looks for the same controllers as the others");
+            let help = "Use the names that the controllers have in their listeners.";
+            return Err(Missing::beyond_files(what, list.value.span(), help));
+        }
+    }
+
+    let compared = match is_static {
+        true => listed_controllers(cx, first)?,
+        false => "the bootstrap servers of every node lead to these controllers".to_owned(),
+    };
+    cx.all_nodes()?;
+    cx.links.listed.iter().try_for_each(has_right_host)?;
+    Ok(Outcome::Holds(compared))
+}
+
+fn names_controller(link: &Link<'_>) -> bool {
+    link.is_identified && link.to.is_some_and(is_meant_as_controller)
+}
+
+/// Equal lists are of no use unless each controller has an entry, and each entry a controller.
+fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing> {
+    let voters = first.voter_ids().filter(|ids| !ids.is_empty()).ok_or_else(|| cx.missing(first, VOTERS))?;
+    let mut controllers = Vec::new();
+    for node in cx.kraft_nodes() {
+        node.roles().ok_or_else(|| cx.missing(node, ROLES))?;
+        if is_meant_as_controller(node) {
+            controllers.push(node.id().ok_or_else(|| cx.missing(node, "node.id"))?);
+        }
+    }
+    cx.all_nodes()?;
+
+    // A repeated id is for the check of the ids.
+    if controllers.len() < voters.len() || controllers.iter().any(|id| voters.binary_search(id).is_err()) {
+        let what = "the controllers here do not have the ids of the voters".to_owned();
+        return Err(Missing::undecided(what, cx.quorum(first)?.value.span()));
+    }
+
+    let noun = if voters.len() == 1 { "controller" } else { "controllers" };
+    let ids = Vec::from_iter(voters.iter().map(i32::to_string));
+    Ok(format!("every node lists the {noun} {}", join_names(&ids)))
+}
+
+fn has_right_host(link: &Link<'_>) -> Result<(), Missing> {
+    let (Some(to), listed) = (link.to, link.asked.address.host) else { return Ok(()) };
+    match link.way {
+        Way::Unknown(Gap::SecondAddress(own)) => {
+            let what = format!("the voters have {listed} for {to}, but its own address is {own}");
+            let help = "Write its address into the voter list. If it has both, put the voter's into its controller listener.";
+            Err(Missing::to_supply(what, link.asked.entry.span(), help))
+        }
+        Way::Blocked(barrier) if barrier.is_about_host() => {
+            Err(Missing::undecided(format!("{listed} does not lead to {to}"), link.asked.entry.span()))
+        }
+        _ => Ok(()),
+    }
+}

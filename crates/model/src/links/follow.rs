@@ -1,0 +1,240 @@
+//! Finds the links of a cluster, and the node that each address means.
+
+use super::members::Members;
+use super::trip::Trip;
+use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked};
+use crate::connections::{Route, Wanted};
+use crate::quorum::{self, is_meant_as_controller, may_be_controller};
+use crate::{Cluster, Model, Node, Resolved, Stack};
+use knowledge::kafka::address;
+use reading::hash::HashMap;
+
+/// All links of one cluster. Each list is in the order of the nodes.
+#[derive(Default)]
+pub struct Links<'m> {
+    /// One for each entry in the voters, or else the bootstrap servers, of each node.
+    pub listed: Vec<Link<'m>>,
+    /// One for each controller whose address is in no list of voters that could be read.
+    pub to_controllers: Vec<Link<'m>>,
+    /// One for each broker whose listener for other brokers is known.
+    pub to_brokers: Vec<Link<'m>>,
+}
+
+impl<'m> Links<'m> {
+    /// Follows each link once.
+    pub fn of(model: &'m Model, cluster: &'m Cluster) -> Links<'m> {
+        let members = Members::of(model, cluster);
+        Links {
+            listed: listed(&members),
+            to_controllers: to_controllers(&members),
+            to_brokers: to_brokers(&members),
+        }
+    }
+
+    /// The links that end at a controller.
+    pub fn of_quorum(&self) -> impl Iterator<Item = &Link<'m>> + Clone {
+        self.listed.iter().chain(&self.to_controllers)
+    }
+
+    /// The entries in the list of one node.
+    pub fn listed_on(&self, node: &Node) -> &[Link<'m>] {
+        let start = self.listed.partition_point(|link| link.from.at < node.at);
+        let end = self.listed.partition_point(|link| link.from.at <= node.at);
+        self.listed.get(start..end).unwrap_or_default()
+    }
+
+    /// How the other brokers reach this one.
+    pub fn to_broker(&self, node: &Node) -> Option<&Link<'m>> {
+        let at = self.to_brokers.binary_search_by_key(&Some(node.at), |link| link.to.map(|to| to.at));
+        self.to_brokers.get(at.ok()?)
+    }
+}
+
+fn listed<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
+    let mut links = Vec::new();
+    // Trying all controllers takes long, and gives the same one for every node.
+    let mut tried: HashMap<&str, Option<&Node>> = HashMap::default();
+
+    for &from in members.nodes.iter().filter(|node| node.is_kraft()) {
+        let list = asked::readable(from);
+        for asked in &list {
+            let entry = Entry { members, from, asked, list: &list };
+            let identified = entry.by_id().or_else(|| entry.by_address());
+            let to =
+                identified.or_else(|| *tried.entry(asked.entry.as_str()).or_insert_with(|| entry.by_port()));
+
+            let way = to.map_or(Way::Unknown(Gap::Node), |to| entry.way(to));
+            links.push(Link { from, asked: *asked, to, is_identified: identified.is_some(), way });
+        }
+    }
+    links
+}
+
+fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
+    let mut unlisted = members.controllers.clone();
+    unlisted.retain(|node| !is_listed(members, node));
+    unlisted.retain(|node| is_meant_as_controller(node) && quorum::list(node).is_some());
+    if unlisted.is_empty() {
+        return Vec::new();
+    }
+
+    let peers = Peers::new(members.model, members.cluster, Node::is_kraft);
+    unlisted
+        .into_iter()
+        .filter_map(|to| Some(from_peer(members, &peers, to, controller_address(to)?)))
+        .collect()
+}
+
+/// A list with nothing but `localhost` does not say how other projects reach a container.
+fn is_listed(members: &Members<'_>, node: &Node) -> bool {
+    let Some((_, voters)) = node.voters() else { return false };
+    if members.is_one_deployment || node.stack != Stack::Container {
+        return !voters.is_empty();
+    }
+    voters.iter().any(|voter| !voter.host().is_some_and(address::is_loopback))
+}
+
+fn controller_address(node: &Node) -> Option<Asked<'_>> {
+    let opened = *node.controller_listeners()?.first()?;
+    if let Some((setting, advertised)) = node.advertised()
+        && let Some(listener) = advertised.named(opened.name)
+    {
+        return Some(Asked::advertised(Source::Controller, setting, listener));
+    }
+    Some(Asked::advertised(Source::Controller, node.listeners()?.0, opened))
+}
+
+fn to_brokers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
+    let peers = Peers::new(members.model, members.cluster, Node::serves_clients);
+    let brokers = members.nodes.iter().copied().filter(|node| node.serves_clients());
+    brokers.filter_map(|to| Some(from_peer(members, &peers, to, broker_address(to)?))).collect()
+}
+
+fn broker_address(node: &Node) -> Option<Asked<'_>> {
+    let between = node.inter_broker()?;
+    let advertised =
+        node.advertised_listeners().into_iter().find(|one| one.listener.name == between.name())?;
+    Some(Asked::advertised(Source::Broker, advertised.setting, advertised.listener))
+}
+
+/// All nodes are sent to the same address, so one that runs elsewhere stands for them.
+fn from_peer<'m>(members: &Members<'m>, peers: &Peers<'m>, to: &'m Node, asked: Asked<'m>) -> Link<'m> {
+    let from = match asked.source {
+        Source::Broker => peers.elsewhere(members.model, to),
+        _ => peers.apart_from(members.model, to).filter(|peer| members.model.together(peer, to)),
+    };
+    let from = from.unwrap_or(to);
+    Link { from, asked, to: Some(to), is_identified: true, way: Trip::follow(members, from, &asked, to) }
+}
+
+/// An entry in the list of one node.
+struct Entry<'e, 'm> {
+    members: &'e Members<'m>,
+    from: &'m Node,
+    asked: &'e Asked<'m>,
+    list: &'e [Asked<'m>],
+}
+
+impl<'m> Entry<'_, 'm> {
+    fn way(&self, to: &'m Node) -> Way<'m> {
+        Trip::follow(self.members, self.from, self.asked, to)
+    }
+
+    fn by_id(&self) -> Option<&'m Node> {
+        match self.members.with_id(Some(self.asked.id?)) {
+            [] => None,
+            [only] => Some(*only),
+            // They are alternatives, or one of them has a wrong id.
+            several => {
+                let there = self.by_address().filter(|node| node.id() == self.asked.id);
+                there.or_else(|| self.best(several.iter().copied()))
+            }
+        }
+    }
+
+    fn by_address(&self) -> Option<&'m Node> {
+        let Entry { members, from, asked, .. } = *self;
+        let (model, host) = (members.model, asked.host()?);
+
+        let found = match model.resolve(from, host) {
+            Resolved::Node(node) => return Some(node),
+            Resolved::Own if !address::is_loopback(host) => return Some(from),
+            Resolved::Own => {
+                let all = members.controllers.iter().chain(&members.nodes).copied();
+                self.best(all.filter(|node| model.may_share_host(from, node)))?
+            }
+            Resolved::Outside(host) => self.best(
+                model.claimed_by(members.cluster, &host).into_iter().filter(|node| members.has(node)),
+            )?,
+            Resolved::OtherService | Resolved::Unknown => return None,
+        };
+
+        // Several nodes may share a machine, and not each of them names it.
+        let is_meant = match self.way(found) {
+            Way::Reaches(_) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
+            _ => may_be_controller(found) && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
+        };
+        is_meant.then_some(found)
+    }
+
+    /// Neither id nor host shows which controller is meant.
+    fn by_port(&self) -> Option<&'m Node> {
+        let members = self.members;
+        let candidates = if self.asked.id.is_some() { members.with_id(None) } else { &members.controllers };
+        let best = self.best(candidates.iter().copied())?;
+
+        // With one port for all, each of them needs it.
+        let has_one_port = self.list.iter().all(|other| other.port() == self.asked.port());
+        if has_one_port && self.list.len() >= members.controllers.len() {
+            return candidates.iter().copied().min_by_key(|node| std::cmp::Reverse(rank(&self.way(node))));
+        }
+
+        let are_all_here = members.controllers.len() >= self.list.len() || best.is_for_each_voter();
+        (are_all_here || !matches!(self.way(best), Way::Blocked(_))).then_some(best)
+    }
+
+    /// The node to which the connection gets furthest. Of those that it misses, one that no other entry leads to.
+    fn best(&self, candidates: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
+        let mut missed = Vec::new();
+        for node in candidates.filter(|node| self.members.model.together(self.from, node)) {
+            match self.way(node) {
+                Way::Reaches(_) => return Some(node),
+                way => missed.push((node, rank(&way))),
+            }
+        }
+        let best = missed
+            .into_iter()
+            .min_by_key(|(node, rank)| (*rank, !may_be_controller(node), self.has_other_entry(node)));
+        best.map(|(node, _)| node)
+    }
+
+    fn is_on_shared_machine(&self) -> bool {
+        self.list.iter().filter(|other| other.host() == self.asked.host()).count() > 1
+    }
+
+    fn has_other_entry(&self, node: &Node) -> bool {
+        if self.asked.id.is_some() && node.id().is_some() {
+            return node.id() != self.asked.id;
+        }
+        let mut ports =
+            self.list.iter().filter_map(Asked::port).filter(|port| Some(*port) != self.asked.port());
+        ports.any(|port| {
+            matches!(Wanted::Controller.on_host_port(self.members.model, node, port), Route::Controller(_))
+        })
+    }
+}
+
+/// The lower it is, the further a connection gets.
+fn rank(way: &Way<'_>) -> u8 {
+    match way {
+        Way::Reaches(_) => 0,
+        Way::Unknown(_) => 1,
+        Way::Blocked(
+            Barrier::BoundToLoopback(_) | Barrier::BoundElsewhere(_) | Barrier::PublishedElsewhere(_),
+        ) => 2,
+        Way::Blocked(Barrier::WrongPort { through, listener }) if through.is_some() || listener.is_some() => {
+            3
+        }
+        Way::Blocked(_) => 4,
+    }
+}

@@ -1,0 +1,163 @@
+//! The way into a container: which addresses are those of its machine, and which ports lead on from there.
+
+use std::net::Ipv4Addr;
+
+use super::members::{Members, advertised_ports, exclude_each_other, first_label, is_plain};
+use super::{Barrier, Gap, Way};
+use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
+use knowledge::kafka::address;
+use knowledge::neighbour::proxy::may_be_proxy;
+use reading::container::Port;
+
+/// What a container calls its machine.
+pub(super) const OWN_MACHINE: &str = "host.docker.internal";
+
+/// Where a host leads that no container has as its name, for a caller on the same network.
+pub(super) enum Arrival {
+    Machine,
+    /// Files that were not read may give the container this name.
+    Container,
+    Nowhere,
+    Unknown,
+}
+
+pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, port: u16) -> Arrival {
+    let model = members.model;
+    let (Some(at), Some(process), Some(deployment)) =
+        (to.process, model.process_of(to), model.deployment_of(to.process))
+    else {
+        return Arrival::Unknown;
+    };
+    if !matches!(model.through(to, port), Through::No) {
+        return Arrival::Machine;
+    }
+
+    if let Ok(ip) = host.parse() {
+        let has_fixed_address = process.instance.names(EndpointKind::Address).next().is_some();
+        let is_inner =
+            is_of_docker(ip, deployment) || has_fixed_address && !is_machine_for_clients(model, to, host);
+        return if is_inner && members.is_one_deployment { Arrival::Unknown } else { Arrival::Machine };
+    }
+
+    let is_shared = model.on_shared_network(to);
+    if process.is_called(first_label(host)) {
+        return if is_shared { Arrival::Container } else { Arrival::Unknown };
+    }
+    if !is_plain(host) {
+        return Arrival::Machine;
+    }
+
+    let has_all_names =
+        members.cluster.complete && members.is_one_deployment && !(is_shared && deployment.fragment);
+    if has_all_names && model.is_nobodys(at.deployment, host) {
+        return Arrival::Nowhere;
+    }
+    if is_machine_for_clients(model, to, host) {
+        return Arrival::Machine;
+    }
+    if is_shared { Arrival::Container } else { Arrival::Unknown }
+}
+
+/// Does the node advertise this host with a port that it publishes?
+fn is_machine_for_clients(model: &Model, node: &Node, host: &str) -> bool {
+    advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
+}
+
+/// May Docker give this address to a container? The first address of each network is the machine's.
+fn is_of_docker(ip: Ipv4Addr, deployment: &Deployment) -> bool {
+    let mut subnets = deployment.networks.iter().flat_map(|network| &network.subnets);
+    match ip.octets() {
+        [172, 17..32, 0, 1] => false,
+        [172, 17..32, 0, _] => true,
+        _ => subnets.any(|subnet| contains(subnet.as_str(), ip) != Some(false)),
+    }
+}
+
+fn contains(subnet: &str, ip: Ipv4Addr) -> Option<bool> {
+    let (start, bits) = subnet.split_once('/')?;
+    let common = (start.parse::<Ipv4Addr>().ok()?.to_bits() ^ ip.to_bits()).leading_zeros();
+    Some(common >= bits.parse().ok()?)
+}
+
+/// The entry that publishes `port` at `host`, and the port of the container. Otherwise, where the connection ends.
+pub(super) fn enter<'m>(
+    model: &'m Model,
+    to: &Node,
+    host: Option<&str>,
+    port: u16,
+) -> Result<(&'m Port, u16), Way<'m>> {
+    let barrier = match model.through(to, port) {
+        Through::To(first, _) => {
+            let entry = tcp_ports(model, to).find(|entry| entry.publishes(port) && is_open_at(entry, host));
+            if let Some(entry) = entry {
+                return Ok((entry, entry.target_of(port).ok_or(Way::Unknown(Gap::Ports))?));
+            }
+            Barrier::PublishedElsewhere(first)
+        }
+        Through::No => Barrier::Unpublished,
+        Through::Direct | Through::Unknown => return Err(Way::Unknown(Gap::Ports)),
+    };
+
+    if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
+        return Err(Way::Unknown(Gap::Ports));
+    }
+    if is_forwarded(model, to, port) {
+        return Err(Way::Unknown(Gap::Forwarded));
+    }
+    Err(Way::Blocked(barrier))
+}
+
+fn is_open_at(entry: &Port, host: Option<&str>) -> bool {
+    match (entry.host_ip.as_deref(), host) {
+        // Docker Desktop reaches the machine's loopback under this name.
+        (None, _) | (_, Some(OWN_MACHINE)) => true,
+        (Some(bound), _) if is_local(entry) => host == Some(bound),
+        (Some(bound), Some(host)) => address::is_wildcard(bound) || !exclude_each_other(bound, host),
+        (Some(_), None) => true,
+    }
+}
+
+/// Does a proxy in its project, or a tunnel on its machine, have the port?
+fn is_forwarded(model: &Model, node: &Node, port: u16) -> bool {
+    let Some((at, deployment)) = node.process.zip(model.deployment_of(node.process)) else { return false };
+    if model.is_in_doubt(node, Aspect::Ports, port.to_string().as_str()) {
+        return true;
+    }
+    model.may_publish(at.deployment, port)
+        && deployment.processes.iter().any(|process| {
+            process.instance.ports.iter().any(|entry| entry.publishes(port))
+                && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
+        })
+}
+
+fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Port> + use<'m> {
+    let ports = model.process_of(node).into_iter().flat_map(|process| &process.instance.ports);
+    ports.filter(|entry| entry.protocol == "tcp")
+}
+
+/// Does `host` stand for the machine on which the container of `node` runs?
+pub(super) fn is_own_machine(model: &Model, node: &Node, host: &str) -> bool {
+    address::is_docker_host(host) || extra_host(model, node, host) == Some("host-gateway")
+}
+
+/// The address that `extra_hosts` has for a name.
+pub(super) fn extra_host<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
+    let all = &model.process_of(node)?.instance.extra_hosts;
+    let (_, address) = all.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host))?;
+    Some(address.as_str().trim())
+}
+
+/// Compose files in one folder share a project and its networks, unless they cannot run on one machine.
+pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
+    let (Some(own), Some(other)) = (model.deployment_of(from.process), model.deployment_of(to.process))
+    else {
+        return false;
+    };
+    let sees_it = model
+        .process_of(to)
+        .is_some_and(|process| model.resolve(from, process.name.as_str()) == Resolved::Node(to));
+    let is_taken = |entry: &Port| {
+        entry.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
+    };
+    own.folder == other.folder && sees_it && !tcp_ports(model, from).any(is_taken)
+}

@@ -1,0 +1,122 @@
+//! The findings, the six answers and the verdict never contradict each other, and the verdict follows Kafka's steps.
+
+use std::fmt::Write as _;
+
+use engine::diagnostic::{Effect, Severity};
+use engine::report::{ClusterVerdict, FoundingCheck, Report, Status};
+use engine::settings::Settings;
+use kraftlint::output::Format;
+use libtest_mimic::Trial;
+use reading::source::MemoryFiles;
+
+use super::subject::Subject;
+use super::unrelated::invariant;
+use super::{Complaints, run, trial};
+
+pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
+    let mut trials = invariant("one_answer", forms_only_without_faults, subjects);
+    trials.push(trial("one_answer::each step", each_step));
+    trials.push(trial("one_answer::formats", formats));
+    trials
+}
+
+fn forms_only_without_faults(subject: &Subject, complaints: &mut Complaints) {
+    let report = subject.report();
+    for cluster in report.clusters.iter() {
+        if cluster.formation.as_ref().map(ClusterVerdict::of) != Some(ClusterVerdict::Forms) {
+            continue;
+        }
+
+        for answer in cluster.answers.iter().filter(|answer| answer.check != FoundingCheck::MessageSizes) {
+            complaints
+                .check(answer.status != Status::Broken, || format!("{} forms, but {answer:?}", cluster.name));
+        }
+        // The verdict is about the files as they are, and not about the way there.
+        for error in
+            report.diagnostics.iter().filter(|d| d.severity == Severity::Error && !d.code.is_about_change())
+        {
+            let stops = matches!(error.effect, Effect::RefusesStart | Effect::CannotJoin);
+            let is_own = cluster.nodes.iter().any(|node| error.nodes.contains(&node.name));
+            complaints.check(!stops || !is_own, || format!("{} forms, but {}", cluster.name, error.message));
+        }
+    }
+}
+
+/// In the services with these letters, the second text replaces the first.
+type Slip = (&'static str, &'static str, &'static str);
+
+/// The controllers `a` to `c`, and the brokers `x` and `y`.
+fn lint(slips: &[Slip]) -> Report {
+    let mut compose = "services:\n".to_owned();
+    for (name, id) in "abcxy".chars().zip(1..) {
+        let (roles, listeners) = match id {
+            ..=3 => ("controller", "CONTROLLER://:9093".to_owned()),
+            _ => (
+                "broker",
+                format!("PLAINTEXT://:9092\n      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{name}:9092"),
+            ),
+        };
+        let mut service = format!(
+            "    image: apache/kafka:3.9.1
+    environment:
+      CLUSTER_ID: qYt2K7hPRk6sXw9uVb3LNg
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: {roles}
+      KAFKA_LISTENERS: {listeners}
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@a:9093,2@b:9093,3@c:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 2"
+        );
+        for (_, old, new) in slips.iter().filter(|(names, ..)| names.contains(name)) {
+            assert!(service.contains(old), "{name} has no {old}");
+            service = service.replace(old, new);
+        }
+        writeln!(compose, "  {name}:\n{service}").unwrap();
+    }
+
+    let mut files = MemoryFiles::default();
+    files.insert("compose.yml", compose);
+    kraftlint::lint(&files, &[".".to_owned()], &Settings::new())
+}
+
+fn each_step(complaints: &mut Complaints) {
+    const WAITS: &str = "depends_on: {a: {condition: service_healthy}}\n    image:";
+    let rows: &[(&[Slip], &str, &str)] = &[
+        (&[], "forms", "as far as the files show"),
+        (&[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")], "forms", "if all nodes were formatted with one id"),
+        (&[("x", "ID: 4", "ID: ${ID:?}")], "unknown", "all settings of x"),
+        // Which nodes start?
+        (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", "a stays out"),
+        (&[("bc", "image:", WAITS)], "fails", "needs 2 of 3 voters"),
+        (&[("a", "image:", "imgae: x\n    image:")], "fails", "all of its nodes fail"),
+        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "stays out"),
+        // Is there one leader?
+        (&[("a", ",2@b:9093,3@c:9093", "")], "fails", "two leaders"),
+        (&[("abc", "://:9093", "://:9094")], "fails", "needs 2 of 3 voters"),
+        (&[("b", "://:9093", "://:9094")], "at-risk", "if b is elected"),
+        // Which brokers register?
+        (&[("xy", "1@a:9093", "1@a:9094")], "at-risk", "if a is elected, no broker can join"),
+        (&[("y", ":9093", ":9094")], "partly", "y stays out"),
+        (&[("xy", "qYt2", "8vXq")], "fails", "no broker can join"),
+        // Can clients use it?
+        (&[("xy", "FACTOR: 2", "FACTOR: 3")], "unusable", "consumer groups"),
+        (&[("x", "FACTOR: 2", "FACTOR: 3")], "at-risk", "consumer groups"),
+        (&[("y", "y:9092", "localhost:9092")], "unusable", "cannot be reached"),
+    ];
+
+    for (slips, verdict, reason) in rows {
+        let report = lint(slips);
+        complaints.equal(&format!("clusters with {slips:?}"), &1, &report.cluster_count());
+        let formation = report.clusters[0].formation.as_ref().unwrap();
+        complaints.equal(&format!("{slips:?}"), verdict, &ClusterVerdict::of(formation).name());
+        complaints.has(&formation.summary, &[reason]);
+    }
+}
+
+fn formats(complaints: &mut Complaints) {
+    let report = lint(&[("y", ":9093", ":9094")]);
+    let json: serde_json::Value = serde_json::from_str(&run::render(&report, Format::Json)).unwrap();
+    complaints.equal("verdict", &Some("partly"), &json["clusters"][0]["verdict"].as_str());
+    complaints.has(&run::render(&report, Format::Markdown), &["**partly**: ", "y stays out"]);
+    complaints.has(&run::render(&lint(&[]), Format::Markdown), &["**forms**: "]);
+}
