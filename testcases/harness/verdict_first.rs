@@ -162,5 +162,5 @@ fn one_count(c: &mut Complaints) {
 fn replaced(c: &mut Complaints) {
     let case = concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(case.as_ref(), &["show"]).out;
-    c.check(shown.contains("This cluster may not form.\n    hint[KL505]"), || shown.clone());
+    c.has(&shown, &["This cluster may not form: ", "(KL505).\n    hint[KL505]"]);
 }

@@ -51,7 +51,13 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
     let mut controllers = nodes(model, cluster).filter(|node| node.is_controller());
     let may_be_copy =
         controllers.next().is_some_and(|only| !only.is_broker()) && controllers.next().is_none();
-    (1..=MAX_COMPARED).contains(&cluster.nodes.len()) && (!cluster.complete || may_be_copy)
+    (1..=MAX_COMPARED).contains(&cluster.nodes.len()) && (!stands_alone(model, cluster) || may_be_copy)
+}
+
+/// A voter with the address of a broker makes that broker look complete.
+fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
+    let is_voter = |node: &Node| quorum::may_be_controller(node) || node.voters().zip(node.id()).is_none_or(|((_, voters), id)| voters.get(id).is_some());
+    cluster.complete && nodes(model, cluster).any(is_voter)
 }
 
 fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
@@ -80,7 +86,7 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
         };
         // Without the controllers, nothing shows that another quorum is a wrong one.
         let fits = (cluster.complete || completes_it || likeness == Likeness::Same)
-            && (!stray.complete || is_copy())
+            && (!stands_alone(model, stray) || is_copy())
             && !has_other_id
             && model.together(node, peer)
             && !nodes(model, cluster).any(is_variant);

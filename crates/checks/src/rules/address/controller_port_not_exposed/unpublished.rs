@@ -9,6 +9,8 @@ use crate::rules::prelude::*;
 use model::is_local;
 use model::links::{Barrier, Link, Source};
 
+const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
+
 struct Controller<'m> {
     node: &'m Node,
     process: &'m Process,
@@ -39,6 +41,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
 
     let mapping = match link.barrier()? {
+        Barrier::PublishedElsewhere(entry) if !is_local(entry) => return controller.on_other_address(entry, link),
         Barrier::PublishedElsewhere(entry) => Some(entry),
         _ => process
             .instance
@@ -58,7 +61,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
         false => "Nodes on other hosts cannot reach this controller, so it cannot join the quorum.",
     };
     finding = finding
-        .related_if(entry(link, node), "its peers connect here")
+        .related_if(voter_entry(link, node), "its peers connect here")
         .related_if(listener.map(|listener| listener.entry), "the controller listener")
         .help(why);
     if mapping.is_none()
@@ -76,11 +79,11 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             .severity(Severity::Warning)
             .advise(format!("This assumes that {host} is a machine, because no container has that name."));
     }
-    Some(finding.node(node).keys(["ports", "controller.quorum.voters"]))
+    Some(finding.node(node).keys(KEYS))
 }
 
 /// The entry in its own voter list is nearest to the line to change.
-fn entry<'m>(link: &Link<'m>, node: &'m Node) -> Option<Slice<'m>> {
+fn voter_entry<'m>(link: &Link<'m>, node: &'m Node) -> Option<Slice<'m>> {
     if link.asked.source == Source::Controller && link.asked.setting.key() == "listeners" {
         return None;
     }
@@ -113,7 +116,7 @@ impl Controller<'_> {
     }
 
     fn wrongly_published(&self, entry: &Port) -> Finding {
-        let &Controller { node, container_port, host, host_port, .. } = self;
+        let &Controller { node, container_port, host_port, .. } = self;
         let published = |how: String| {
             let message = format!("{} publishes its controller port {container_port} {how}", node.title());
             Finding::at(Code::KL240, entry.text.slice(), message)
@@ -122,13 +125,6 @@ impl Controller<'_> {
         if is_local(entry) {
             return published(format!("on loopback only, but {}", self.peers()))
                 .label("only this host can connect to it");
-        }
-        if let Some(bound) = &entry.host_ip
-            && entry.publishes(host_port)
-        {
-            // A router may forward one address to the other.
-            let finding = published(format!("on {bound} only, but its peers connect to {host}"));
-            return finding.severity(Severity::Warning).label("another address of the machine");
         }
 
         match entry.published.filter(|range| range.end != 0) {
@@ -139,6 +135,21 @@ impl Controller<'_> {
             None => published(format!("on a random host port, but its peers connect to port {host_port}"))
                 .label("Docker chooses the host port"),
         }
+    }
+
+    /// Only a warning, because a router may forward one address to the other.
+    fn on_other_address(&self, entry: &Port, link: &Link<'_>) -> Option<Finding> {
+        let &Controller { node, container_port, host, host_port, .. } = self;
+        let bound = entry.host_ip.as_ref()?;
+        let message = format!("{} publishes its controller port {container_port} on {bound} only, but its peers connect to {host}", node.title());
+
+        let finding = Finding::at(Code::KL240, entry.text.slice(), message)
+            .severity(Severity::Warning)
+            .label("only open at this address")
+            .related_if(voter_entry(link, node), "its peers connect here")
+            .help("Unless something forwards the port, no node can reach this controller.")
+            .advise(format!("If the machine has the address {host}, publish \"{host}:{host_port}:{container_port}\" instead."));
+        Some(finding.node(node).keys(KEYS))
     }
 
     fn peers(&self) -> String {
