@@ -31,6 +31,11 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let containers = container::read(&mut reader, &mut model, 0);
     kubernetes::note_used(&mut reader, &model, &manifests.objects);
+    selected.compare_with_containers(&mut reader, &model);
+    let set_aside: HashSet<FileId> = selected.files_set_aside().collect();
+    for files in [&mut found.files, &mut other_files] {
+        files.retain(|(_, file)| !set_aside.contains(file));
+    }
     let scripts = host::read(
         &mut reader,
         &mut model,

@@ -234,10 +234,10 @@ impl Closed {
         closed
     }
 
-    /// The node that claims the outside address, or also refers to it.
+    /// The node that the entry's name leads to, that claims its outside address, or that also refers to that.
     pub(crate) fn at_address(&self, entry: &Entry) -> Option<NodeRef> {
-        entry.outside?;
-        entry.accepts.iter().filter_map(|t| self.addresses.get(t)).min().copied()
+        let is_exact = |token: &&Token| entry.outside.is_some() || matches!(token, Token::Node(_));
+        entry.accepts.iter().filter(is_exact).filter_map(|t| self.addresses.get(t)).min().copied()
     }
 
     /// A controller on the host of the entry's node; preferably one whose cluster has no broker yet.

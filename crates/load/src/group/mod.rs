@@ -5,6 +5,7 @@ pub(crate) mod grouping;
 mod members;
 mod migrations;
 mod scopes;
+mod series;
 mod side_by_side;
 mod strays;
 mod view;

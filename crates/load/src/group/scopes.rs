@@ -1,10 +1,11 @@
-//! Where the nodes of a cluster are looked for: each project or file, then each folder, from the deepest up.
+//! Where the nodes of a cluster are looked for: each project or file, each series of files, then each folder, from the deepest up.
 
 use std::cmp::Reverse;
 use std::fmt;
 use std::ops::Range;
 
 use super::members::Nodes;
+use super::series::{self, Series};
 use super::view::Token;
 use crate::shared::prelude::*;
 use model::quorum;
@@ -29,7 +30,7 @@ impl fmt::Display for Scope<'_> {
 
 /// All scopes.
 pub(crate) struct Scopes<'m> {
-    /// Projects and files, each with its folder.
+    /// Projects, files and series, each with its folder.
     units: Vec<(&'m str, Scope<'m>)>,
     /// The nodes, folder by folder, so that what is below a folder is one range.
     nodes: Vec<NodeRef>,
@@ -60,6 +61,9 @@ impl<'m> Scopes<'m> {
             let folder = folder(*members.first()?);
             Some((folder, Scope { folder: None, members }))
         });
+        let series = series::side_by_side(all, free).into_iter().map(|Series { folder, nodes }| {
+            (folder, Scope { folder: Some(folder), members: nodes.iter().map(|node| node.at).collect() })
+        });
 
         let mut nodes = free.to_vec();
         nodes.order_by(|a, b| path::by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
@@ -76,7 +80,7 @@ impl<'m> Scopes<'m> {
         let depth = |folder: &str| folder.split('/').filter(|p| !p.is_empty()).count();
         folders.sort_by_cached_key(|(folder, _)| (Reverse(depth(folder)), *folder));
         let meeting = meeting(all, &nodes);
-        Scopes { units: units.collect(), nodes, folders, meeting }
+        Scopes { units: units.chain(series).collect(), nodes, folders, meeting }
     }
 
     /// Shows `visit` each scope in which there may be something to do: it says whether it changed anything. A folder whose nodes have

@@ -127,8 +127,9 @@ fn to_join(
         && quorum::addresses(member).is_some()
     {
         let cluster = clusters.get(home)?;
-        let fitting =
-            Vec::from_iter(loose.iter().filter(|(_, node)| fits(cluster, member, node)).map(|(at, _)| *at));
+        let fitting = Vec::from_iter(
+            loose.iter().filter(|(_, node)| fits(model, cluster, member, node)).map(|(at, _)| *at),
+        );
         if !fitting.is_empty() {
             return Some((home, fitting));
         }
@@ -143,12 +144,22 @@ fn to_join(
 }
 
 /// A cluster that lacks a voter has room for a node. Otherwise, the node must be a whole one, in a place of its own.
-fn fits(cluster: &Cluster, member: &Node, node: &Node) -> bool {
-    let is_further_node = cluster.nodes.len() > 1
+fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
+    if has_same_project_and_cluster_id(member, node) && member.id() != node.id() {
+        return model.together(member, node);
+    }
+
+    let is_whole_by_itself = cluster.nodes.len() == 1 && member.is_broker();
+    let is_further_node = !is_whole_by_itself
         && node.is_complete()
         && node.is_broker()
         && likeness::have_own_places(member, node);
     likeness::have_like_keys(member, node) && (!cluster.complete || is_further_node)
+}
+
+fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
+    a.process.zip(b.process).is_some_and(|(a, b)| a.deployment == b.deployment)
+        && a.written_cluster_id().is_some_and(|id| b.written_cluster_id() == Some(id))
 }
 
 /// With the same id, they may also be one node in two setups.

@@ -8,19 +8,29 @@ use model::Meta;
 use reading::source::{self, Files};
 
 /// Gives each `meta.properties` to its node.
-pub(super) fn assign(files: &dyn Files, model: &mut Model, metas: Vec<Meta>) {
+pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta>) {
     if metas.is_empty() {
         return;
     }
+    // A renamed file is not in its log directory, so only its id shows its node. It never overrules an original.
+    let is_renamed = |meta: &Meta| {
+        !path::file_name(reader.sources.name(meta.file)).eq_ignore_ascii_case("meta.properties")
+    };
+    metas.order_by_key(is_renamed);
+
     let owners = Owners::new(&model.nodes);
+    let owner = |meta: &Meta| if is_renamed(meta) { owners.with_id_of(meta) } else { owners.of(meta) };
     let owners: Vec<_> =
-        metas.iter().map(|meta| owners.of(meta).filter(|node| may_see(model, *node, meta))).collect();
+        metas.iter().map(|meta| owner(meta).filter(|node| may_see(model, *node, meta))).collect();
+
     for (meta, node) in metas.into_iter().zip(owners) {
         let Some(node) = node.and_then(|at| model.nodes.get_mut(at)) else { continue };
-        standalone::add_meta(node, meta);
+        if node.metas.is_empty() || !is_renamed(&meta) {
+            standalone::add_meta(node, meta);
+        }
     }
     for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
-        node.unformatted = unformatted(files, node).unwrap_or_default();
+        node.unformatted = unformatted(reader.files, node).unwrap_or_default();
     }
 }
 
@@ -76,10 +86,13 @@ impl<'n> Owners<'n> {
         let found = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f));
         let (folder, only) = found?;
         let last = path::file_name(&meta.folder).to_owned();
-        let id = meta.node_id.as_ref().or(meta.broker_id.as_ref());
-        let id = || id.and_then(|t| t.known()?.trim().parse().ok());
-        let by_id = || *self.by_id.get(&(*folder, id()?))?;
-        only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(by_id)
+        only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(|| self.with_id_of(meta))
+    }
+
+    fn with_id_of(&self, meta: &Meta) -> Option<NodeRef> {
+        let (folder, _) = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f))?;
+        let id = meta.node_id.as_ref().or(meta.broker_id.as_ref())?;
+        *self.by_id.get(&(*folder, id.known()?.trim().parse().ok()?))?
     }
 }
 

@@ -106,7 +106,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
     framework::read_yaml(reader, model, candidates, &mut applications);
     add_applications(reader, model, &applications);
-    log_dirs::assign(reader.files, model, metas);
+    log_dirs::assign(reader, model, metas);
 }
 
 /// Adds what a file configures that was filled in for a host.

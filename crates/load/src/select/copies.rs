@@ -3,6 +3,7 @@
 
 use super::servers::{self, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::discover::Found;
+use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
 use crate::shared::{file_names, likeness};
 use model::quorum;
@@ -35,12 +36,19 @@ pub(super) fn without_nodes(reader: &mut Reader<'_>, found: &Found, servers: &Se
             && let Some(Suspicion::Copy(original) | Suspicion::Backup(original)) =
                 servers::suspect_name(found, path)
             && !servers::is_declared(reader, found, path, *file)
+            && !is_collected_meta(reader, path, *file)
         {
             reader.log.note(path, false, by_name(&original));
             copies.insert(*file);
         }
     }
     copies
+}
+
+/// `meta (1).properties` says itself which node it is from.
+fn is_collected_meta(reader: &mut Reader<'_>, name: &str, file: FileId) -> bool {
+    reader.mentions(file, &["cluster.id"])
+        && matches!(owner::of(name, &reader.parse(file)), Some(Owner::Directory))
 }
 
 /// The files near a copy that may be of its cluster.

@@ -6,18 +6,22 @@
 //! 2. It is one of Kafka's `samples`, and does not fit the edited files beside it: it is set aside.
 //! 3. It is named like a copy: it runs if the cluster needs it, and is set aside otherwise (`copies`).
 //! 4. It sets up the node of another file in another way: it is checked by itself (`variants`).
+//! 5. It is a spare among mounted files, or repeats a container: it is not a further node (`beside_containers`).
 
+mod beside_containers;
 mod copies;
+mod projects;
 mod samples;
 mod servers;
 mod uses;
 mod variants;
 
 use crate::discover::Found;
+use crate::shared::log::Log;
 use crate::shared::prelude::*;
 use model::file_note::FileNote;
 use model::inferred::SetAside;
-use servers::{Servers, Verdict};
+use servers::{Server, Servers, Verdict};
 
 /// What the later stages need to know of the decisions.
 #[derive(Default)]
@@ -29,6 +33,8 @@ pub(crate) struct Selected {
     /// The copies that are only assumed to run.
     pub(crate) assumed: HashSet<FileId>,
     pub(crate) set_aside: Vec<SetAside>,
+    /// The property files that run, unless a container speaks against it.
+    on_hosts: Vec<Server>,
 }
 
 /// Removes the files that do not run from `found`.
@@ -42,31 +48,57 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     let mut removed = copies::without_nodes(reader, found, &servers);
     let mut selected = Selected::default();
     for server in servers.all {
-        match server.verdict {
-            Verdict::Runs => {}
-            Verdict::Needed { why, is_assumed } => {
-                selected.reasons.insert(server.file, why.to_owned());
-                selected.assumed.extend(is_assumed.then_some(server.file));
-            }
-            Verdict::Variant { of, group } => {
-                selected
-                    .reasons
-                    .insert(server.file, format!("is a variant of {of}, and is checked apart from it"));
-                selected.variants.insert(server.file, group);
-            }
-            Verdict::SetAside { what, is_by_folder } => {
-                reader.log.note(&server.path, false, what.as_str());
-                removed.insert(server.file);
-                selected.set_aside.push(SetAside { place: server.node.anchor, what, is_by_folder });
-            }
+        selected.record(&mut reader.log, &server, &server.verdict);
+        if server.runs() && !server.is_compose {
+            selected.on_hosts.push(server);
         }
     }
 
+    removed.extend(selected.files_set_aside());
     found.files.retain(|(_, file)| !removed.contains(file));
     selected
 }
 
 impl Selected {
+    /// Takes the last step, once the `model` has the nodes of all containers.
+    pub(crate) fn compare_with_containers(&mut self, reader: &mut Reader<'_>, model: &Model) {
+        let mut files = std::mem::take(&mut self.on_hosts);
+        if files.is_empty() || model.nodes.is_empty() {
+            return;
+        }
+        for file in &mut files {
+            file.users.retain(|script| !reader.in_containers.contains(script));
+        }
+
+        for (server, verdict) in beside_containers::decide(model, &reader.sources, &files) {
+            self.record(&mut reader.log, server, &verdict);
+        }
+    }
+
+    fn record(&mut self, log: &mut Log, server: &Server, verdict: &Verdict) {
+        match verdict {
+            Verdict::Runs => {}
+            Verdict::Needed { why, is_assumed } => {
+                self.reasons.insert(server.file, (*why).to_owned());
+                self.assumed.extend(is_assumed.then_some(server.file));
+            }
+            Verdict::Variant { of, group } => {
+                self.reasons
+                    .insert(server.file, format!("is a variant of {of}, and is checked apart from it"));
+                self.variants.insert(server.file, group.clone());
+            }
+            Verdict::SetAside { what, is_by_folder } => {
+                log.note(&server.path, false, what);
+                let place = server.node.anchor;
+                self.set_aside.push(SetAside { place, what: what.clone(), is_by_folder: *is_by_folder });
+            }
+        }
+    }
+
+    pub(crate) fn files_set_aside(&self) -> impl Iterator<Item = FileId> {
+        self.set_aside.iter().map(|file| file.place.file)
+    }
+
     /// The files that are still set aside once all stages have left their `notes`. A container may have mounted one.
     pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAside> {
         let is_used = |name: &str| {

@@ -1,6 +1,7 @@
 //! Which program a property file is for: a server, a client, a topic, another known program, or none. The keys in it
 //! decide; its name only matters if they are ambiguous.
 
+use super::file_names;
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{self, Program, application};
@@ -62,6 +63,9 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     if keys.iter().any(|key| TEMPLATE.iter().any(|start| key.starts_with(start))) {
         return Some(Owner::Template);
     }
+    if is_meta(&keys) && !file_names::is_of_backup(&name) {
+        return Some(Owner::Directory);
+    }
     if SERVER.iter().any(|key| has(key)) {
         return Some(Owner::Server);
     }
@@ -93,6 +97,12 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
         return Some(Owner::Topic);
     }
     by_counting(&name, &keys).or_else(|| names_brokers.then_some(Owner::Program(&application::OTHER)))
+}
+
+/// Are these the keys that formatting writes? People rename `meta.properties` when they collect it from several hosts.
+fn is_meta(keys: &[&str]) -> bool {
+    const KEYS: [&str; 5] = ["version", "cluster.id", "node.id", "broker.id", "directory.id"];
+    keys.contains(&"version") && keys.contains(&"cluster.id") && keys.iter().all(|key| KEYS.contains(key))
 }
 
 fn is_in(scope: Scope, key: &str) -> bool {

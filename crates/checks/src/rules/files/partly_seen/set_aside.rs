@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         return;
     }
     let incomplete: HashSet<ClusterRef> =
-        cx.clusters().filter(|(_, cluster)| !cluster.complete).map(|(at, _)| at).collect();
+        cx.clusters().filter(|(_, cluster)| lacks_controller(cx, cluster)).map(|(at, _)| at).collect();
     let lacks_voter = |node: &Node| {
         cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && quorum::addresses(node).is_some()
     };
@@ -28,6 +28,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(finding(file, format!("not checked: this file looks like {}", file.what)));
         }
     }
+}
+
+/// A controller with a wrong id also leaves its cluster incomplete, but then no file is missing.
+fn lacks_controller<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+    if cluster.complete {
+        return false;
+    }
+    let controllers = cx.nodes(cluster).filter(|node| quorum::is_meant_as_controller(node)).count();
+    cx.nodes(cluster).filter_map(quorum::addresses).any(|voters| voters.len() > controllers)
 }
 
 fn finding(file: &SetAside, message: String) -> Finding {

@@ -1,0 +1,46 @@
+//! Clusters that share a folder, and differ in the names of their files: `test-1` to `test-3` beside `prod-1` to `prod-3`.
+//!
+//! Each such *series* is a scope of its own. Otherwise, one voter list from the wrong series would join the two.
+
+use super::members::Nodes;
+use crate::shared::likeness;
+use crate::shared::prelude::*;
+use model::quorum;
+
+/// Nodes whose names only differ in numbers, with one controller for each voter.
+pub(super) struct Series<'m> {
+    pub(super) folder: &'m str,
+    pub(super) nodes: Vec<&'m Node>,
+}
+
+/// The series that share their folder with another one.
+pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'m>> {
+    let mut by_name = Groups::default();
+    for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
+        if all.entries(node.at).iter().any(|entry| entry.outside.is_some()) {
+            by_name.add(node.name.replace(|c: char| c.is_ascii_digit(), ""), node);
+        }
+    }
+
+    let mut by_folder = Groups::default();
+    for nodes in by_name.into_values().filter(|nodes| fill_one_quorum(all, nodes)) {
+        let folder = nodes.iter().map(|node| node.folder.as_str()).reduce(path::common).unwrap_or_default();
+        by_folder.add(folder, Series { folder, nodes });
+    }
+    by_folder
+        .into_values()
+        .filter(|series| series.len() > 1 && have_several_lists(series))
+        .flatten()
+        .collect()
+}
+
+fn fill_one_quorum(all: Nodes<'_>, nodes: &[&Node]) -> bool {
+    let controllers = Vec::from_iter(nodes.iter().filter(|node| quorum::is_meant_as_controller(node)));
+    let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
+    ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.at).len() == ids)
+}
+
+fn have_several_lists(series: &[Series<'_>]) -> bool {
+    let nodes = series.iter().flat_map(|one| &one.nodes);
+    distinct(nodes.filter_map(|node| likeness::coordinator(node))).len() > 1
+}

@@ -1,0 +1,158 @@
+//! The Compose projects with nodes, indexed by how a property file near them may relate to them.
+
+use std::borrow::Cow;
+
+use super::servers::Server;
+use crate::shared::likeness;
+use crate::shared::prelude::*;
+use model::{DeploymentRef, Platform, quorum};
+
+pub(super) struct Project<'m> {
+    pub(super) at: DeploymentRef,
+    pub(super) folder: &'m str,
+    pub(super) first: &'m Node,
+    /// The id of one of its nodes is unknown, so that node may run with any file.
+    pub(super) has_unknown_node: bool,
+    controllers: usize,
+    /// The names of its nodes on their networks, in lower case.
+    names: HashSet<Cow<'m, str>>,
+    /// The folder with all files that its nodes mount.
+    mounted: Option<&'m str>,
+}
+
+impl<'m> Project<'m> {
+    fn new(at: DeploymentRef, first: &'m Node) -> Project<'m> {
+        let (folder, names) = (first.folder.as_str(), HashSet::default());
+        Project { at, folder, first, has_unknown_node: false, controllers: 0, names, mounted: None }
+    }
+
+    fn add(&mut self, node: &'m Node, process: &'m Process, sources: &'m Sources) {
+        self.has_unknown_node |= node.id().is_none();
+        self.controllers += usize::from(quorum::is_meant_as_controller(node));
+        self.names.extend(process.instance.endpoints.iter().map(|own| address::lower(own.host.as_str())));
+
+        for file in &node.mounted_files {
+            let folder = path::parent(sources.name(*file));
+            self.mounted = Some(path::common(self.mounted.unwrap_or(folder), folder));
+        }
+    }
+
+    pub(super) fn has_name(&self, host: &str) -> bool {
+        self.names.contains(host)
+    }
+
+    pub(super) fn has_all_controllers(&self, node: &Node) -> bool {
+        quorum::addresses(node).is_some_and(|voters| voters.len() <= self.controllers)
+    }
+
+    pub(super) fn mounts_files_beside(&self, file: &Server) -> bool {
+        self.mounted.is_some_and(|folder| path::is_below(&file.path, folder))
+    }
+}
+
+/// A host and a port.
+type Address<'m> = (Cow<'m, str>, u16);
+
+/// Each key starts with a folder.
+#[derive(Default)]
+pub(super) struct Projects<'m> {
+    all: HashMap<DeploymentRef, Project<'m>>,
+    by_voter: HashMap<(&'m str, Address<'m>), DeploymentRef>,
+    by_advertised: HashMap<(&'m str, Address<'m>), &'m Node>,
+    by_id: HashMap<(&'m str, i32), &'m Node>,
+    /// By the folder above that of the node, its voter list and its id.
+    neighbours: HashMap<(&'m str, &'m str, i32), &'m Node>,
+    /// The files that containers mount, and the folders in which they may read any file.
+    readable: HashSet<&'m str>,
+}
+
+impl<'m> Projects<'m> {
+    pub(super) fn of(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
+        let mut projects = Projects::default();
+        let mut understood = HashSet::default();
+
+        for node in &model.nodes {
+            projects.readable.extend(node.mounted_files.iter().map(|file| sources.name(*file)));
+            let Some((at, process)) = node.process.zip(model.process_of(node)) else { continue };
+            if node.id().is_some() {
+                understood.insert(at);
+            }
+            if node.host.is_some()
+                || !matches!(model.platform(node.process), Platform::Compose | Platform::DockerRun)
+            {
+                continue;
+            }
+
+            let project =
+                projects.all.entry(at.deployment).or_insert_with(|| Project::new(at.deployment, node));
+            project.add(node, process, sources);
+            let mounted = project.mounted;
+            projects.index(at.deployment, node, mounted);
+        }
+
+        for (at, process) in model.processes() {
+            let mounted = process.mounts.iter().filter_map(Mount::beside);
+            projects
+                .readable
+                .extend(mounted.filter(|path| path.ends_with(".properties") || !understood.contains(&at)));
+        }
+        projects
+    }
+
+    fn index(&mut self, project: DeploymentRef, node: &'m Node, mounted: Option<&'m str>) {
+        let folder = node.folder.as_str();
+        for voter in quorum::addresses(node).unwrap_or_default() {
+            for folder in mounted.into_iter().chain([folder]) {
+                self.by_voter.entry((folder, (voter.host.clone(), voter.port))).or_insert(project);
+            }
+        }
+        self.by_advertised.extend(advertised(node).map(|address| ((folder, address), node)));
+
+        if let Some((id, voters)) = node.id().zip(likeness::coordinator(node)) {
+            self.by_id.insert((folder, id), node);
+            self.neighbours.insert((path::parent(folder), voters, id), node);
+        }
+    }
+
+    /// Does a container mount the file, or may one pick it from a mounted folder?
+    pub(super) fn may_read(&self, file: &Server) -> bool {
+        path::upwards(&file.path).any(|path| self.readable.contains(path))
+    }
+
+    /// The nearest project above a file that has a voter in common with it.
+    pub(super) fn around(&self, file: &Server) -> Option<&Project<'m>> {
+        let voters = quorum::addresses(&file.node)?;
+        for folder in path::upwards(file.folder()) {
+            for voter in &voters {
+                if let Some(at) = self.by_voter.get(&(folder, (voter.host.clone(), voter.port))) {
+                    return self.all.get(at);
+                }
+            }
+        }
+        None
+    }
+
+    /// The container in the project's folder that advertises an address of `node`.
+    pub(super) fn advertising_like(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+        advertised(node).find_map(|address| self.by_advertised.get(&(project.folder, address)).copied())
+    }
+
+    /// The container in the project's folder with the id of `node`.
+    pub(super) fn with_id_in(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+        self.by_id.get(&(project.folder, node.id()?)).copied()
+    }
+
+    /// A container in that folder or one beside it, with the id and the voters of `node`.
+    pub(super) fn with_id_beside(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+        self.neighbours
+            .get(&(path::parent(project.folder), likeness::coordinator(node)?, node.id()?))
+            .copied()
+    }
+}
+
+/// The advertised addresses that say where a node is.
+fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
+    let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
+    let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
+    known.filter(|(host, _)| !address::is_wildcard(host) && !address::is_loopback(host))
+}
