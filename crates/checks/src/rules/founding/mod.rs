@@ -6,12 +6,9 @@
 
 mod addresses;
 pub(super) mod answers;
-pub(super) mod cluster_id;
-pub(super) mod controller_listener;
 pub(super) mod controller_port;
 mod guard;
 pub(super) mod loose_limits;
 pub(super) mod message_sizes;
-pub(super) mod node_ids;
 pub(super) mod outcome;
 pub(super) mod voters;

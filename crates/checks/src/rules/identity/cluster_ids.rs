@@ -14,17 +14,24 @@ pub(crate) fn source(id: &ClusterId) -> &'static str {
     }
 }
 
-/// The id in the form in which it is compared: releases up to 3.6 store the canonical form.
+/// The id in the form in which it is compared.
 pub(crate) fn comparable(id: &ClusterId, versions: VersionSet) -> Option<String> {
     let IdValue::Known(text) = &id.value else { return None };
     let text = text.known()?.trim();
     if placeholder::is_blanked(text) {
         return None;
     }
-    if id.source != IdSource::Meta && versions.meets(cluster_id::checking_releases()) {
-        return Some(cluster_id::canonical(text).unwrap_or_else(|_| text.to_owned()));
+    Some(if id.source == IdSource::Meta { text.to_owned() } else { as_stored(text, versions) })
+}
+
+/// What formatting with this id writes to the disk: releases up to 3.6 store the canonical form.
+pub(super) fn as_stored(id: &str, versions: VersionSet) -> String {
+    if versions.meets(cluster_id::checking_releases())
+        && let Ok(canonical) = cluster_id::canonical(id)
+    {
+        return canonical;
     }
-    Some(text.to_owned())
+    id.to_owned()
 }
 
 /// The id that the node ends up with: the one on its disk, else the one it is formatted with.

@@ -16,13 +16,13 @@ struct Generated<'m> {
     place: Span,
 }
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     let (drawn, derived): (Vec<_>, Vec<_>) =
         cx.members().filter_map(generated).partition(|id| id.stand_in.kind == StandInKind::Drawn);
 
     let finding =
         drawn_again(&drawn).or_else(|| beside_fixed(cx, &drawn)).or_else(|| derived_apart(&derived));
-    out.extend(finding.map(|finding| finding.key("cluster.id").help(HELP)));
+    Some(finding?.key("cluster.id").help(HELP))
 }
 
 fn generated(node: &Node) -> Option<Generated<'_>> {

@@ -11,12 +11,9 @@ mod stale_meta_properties;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
-    founding(&crate::rules::founding::cluster_id::CHECK, &[]),
-    cluster(cluster_id_mismatch::check, &[KL130]),
+    founding(&cluster_id_mismatch::CHECK, &[KL130, KL133]),
     state(cluster_id_mismatch::running::check, &[KL130]),
     cluster(missing_cluster_id::check, &[KL131]),
     cluster(invalid_cluster_id::check, &[KL132]),
-    cluster(random_cluster_id::check, &[KL133]),
-    cluster(generated_ids::check, &[KL130, KL133]),
     node(stale_meta_properties::check, &[KL134]),
 ];

@@ -7,8 +7,8 @@ use knowledge::script::Format;
 use model::scripted::Scripted;
 use model::storage::mounts::has_named_mount;
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    out.extend(in_own_commands(cx).or_else(|| in_shared_script(cx)));
+pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
+    in_own_commands(cx).or_else(|| in_shared_script(cx))
 }
 
 /// One script for several nodes. That it is run for each of them is an assumption.

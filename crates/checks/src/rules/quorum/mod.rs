@@ -25,8 +25,7 @@ mod voters_differ;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
-    founding(&crate::rules::founding::node_ids::CHECK, &[]),
-    cluster(duplicate_node_id::check, &[KL101]),
+    founding(&duplicate_node_id::CHECK, &[KL101]),
     cluster(duplicate_voter_id::check, &[KL112]),
     cluster(duplicate_voter_address::check, &[KL136]),
     cluster(voters_differ::check, &[KL116]),
@@ -53,5 +52,5 @@ pub(super) const CHECKS: &[Check] = &[
     run(split_cluster::group::check, &[KL140]),
     run(controller_tool_asks_broker::check, &[KL150, KL802]),
     cluster(migration::check, &[KL850, KL851]),
-    node(duplicate_node_id::check_template, &[KL101]),
+    node(duplicate_node_id::template::check, &[KL101]),
 ];

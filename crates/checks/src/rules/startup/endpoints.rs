@@ -1,4 +1,4 @@
-//! KL201, KL203–KL207, KL210–KL216, KL220, KL222–KL224, KL230, KL231, KL234: the listeners of one node, as each release reads them.
+//! KL201, KL203–KL207, KL211–KL215, KL220, KL222–KL224, KL230, KL231, KL234: the listeners of one node, as each release reads them.
 //!
 //! Kafka's checks of listeners have changed often, so they are made era by era: an era is a range of releases that read listeners
 //! the same way. If several eras report the same fault, it is one finding. The texts of the findings are in `listeners`.
@@ -10,7 +10,7 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 use std::sync::LazyLock;
 
 use super::listeners::Found;
-use super::{controller_listener_is_inter_broker, listeners as say, partly_known, protocols};
+use super::{listeners as say, partly_known, protocols};
 use crate::rules::advice::new_lines;
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
@@ -58,9 +58,6 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     written_wrong(node, &mut found);
-    if !found.iter().any(|(_, finding)| finding.code == Code::KL216) {
-        out.extend(controller_listener_is_inter_broker::as_written(cx, node));
-    }
     for (refusing, mut finding) in found {
         let is_about_map = finding.keys.iter().any(|key| key == "listener.security.protocol.map");
         if is_about_map && matches!(finding.code, Code::KL205 | Code::KL215) {
@@ -267,9 +264,6 @@ fn ask(written: &Written<'_>, since: Parts, releases: VersionSet, found: &mut Fo
         }
     }
     if era.written.is_kraft() {
-        if era.controllers.is_empty() && (roles.controller || since >= (3, 1, 0)) {
-            say(say::no_controller_names(written.cx, node));
-        }
         if roles.controller {
             controllers_listeners(&era, &mut say);
         } else {
@@ -393,7 +387,7 @@ fn brokers_controllers(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     }
 }
 
-/// KL213, KL216: listeners that a node must not have if it is only a controller.
+/// KL213: listeners that a node must not have if it is only a controller.
 fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let node = era.written.node;
     if era.since < (3, 1, 0) {
@@ -421,15 +415,9 @@ fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
         }
         None => {}
     }
-    if era.since >= (4, 0, 0)
-        && node.inter_broker().is_some_and(|inter| era.is_controller(inter.name()))
-        && let Some(finding) = controller_listener_is_inter_broker::on_controller(era.written.cx, node)
-    {
-        say(finding);
-    }
 }
 
-/// KL216, KL223, KL224, KL230: the listeners that a broker advertises.
+/// KL223, KL224, KL230: the listeners that a broker advertises.
 fn broker(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let (node, written) = (era.written.node, era.written);
     let Some(advertised) = &written.advertised else { return };
@@ -443,37 +431,26 @@ fn broker(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     if apart {
         offered.retain(|n| !era.is_controller(n));
     }
-    let mut shared = false;
     for listener in advertised.iter().flat_map(Listeners::iter) {
         let controller = era.is_controller(listener.name);
         if controller && apart {
             continue;
         }
         if controller && (written.is_kraft() && era.since >= (3, 1, 0) || era.repeated(&listener)) {
-            shared = true;
             say(say::advertises_controllers(node, &listener));
         } else if !era.is_opened(listener.name) {
             say(say::advertises_unopened(node, &listener));
         }
     }
     let Some(inter) = node.inter_broker() else { return };
-    if inter.name().has_hole() {
+    // `controller_listener` reports why this one is not offered.
+    let is_for_controllers = written.is_kraft() && era.is_controller(inter.name());
+    if inter.name().has_hole() || is_for_controllers {
         return;
     }
-    let demands = era.since >= (3, 4, 0) || written.is_kraft() && era.since >= (3, 1, 0);
-    let none = offered.is_empty() && demands;
-    let missing = !offered.contains(&inter.name());
-    // Whether a node that is only a broker opens it.
-    let opens = !written.roles.controller && era.since >= (3, 1, 0) && era.is_opened(inter.name());
-    if written.is_kraft()
-        && era.is_controller(inter.name())
-        && (none || missing || shared || opens)
-        && let Some(finding) = controller_listener_is_inter_broker::on_broker(written.cx, node, &inter)
-    {
-        say(finding);
-    } else if none || offered.is_empty() {
+    if offered.is_empty() {
         say(say::no_broker_listener(node));
-    } else if missing {
+    } else if !offered.contains(&inter.name()) {
         say(say::no_inter_broker(node, &inter, &offered));
     }
 }

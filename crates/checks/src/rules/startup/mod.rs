@@ -2,7 +2,7 @@
 
 mod authorizer;
 pub(super) mod channels;
-mod controller_listener_is_inter_broker;
+mod controller_listener;
 mod endpoints;
 mod identity;
 mod listeners;
@@ -22,14 +22,14 @@ use crate::rules::engine::check::*;
 pub(super) const CHECKS: &[Check] = &[
     node(identity::check, &[KL102, KL103, KL104, KL105, KL110, KL123, KL125]),
     node(voters::check, &[KL111, KL113, KL114, KL115]),
+    founding(&controller_listener::CHECK, &[KL210, KL216]),
     node(
         endpoints::check,
         &[
-            KL201, KL203, KL204, KL205, KL206, KL207, KL210, KL211, KL212, KL213, KL214, KL215, KL216, KL220,
-            KL223, KL224, KL230, KL231, KL234,
+            KL201, KL203, KL204, KL205, KL206, KL207, KL211, KL212, KL213, KL214, KL215, KL220, KL223, KL224,
+            KL230, KL231, KL234,
         ],
     ),
-    founding(&crate::rules::founding::controller_listener::CHECK, &[]),
     cluster_or_clients(values::check, &[KL202, KL505]),
     node(storage::check, &[KL301]),
     node(relations::check, &[KL404]),

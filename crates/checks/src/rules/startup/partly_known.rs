@@ -1,6 +1,5 @@
-//! KL205, KL216, KL220, KL224 for a node of which some listener settings are unknown: the faults that no value of those can put right.
+//! KL205, KL220, KL224 for a node of which some listener settings are unknown: the faults that no value of those can put right.
 
-use super::controller_listener_is_inter_broker;
 use super::listeners as say;
 use super::listeners::Found;
 use crate::rules::prelude::*;
@@ -28,30 +27,28 @@ pub(super) fn faults(cx: &Context<'_>, node: &Node) -> Found {
     {
         found.push((VersionSet::all(), say::unmapped(cx, node, key, &listener)));
     }
-    let offered: Vec<Listener<'_>> = advertised
-        .iter()
-        .flat_map(Listeners::iter)
-        .filter(|l| !may_be_for_controllers(node, l.name))
-        .collect();
-    if !roles(node).map_or(!offered.is_empty(), |roles| roles.broker) {
+    if !is_broker(node) {
         return found;
     }
+    let offered = offered(node);
     if let Some(listener) = offered.iter().find(|l| l.host() == Some("0.0.0.0")) {
         found.push((VersionSet::all(), say::advertises_wildcard(node, listener)));
     }
     if let Some(listener) = opened.and_then(|all| offered.iter().find(|l| all.named(l.name).is_none())) {
         found.push((VersionSet::all(), say::advertises_unopened(node, listener)));
     }
-    if node.is_kraft()
-        && let Some(inter) = node.inter_broker()
-        && let Some(finding) = controller_listener_is_inter_broker::on_broker(cx, node, &inter)
-    {
-        // 3.0 starts if the listener is advertised with another address.
-        let may_be_advertised = advertised.is_none_or(|all| all.named(inter.name()).is_some());
-        let refusing = if may_be_advertised { VersionSet::since((3, 1, 0)) } else { VersionSet::all() };
-        found.push((refusing, finding));
-    }
     found
+}
+
+/// If its roles are unknown, it is a broker if it advertises a listener for clients.
+pub(super) fn is_broker(node: &Node) -> bool {
+    roles(node).map_or_else(|| !offered(node).is_empty(), |roles| roles.broker)
+}
+
+/// The advertised listeners that cannot be for controllers.
+fn offered(node: &Node) -> Vec<Listener<'_>> {
+    let Some(advertised) = readable(node.advertised()) else { return Vec::new() };
+    advertised.iter().filter(|listener| !may_be_for_controllers(node, listener.name)).collect()
 }
 
 fn readable<'n>(list: Option<(&Setting, Listeners<'n>)>) -> Option<Listeners<'n>> {

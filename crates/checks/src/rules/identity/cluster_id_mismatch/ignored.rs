@@ -2,10 +2,17 @@
 //!
 //! They change nothing by themselves, but show with which id each node is meant to be formatted.
 
+use super::given::Given;
+use crate::rules::identity::cluster_ids::{as_stored, effective, source};
 use crate::rules::identity::missing_cluster_id::variable;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
 use knowledge::kafka::placeholder;
+
+const WHY: &str =
+    "If each node is formatted with its own id, the nodes reject each other (INCONSISTENT_CLUSTER_ID).";
+const KEEP_DATA: &str =
+    "If the cluster has data, use the cluster.id in the meta.properties of its controllers.";
 
 struct Written<'m> {
     node: &'m Node,
@@ -13,10 +20,40 @@ struct Written<'m> {
     value: Slice<'m>,
 }
 
-pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
+pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let all = Vec::from_iter(cx.members().filter_map(written));
+    among_themselves(cx, &all).or_else(|| against_id_in_effect(cx, &all, ids))
+}
+
+/// For a node of which the files show no other id.
+fn against_id_in_effect(cx: &OneCluster<'_>, all: &[Written<'_>], ids: &[Given<'_>]) -> Option<Finding> {
+    // A format command that names no node may give it the right one.
+    if all.is_empty() || !cx.cluster.ids.is_empty() {
+        return None;
+    }
+    let given = ids.iter().find(|given| given.secret.is_none() && given.value().is_some())?;
+    let (other, id, versions) = (given.node?, given.value()?, cx.versions());
+
+    let differs = |value: &str| value != id && as_stored(value, versions) != id;
+    let odd = all.iter().find(|one| {
+        effective(one.node).is_none() && differs(one.value.as_str()) && cx.model.together(one.node, other)
+    })?;
+
+    let message = format!("{} and {other} have different cluster ids, {} and {id}", odd.node, odd.value);
+    let finding = Finding::at(Code::KL130, odd.value, message)
+        .severity(Severity::Warning)
+        .label(format!("the id of {}", odd.node))
+        .related(given.id.span, format!("the id of {other}, from {}", source(given.id)))
+        .key("cluster.id")
+        .help(WHY)
+        .advise(where_it_belongs(odd))
+        .precaution(KEEP_DATA);
+    Some(finding.node(odd.node).node(other))
+}
+
+fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding> {
     let mut counts: HashMap<&str, usize> = HashMap::default();
-    for one in &all {
+    for one in all {
         *counts.entry(one.value.as_str()).or_default() += 1;
     }
 
@@ -34,9 +71,9 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
         .label(format!("the id of {}", odd.node))
         .node(odd.node)
         .key("cluster.id")
-        .help("If each node is formatted with its own id, the nodes reject each other (INCONSISTENT_CLUSTER_ID).")
+        .help(WHY)
         .advise(where_it_belongs(odd))
-        .precaution("If the cluster has data, use the cluster.id in the meta.properties of its controllers.");
+        .precaution(KEEP_DATA);
 
     for other in all.iter().filter(|other| other.node != odd.node) {
         finding = finding.node(other.node).related_value(other.value, format!("the id of {}", other.node));

@@ -1,180 +1,123 @@
-//! KL130: different cluster ids within a cluster.
+//! KL130, KL133: different cluster ids within a cluster.
 //!
 //! Formatting writes the cluster id to a node's disk, and the node sends it with each request to the quorum.
 //! The others answer a different id with `INCONSISTENT_CLUSTER_ID`, so that node never joins.
 
+mod drawn;
+mod given;
 mod ignored;
 pub(super) mod running;
+mod secrets;
+mod values;
 
-use std::collections::BTreeMap;
-
-use super::cluster_ids::{comparable, effective, source};
-use crate::rules::lookups::voter_lists::agreed_voters;
+use super::cluster_ids::{effective, source};
+use super::{generated_ids, random_cluster_id};
+use crate::rules::founding::outcome::{
+    Founding, FoundingCheck, Judgement, Lack, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
+    USES_ZOOKEEPER, does_not_apply,
+};
+use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use model::quorum::may_be_controller;
+use given::Given;
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let by_id = occurrences_by_id(cx);
-    if by_id.len() < 2 {
-        out.extend(ignored::finding(cx));
-        return;
+/// Many keep the id as a secret, so `--strict` does not ask for it.
+const RELIES_ON: Reliance =
+    Reliance { lack: Lack::BeyondFiles, ..Reliance::on(&["cluster.id"], Members::All) };
+
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::ClusterId, judge, is_broken_by, relies_on: RELIES_ON };
+
+fn is_broken_by(finding: &Finding) -> bool {
+    match finding.code {
+        Code::KL130 | Code::KL131 | Code::KL132 | Code::KL133 => true,
+        Code::KL134 => finding.has_key("cluster.id"),
+        _ => false,
     }
-
-    let mut groups: Vec<&[Occurrence<'_>]> = by_id.values().map(Vec::as_slice).collect();
-    let strongest = groups.iter().enumerate().max_by_key(|(_, group)| Support::of(group));
-    let Some((position, _)) = strongest else { return };
-    let expected = groups.remove(position);
-    let deviating = groups.concat();
-
-    let Some(finding) = finding(&by_id, expected, &deviating) else { return };
-    out.push(match id_of_quorum(cx, expected, &deviating) {
-        Some(id) => finding.advise(advice(id, &deviating)).fix_if(fix(id, &deviating)),
-        None => finding.advise("Give every node the same id."),
-    });
 }
 
-/// A place that gives a known cluster id.
-#[derive(Clone, Copy)]
-struct Occurrence<'m> {
-    /// `None` for a format command that does not say which node it is for.
-    node: Option<&'m Node>,
-    id: &'m ClusterId,
-    value: Slice<'m>,
+fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+    let ids = given::all(cx);
+
+    let found = contradictions(cx, &ids);
+    if !found.is_empty() {
+        out.extend(found);
+        return Ok(Outcome::Broken);
+    }
+
+    let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
+    if cx.is_single_node() {
+        return does_not_apply(SINGLE_NODE);
+    }
+    if let Some(why) = supply::cluster_id(cx, first)
+        && cx.members().all(|node| has_same_maker(node, first))
+    {
+        return does_not_apply(why);
+    }
+
+    let shared = shared_id(cx, first, &ids)?;
+    cx.all_nodes()?;
+
+    Ok(Outcome::Holds(match shared.value() {
+        Some(_) => format!(
+            "every node has the id that {} gets from {}",
+            shared.node.unwrap_or(first),
+            source(shared.id)
+        ),
+        None => "all nodes take it from the same place".to_owned(),
+    }))
 }
 
-impl Occurrence<'_> {
-    fn is_on_disk(&self) -> bool {
-        self.id.source == IdSource::Meta
+/// Ids differ by their values, or by how they come about.
+fn contradictions(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
+    let mut by_origin = Vec::from_iter(random_cluster_id::check(cx));
+    by_origin.extend(generated_ids::check(cx));
+    if by_origin.is_empty() {
+        by_origin.extend(drawn::beside_other(cx, ids));
     }
 
-    fn may_be_of_controller(&self) -> bool {
-        self.node.is_none_or(may_be_controller)
-    }
+    let by_value = values::check(cx, ids).or_else(|| ignored::check(cx, ids));
+    by_value.into_iter().chain(secrets::check(cx, ids)).chain(by_origin).collect()
+}
 
-    fn label(&self) -> String {
-        match self.node {
-            Some(node) if self.id.source == IdSource::Variable => format!("the id of {node}"),
-            Some(node) => format!("the id of {node}, from {}", source(self.id)),
-            None => format!("the id of {}", source(self.id)),
+fn has_same_maker(node: &Node, other: &Node) -> bool {
+    let deployment = |node: &Node| node.process.map(|at| at.deployment);
+    supply::is_left_to_operator(node, "cluster.id") || deployment(node) == deployment(other)
+}
+
+/// The id of all nodes. No two ids contradict each other here, so one that is not the same is unknown.
+fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Result<&'i Given<'m>, Missing> {
+    // A format command that names no node counts for those that have none of their own.
+    let without_own = cx.kraft_nodes().find(|node| effective(node).is_none());
+
+    let mut shared: Option<(&Node, &Given<'m>)> = None;
+    for given in ids {
+        let Some(node) = given.node.or(without_own).filter(|node| node.is_kraft()) else { continue };
+        let (owner, expected) = *shared.get_or_insert((node, given));
+
+        if given.identity.is_none() || given.identity != expected.identity {
+            return Err(if given.value().is_some() {
+                not_known(owner, expected)
+            } else {
+                not_known(node, given)
+            });
         }
     }
-}
 
-/// The key is the id as Kafka stores it, because two spellings can mean the same id.
-type ById<'m> = BTreeMap<String, Vec<Occurrence<'m>>>;
-
-fn occurrences_by_id<'m>(cx: &OneCluster<'m>) -> ById<'m> {
-    let versions = cx.versions();
-    let of_nodes = cx.members().filter_map(|node| Some((Some(node), effective(node)?)));
-    let of_commands = cx.cluster.ids.iter().map(|id| (None, id));
-
-    let mut by_id = ById::new();
-    for (node, id) in of_nodes.chain(of_commands) {
-        let IdValue::Known(text) = &id.value else { continue };
-        let Some(stored) = comparable(id, versions) else { continue };
-        by_id.entry(stored).or_default().push(Occurrence { node, id, value: text.slice().trim() });
-    }
-    by_id
-}
-
-/// What speaks for an id, the strongest reason first.
-#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Support {
-    controller_disks: usize,
-    disks: usize,
-    controllers: usize,
-    total: usize,
-}
-
-impl Support {
-    fn of(occurrences: &[Occurrence<'_>]) -> Support {
-        let mut support = Support::default();
-        for occurrence in occurrences {
-            let is_on_disk = occurrence.is_on_disk();
-            let is_of_controller = occurrence.may_be_of_controller();
-
-            support.controller_disks += usize::from(is_on_disk && is_of_controller);
-            support.disks += usize::from(is_on_disk);
-            support.controllers += usize::from(is_of_controller);
-            support.total += 1;
-        }
-        support
+    match (shared, without_own) {
+        (_, Some(node)) if cx.cluster.ids.is_empty() => Err(not_formatted(cx, node)),
+        (Some((_, given)), _) => Ok(given),
+        (None, _) => Err(not_formatted(cx, first)),
     }
 }
 
-fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> Option<Finding> {
-    let ids: Vec<&str> = by_id.values().filter_map(|group| Some(group.first()?.value.as_str())).collect();
-    let message =
-        format!("the nodes of one cluster have {} different cluster ids: {}", ids.len(), join_names(&ids));
-
-    let (first, rest) = deviating.split_first()?;
-    let mut finding = Finding::at(Code::KL130, first.value, message)
-        .label(first.label())
-        .key("cluster.id")
-        .help("The other nodes reject a node with a different id (INCONSISTENT_CLUSTER_ID).")
-        .precaution(
-            "If the cluster has data, use the cluster.id in the meta.properties of its controllers; only \
-             empty a directory that holds no data.",
-        );
-
-    for other in rest.iter().chain(expected) {
-        finding = finding.related_value(other.value, other.label());
-    }
-    for node in by_id.values().flatten().filter_map(|occurrence| occurrence.node) {
-        finding = finding.node(node);
-    }
-
-    finding.fingerprint_file = fingerprint_file(by_id);
-    Some(finding)
+fn not_known(node: &Node, given: &Given<'_>) -> Missing {
+    Missing::beyond_files(format!("the cluster id of {node} is not known"), given.id.span, supply::META_FILE)
 }
 
-/// Baselines know the finding by the first id that is not the most common one.
-fn fingerprint_file(by_id: &ById<'_>) -> Option<FileId> {
-    let (most_common, _) = by_id.iter().max_by_key(|(_, group)| group.len())?;
-    let (_, rarer) = by_id.iter().find(|(id, _)| *id != most_common)?;
-    Some(rarer.first()?.value.span().file)
-}
-
-/// The expected id, if the files show that the quorum runs with it and no disk has another one.
-fn id_of_quorum<'m>(
-    cx: &OneCluster<'_>,
-    expected: &[Occurrence<'m>],
-    deviating: &[Occurrence<'_>],
-) -> Option<&'m str> {
-    let support = Support::of(expected);
-    let dissent = Support::of(deviating);
-    if dissent.disks > 0 {
-        return None;
+fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
+    if !node.image_known {
+        return cx.missing(node, "cluster.id");
     }
-
-    let is_formatted = support.controller_disks > 0;
-    let only_brokers_deviate = dissent.controllers == 0 && support.disks + support.controllers > 0;
-    // If the voters differ too, one controller may be the old cluster, and the majority may be new.
-    let has_majority = support.controllers > dissent.controllers
-        && agreed_voters(cx.members()).is_some_and(|voters| 2 * support.controllers > voters.len());
-    if !(is_formatted || only_brokers_deviate || has_majority) {
-        return None;
-    }
-
-    let on_disk = expected.iter().find(|occurrence| occurrence.is_on_disk());
-    on_disk.or(expected.first())?.value.known()
-}
-
-/// The cluster id is not a setting of Kafka, so there is no line to paste into its configuration.
-fn advice(id: &str, deviating: &[Occurrence<'_>]) -> String {
-    let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
-    if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
-        let variable = image_facts(node).cluster_id_variable(node.versions);
-        return format!("Give every node the id {id}; the image reads it from the variable {variable}.");
-    }
-    format!("Give every node the id {id}.")
-}
-
-fn fix(id: &str, deviating: &[Occurrence<'_>]) -> Option<Fix> {
-    let mut edits = Vec::new();
-    for Occurrence { value, .. } in deviating {
-        edits.push(value.text().edit_at_source(value.bounds(), id)?);
-    }
-    Fix::of(format!("use the cluster id {id} everywhere"), edits)
+    let what = format!("no command in these files is known to format {node}");
+    Missing::beyond_files(what, node.anchor, supply::META_FILE)
 }

@@ -16,7 +16,6 @@ pub(crate) mod pod_names;
 mod quorum_names;
 mod redrawn_cluster_id;
 mod replicated_pod;
-mod secret_cluster_ids;
 mod service_link;
 pub(crate) mod service_names;
 mod service_port;
@@ -37,7 +36,6 @@ pub(crate) const CHECKS: &[Check] = &[
     node(pod_name_as_id::check, &[KL505]),
     cluster(voters::check, &[KL117, KL119]),
     cluster(quorum_names::check, &[KL119]),
-    cluster(secret_cluster_ids::check, &[KL130]),
     cluster(redrawn_cluster_id::check, &[KL133]),
     node(volumes::check, &[KL017, KL303, KL629]),
     node(disks::check, &[KL306, KL308]),

@@ -122,8 +122,8 @@ pub(crate) fn cluster_id(cx: &Context<'_>, node: &Node) -> Option<&'static str> 
     }
 }
 
-/// The cluster id of a node, if it is in a Secret among the files. It must not be printed.
-pub(crate) fn secret_cluster_id<'m>(cx: &Context<'m>, node: &'m Node) -> Option<&'m str> {
-    let (_, id) = cx.model.pod(node)?.secret_cluster_id.as_ref()?;
-    Some(id.as_str())
+/// Where a node names a Secret among the files, and the cluster id in it. That must not be printed.
+pub(crate) fn secret_cluster_id<'m>(cx: &Context<'m>, node: &'m Node) -> Option<(Span, &'m str)> {
+    let (place, id) = cx.model.pod(node)?.secret_cluster_id.as_ref()?;
+    Some((*place, id.as_str()))
 }

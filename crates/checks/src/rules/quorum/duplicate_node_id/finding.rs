@@ -1,65 +1,51 @@
-//! KL101: two nodes of a cluster with the same id.
-//!
-//! Brokers and controllers share one set of ids, but no node checks that when it starts. Later, the second
-//! broker with an id cannot register, and the second controller shuts down.
-
-use std::collections::BTreeMap;
+//! Which of the nodes with one id has to change, and how.
 
 use crate::rules::advice::assignments::Assignments;
-use crate::rules::lookups::voter_lists::is_own_address;
+use crate::rules::lookups::voter_lists::{is_on_loopback, is_own_address};
 use crate::rules::prelude::*;
 use model::inferred::Inferred;
 use model::quorum::is_meant_as_controller;
 use model::state::{address_in_files, address_of};
 
-const WHY: &str = "If two nodes have the same id, one of them is kicked out.";
+pub(super) const WHY: &str = "If two nodes have the same id, one of them is kicked out.";
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for (id, nodes) in nodes_by_id(cx) {
-        if nodes.len() < 2 {
-            continue;
-        }
+pub(super) fn of(cx: &OneCluster<'_>, id: i32, duplicates: &[&Node]) -> Option<Finding> {
+    let node = node_to_change(cx, id, duplicates, is_at)?;
+    let mut finding = match shared_mount(cx, node, duplicates) {
+        Some(mount) => at_mount(cx, id, node, duplicates, mount),
+        None => at_id(cx, id, node, duplicates),
+    };
 
-        let duplicates = running_together(cx, &nodes);
-        if let Some(node) = node_to_change(cx, id, &duplicates) {
-            out.push(finding(cx, id, node, &duplicates));
-        }
+    // Baselines know the finding by the node that the hosts alone would blame.
+    let known = node_to_change(cx, id, duplicates, is_own_address)?;
+    let file = place_of_id(known).file;
+    if file != finding.primary.span.file {
+        finding.fingerprint_file = Some(cx.sources.origin(place_of_id(known)).file);
     }
-}
-
-fn nodes_by_id<'m>(cx: &OneCluster<'m>) -> BTreeMap<i32, Vec<&'m Node>> {
-    let mut by_id: BTreeMap<i32, Vec<&Node>> = BTreeMap::new();
-    for node in cx.members() {
-        // With a negative id, a ZooKeeper-mode broker gets one automatically.
-        let Some(id @ 0..) = node.id() else { continue };
-        let nodes = by_id.entry(id).or_default();
-
-        // KL608 reports an id that all copies of a workload share, so they count once here.
-        let follows_sibling = nodes.last().is_some_and(|last| cx.model.are_siblings(last, node));
-        if follows_sibling && cx.model.siblings(node).iter().all(|sibling| sibling.id() == Some(id)) {
-            continue;
-        }
-
-        nodes.push(node);
+    finding = finding.node(known);
+    for other in duplicates.iter().filter(|other| **other != known) {
+        finding = finding.node(other);
     }
-    by_id
-}
-
-/// Leaves out alternatives, such as services in different profiles.
-fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
-    let mut together = nodes.to_vec();
-    together.retain(|node| nodes.iter().any(|other| other != node && cx.model.together(node, other)));
-    together
+    Some(finding)
 }
 
 /// The node that runs with `id` keeps it, or else the one at the address of that voter, or else the first
 /// node that is not a copy.
-fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
+fn node_to_change<'m>(
+    cx: &OneCluster<'_>,
+    id: i32,
+    duplicates: &[&'m Node],
+    has_address: fn(&Model, &Node, &Voter<'_>) -> bool,
+) -> Option<&'m Node> {
     let is_copy = |node: &Node| Inferred::of(cx.model).copies.contains(&node.at);
+    let is_voter = |node: &Node| {
+        let voter = node.voters().and_then(|(_, voters)| voters.get(id));
+        voter.is_some_and(|voter| has_address(cx.model, node, &voter))
+    };
+
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
-    let keeper = duplicates
-        .iter()
-        .min_by_key(|node| (holder != Some(node.at), !is_voter(cx, node, id), is_copy(node)))?;
+    let keeper =
+        duplicates.iter().min_by_key(|node| (holder != Some(node.at), !is_voter(node), is_copy(node)))?;
     duplicates.iter().copied().find(|node| node != keeper)
 }
 
@@ -73,24 +59,86 @@ fn holder<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<(
     there.next().is_none().then_some((node, broker.span))
 }
 
-fn is_voter(cx: &Context<'_>, node: &Node, id: i32) -> bool {
+/// Is the node at the address of this voter? Where voters share a host, the port decides.
+fn is_at(model: &Model, node: &Node, voter: &Voter<'_>) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
-    voters.get(id).is_some_and(|voter| is_own_address(cx.model, node, &voter))
+    let has_host = is_own_address(model, node, voter);
+    if !has_host && !is_on_loopback(voter) {
+        return false;
+    }
+
+    let shares_host = voters.iter().any(|other| other.host() == voter.host() && other.port() != voter.port());
+    match voter.port() {
+        Some(port) if shares_host => has_controller_port(model, node, port),
+        _ => has_host,
+    }
 }
 
-fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Finding {
-    let names: Vec<&str> = duplicates.iter().map(|node| node.name.as_str()).collect();
-    let message =
-        format!("node id {id} is used by {} nodes of one cluster: {}", names.len(), join_names(&names));
+fn has_controller_port(model: &Model, node: &Node, port: u16) -> bool {
+    if node.stack == Stack::Container {
+        let ports = model.process_of(node).into_iter().flat_map(|process| &process.instance.ports);
+        return ports.filter_map(|own| own.published).any(|range| range.covers(port));
+    }
+    node.controller_listeners().unwrap_or_default().iter().any(|listener| listener.port() == Some(port))
+}
 
+fn place_of_id(node: &Node) -> Span {
+    node.id_setting().map_or(node.anchor, |setting| setting.place().span())
+}
+
+fn message(id: i32, duplicates: &[&Node]) -> String {
+    let names: Vec<&str> = duplicates.iter().map(|node| node.name.as_str()).collect();
+    format!("node id {id} is used by {} nodes of one cluster: {}", names.len(), join_names(&names))
+}
+
+/// The node's own mount of a file from which another node gets the id, too.
+fn shared_mount(cx: &Context<'_>, node: &Node, duplicates: &[&Node]) -> Option<Span> {
+    let other = duplicates.iter().find(|other| **other != node && place_of_id(other) == place_of_id(node))?;
+    let mount = mount_with_id(cx, node)?;
+    (mount_with_id(cx, other) != Some(mount)).then_some(mount)
+}
+
+fn mount_with_id(cx: &Context<'_>, node: &Node) -> Option<Span> {
+    let file = cx.sources.name(place_of_id(node).file);
+    for mount in &cx.process_of(node)?.mounts {
+        if let MountSource::Bind(written, Some(source)) = &mount.source
+            && (source == file || source == path::parent(file) && file.ends_with("/server.properties"))
+        {
+            return Some(written.span());
+        }
+    }
+    None
+}
+
+/// The file is right for the other node, so an edit there would only move the fault.
+fn at_mount(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node], mount: Span) -> Finding {
+    let advice = match id_in_voter_list(cx, node) {
+        Some(new_id) => {
+            format!("Mount a separate file for {node}, with the id {new_id} and its own addresses.")
+        }
+        None => format!("Mount a separate file for {node}, with its own id and addresses."),
+    };
+    let mut finding = Finding::new(Code::KL101, mount, message(id, duplicates))
+        .label(format!("{node} mounts the file of another node"))
+        .key(node.id_setting().map_or("node.id", Setting::key))
+        .help(WHY)
+        .advise(advice);
+
+    for other in duplicates.iter().filter(|other| **other != node) {
+        finding = finding.related(place_of_id(other), format!("{other} has id {id}"));
+    }
+    finding
+}
+
+fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Finding {
+    let message = message(id, duplicates);
     let mut finding = match node.id_setting() {
         Some(setting) => Finding::at(Code::KL101, setting.place(), message).key(setting.key()),
         None => Finding::new(Code::KL101, node.anchor, message).key("node.id"),
     };
-    finding = finding.label(format!("{node} has id {id}")).node(node).help(WHY);
+    finding = finding.label(format!("{node} has id {id}")).help(WHY);
 
     for other in duplicates.iter().filter(|other| **other != node) {
-        finding = finding.node(other);
         finding = match other.id_setting() {
             Some(setting) => finding.related_value(setting.place(), format!("{other} has id {id} too")),
             None => finding.related(other.anchor, format!("{other} has id {id} by default")),
@@ -121,7 +169,7 @@ fn id_in_voter_list(cx: &OneCluster<'_>, node: &Node) -> Option<i32> {
 
     // An unknown id may be any id.
     let used: Vec<i32> = cx.members().map(Node::id).collect::<Option<_>>()?;
-    let at_its_address = voters.iter().filter(|voter| is_own_address(cx.model, node, voter));
+    let at_its_address = voters.iter().filter(|voter| is_at(cx.model, node, voter));
     let mut unused: Vec<i32> = at_its_address.filter_map(|voter| voter.id).collect();
     unused.retain(|id| !used.contains(id));
 
@@ -166,27 +214,4 @@ fn fix(node: &Node, new_id: i32, duplicates: &[&Node]) -> Option<Fix> {
         edits.push(setting.value.edit_at_source(value.bounds(), &new_id.to_string())?);
     }
     Fix::of(format!("give {node} the id {new_id}"), edits)
-}
-
-/// Without an inventory: a template gives one id to all hosts of a group.
-pub(crate) fn check_template(cx: &OneNode<'_>, out: &mut Sink) {
-    let node = cx.node;
-    let (Some(quorum), Some(setting), Some(id @ 0..)) = (node.quorum_of_group, node.id_setting(), node.id())
-    else {
-        return;
-    };
-
-    let message = format!("node id {id} is used by every host that gets {node}");
-    out.push(
-        Finding::at(Code::KL101, setting.place(), message)
-            // The group may have only one host.
-            .severity(Severity::Warning)
-            .key(setting.key())
-            .label("the same on each host")
-            .related(quorum, "made for a group of hosts")
-            .help(WHY)
-            .advise(
-                "Take the id from a variable that differs for each host, and that matches the voter list.",
-            ),
-    );
 }

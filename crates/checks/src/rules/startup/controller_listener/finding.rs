@@ -1,8 +1,4 @@
-//! KL216: a controller listener that is also the inter-broker listener.
-//!
-//! Kafka removes the controller listeners from those that a broker advertises. It then cannot find the
-//! inter-broker listener among the rest, and refuses to start. This is one step of Kafka's check of the
-//! listeners, so `endpoints` says which releases get this far.
+//! The words of KL216, and which of the two listeners should move.
 
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::advice::key_spelling::spelled;
@@ -16,8 +12,12 @@ const CONTROLLER_NAMES: &str = "controller.listener.names";
 const ROLES: &str = "process.roles";
 
 /// For a broker, which may be a controller, too.
-pub(super) fn on_broker(cx: &Context<'_>, node: &Node, inter_broker: &InterBroker<'_>) -> Option<Finding> {
-    let name = controller_name(node, inter_broker.name())?;
+pub(super) fn on_broker(
+    cx: &Context<'_>,
+    node: &Node,
+    inter_broker: &InterBroker<'_>,
+    name: Slice<'_>,
+) -> Finding {
     let message = format!("{name} is both the controller listener and the inter-broker listener");
 
     let finding = match inter_broker {
@@ -33,14 +33,11 @@ pub(super) fn on_broker(cx: &Context<'_>, node: &Node, inter_broker: &InterBroke
     };
 
     let why = "Kafka refuses to start if brokers talk to each other on the controller listener.";
-    Some(finding.help(why).advise(advice(cx, node, inter_broker)))
+    finding.help(why).advise(advice(cx, node, inter_broker))
 }
 
-/// For a node that is only a controller. There, Kafka only minds a listener that is chosen by name.
-pub(super) fn on_controller(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let InterBroker::Named(setting, listener) = node.inter_broker()? else { return None };
-    let name = controller_name(node, &listener)?;
-
+/// For a node that is only a controller.
+pub(super) fn on_controller(cx: &Context<'_>, node: &Node, setting: &Setting, name: Slice<'_>) -> Finding {
     let message =
         format!("{node} is only a controller, but sets {INTER_BROKER_NAME} to its controller listener");
     let finding = at_setting(setting, name, message)
@@ -50,38 +47,7 @@ pub(super) fn on_controller(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
     // If its listeners only suggest the role, the node may need the setting after all.
     let fix = if node.is_controller() { removal(cx, node, setting) } else { None };
-    Some(finding.fix_if(fix))
-}
-
-/// For a node that does not get as far as this step, or whose roles are not written down. Both names are there all the same.
-pub(super) fn as_written(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let inter_broker = node.inter_broker()?;
-    if !node.is_kraft() || matches!(inter_broker, InterBroker::Default) && !node.is_complete() {
-        return None;
-    }
-
-    if node.is_broker() {
-        return refusal(
-            node,
-            VersionSet::since((3, 1, 0)),
-            RefusedBy::Config,
-            on_broker(cx, node, &inter_broker)?,
-        );
-    }
-    let only_serves_quorum = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
-    let advertises_default = matches!(inter_broker, InterBroker::Default) && node.advertised().is_some();
-    if node.is_controller() || only_serves_quorum && !advertises_default {
-        return refusal(node, VersionSet::since((4, 0, 0)), RefusedBy::Config, on_controller(cx, node)?);
-    }
-
-    // Up to 3.9, it starts if it becomes only a controller.
-    Some(on_broker(cx, node, &inter_broker)?.severity(Severity::Warning))
-}
-
-/// Where `controller.listener.names` has this listener.
-fn controller_name<'m>(node: &'m Node, listener: &str) -> Option<Slice<'m>> {
-    let (_, names) = node.controller_names()?;
-    names.iter().find(|name| name.as_str() == listener)
+    finding.fix_if(fix)
 }
 
 fn at_setting(setting: &Setting, controller_name: Slice<'_>, message: String) -> Finding {

@@ -1,7 +1,7 @@
 //! KL130: cluster ids that differ, where one comes from a Secret. The finding shows neither of them.
 
+use super::given::Given;
 use crate::rules::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
 
 /// A place that gives a node its cluster id.
 struct Occurrence<'m> {
@@ -10,32 +10,25 @@ struct Occurrence<'m> {
     id: &'m str,
 }
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut occurrences: Vec<_> = cx.members().filter_map(|node| in_secret(cx, node)).collect();
+pub(super) fn check(cx: &Context<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
+    let mut occurrences =
+        Vec::from_iter(ids.iter().filter(|given| given.secret.is_some()).filter_map(occurrence));
     if occurrences.is_empty() {
-        return;
+        return Vec::new();
     }
 
-    // One is enough: `cluster_id_mismatch` compares those with each other.
-    occurrences.extend(cx.members().find_map(in_plain_text));
+    // One is enough: `values` compares those with each other.
+    occurrences.extend(ids.iter().filter(|given| given.secret.is_none()).find_map(occurrence));
 
     // The controllers decide.
     occurrences.order_by_key(|occurrence| !occurrence.node.is_controller());
-    let Some((expected, others)) = occurrences.split_first() else { return };
+    let Some((expected, others)) = occurrences.split_first() else { return Vec::new() };
 
-    for other in others.iter().filter(|other| other.id != expected.id) {
-        out.push(finding(cx, other, expected));
-    }
+    others.iter().filter(|other| other.id != expected.id).map(|other| finding(cx, other, expected)).collect()
 }
 
-fn in_secret<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Occurrence<'m>> {
-    let (place, id) = cx.model.pod(node)?.secret_cluster_id.as_ref()?;
-    let is_used = node.cluster_ids.iter().any(|id| matches!(id.value, IdValue::Unknown));
-    is_used.then_some(Occurrence { node, place: *place, id: id.as_str() })
-}
-
-fn in_plain_text(node: &Node) -> Option<Occurrence<'_>> {
-    Some(Occurrence { node, place: node.cluster_ids.first()?.span, id: node.written_cluster_id()? })
+fn occurrence<'m>(given: &'m Given<'_>) -> Option<Occurrence<'m>> {
+    Some(Occurrence { node: given.node?, place: given.secret.unwrap_or(given.id.span), id: given.value()? })
 }
 
 fn finding(cx: &Context<'_>, deviating: &Occurrence<'_>, expected: &Occurrence<'_>) -> Finding {

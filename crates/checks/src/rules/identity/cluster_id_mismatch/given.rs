@@ -1,0 +1,78 @@
+//! The cluster ids of one cluster, in the form in which they are compared.
+
+use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
+use crate::rules::platform::wording::supply;
+use crate::rules::prelude::*;
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use reading::jinja::StandIn;
+
+/// The id of one node, or of one format command.
+pub(super) struct Given<'m> {
+    /// `None` for a format command that does not say which node it is for.
+    pub(super) node: Option<&'m Node>,
+    pub(super) id: &'m ClusterId,
+    /// `None` if it cannot be compared with any other.
+    pub(super) identity: Option<Identity>,
+    /// Where the node names the Secret that has the value, which must not be printed.
+    pub(super) secret: Option<Span>,
+}
+
+/// Two nodes for which this is equal have the same id.
+#[derive(PartialEq)]
+pub(super) enum Identity {
+    /// The id as Kafka stores it, because two spellings can mean the same id.
+    Value(String),
+    /// The value is unknown, but this place gives only one.
+    Source(Span, Option<DeploymentRef>),
+    /// A playbook draws it, derives it, or reads it from a vault.
+    Made(StandIn),
+}
+
+impl Given<'_> {
+    pub(super) fn value(&self) -> Option<&str> {
+        match &self.identity {
+            Some(Identity::Value(value)) => Some(value),
+            _ => None,
+        }
+    }
+}
+
+/// Those of the nodes come first.
+pub(super) fn all<'m>(cx: &OneCluster<'m>) -> Vec<Given<'m>> {
+    let versions = cx.versions();
+    let of_nodes = cx.members().filter_map(|node| Some((Some(node), effective(node)?)));
+    let of_commands = cx.cluster.ids.iter().map(|id| (None, id));
+
+    let mut all = Vec::new();
+    for (node, id) in of_nodes.chain(of_commands) {
+        let identity = comparable(id, versions).map(Identity::Value).or_else(|| by_origin(node?, id));
+        let mut given = Given { node, id, identity, secret: None };
+
+        if matches!(id.value, IdValue::Unknown)
+            && let Some((place, value)) = node.and_then(|node| supply::secret_cluster_id(cx, node))
+        {
+            given.identity = Some(Identity::Value(as_stored(value, versions)));
+            given.secret = Some(place);
+        }
+        all.push(given);
+    }
+    all
+}
+
+/// For an id whose value is not in the files.
+fn by_origin(node: &Node, id: &ClusterId) -> Option<Identity> {
+    if let Some(stand_in) = node.first_id().and_then(|first| first.stand_in) {
+        return Some(Identity::Made(stand_in));
+    }
+
+    match id.value {
+        IdValue::Unknown if id.source == IdSource::Variable => {
+            Some(Identity::Source(id.span, node.process.map(|at| at.deployment)))
+        }
+        // One script draws it, and formats several nodes.
+        IdValue::Random if node.process.is_none() && node.host.is_none() && node.id().is_some() => {
+            Some(Identity::Source(id.span, None))
+        }
+        _ => None,
+    }
+}

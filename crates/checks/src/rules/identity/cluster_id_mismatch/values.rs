@@ -1,0 +1,169 @@
+//! KL130 for ids that are written in the files: which of them is right, and how to give it to all nodes.
+
+use std::collections::BTreeMap;
+
+use super::given::Given;
+use crate::rules::identity::cluster_ids::source;
+use crate::rules::lookups::voter_lists::agreed_voters;
+use crate::rules::prelude::*;
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use model::quorum::may_be_controller;
+
+pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
+    let by_id = occurrences_by_id(ids);
+    if by_id.len() < 2 {
+        return None;
+    }
+
+    let mut groups: Vec<&[Occurrence<'_>]> = by_id.values().map(Vec::as_slice).collect();
+    let strongest = groups.iter().enumerate().max_by_key(|(_, group)| Support::of(group));
+    let (position, _) = strongest?;
+    let expected = groups.remove(position);
+    let deviating = groups.concat();
+
+    let finding = finding(&by_id, expected, &deviating)?;
+    Some(match id_of_quorum(cx, expected, &deviating) {
+        Some(id) => finding.advise(advice(id, &deviating)).fix_if(fix(id, &deviating)),
+        None => finding.advise("Give every node the same id."),
+    })
+}
+
+/// A place that gives a known cluster id.
+#[derive(Clone, Copy)]
+struct Occurrence<'m> {
+    /// `None` for a format command that does not say which node it is for.
+    node: Option<&'m Node>,
+    id: &'m ClusterId,
+    value: Slice<'m>,
+}
+
+impl Occurrence<'_> {
+    fn is_on_disk(&self) -> bool {
+        self.id.source == IdSource::Meta
+    }
+
+    fn may_be_of_controller(&self) -> bool {
+        self.node.is_none_or(may_be_controller)
+    }
+
+    fn label(&self) -> String {
+        match self.node {
+            Some(node) if self.id.source == IdSource::Variable => format!("the id of {node}"),
+            Some(node) => format!("the id of {node}, from {}", source(self.id)),
+            None => format!("the id of {}", source(self.id)),
+        }
+    }
+}
+
+type ById<'m> = BTreeMap<&'m str, Vec<Occurrence<'m>>>;
+
+fn occurrences_by_id<'m>(ids: &'m [Given<'m>]) -> ById<'m> {
+    let mut by_id = ById::new();
+    for given in ids {
+        let Given { node, id, .. } = *given;
+        let (IdValue::Known(text), Some(stored)) = (&id.value, given.value()) else { continue };
+        by_id.entry(stored).or_default().push(Occurrence { node, id, value: text.slice().trim() });
+    }
+    by_id
+}
+
+/// What speaks for an id, the strongest reason first.
+#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Support {
+    controller_disks: usize,
+    disks: usize,
+    controllers: usize,
+    total: usize,
+}
+
+impl Support {
+    fn of(occurrences: &[Occurrence<'_>]) -> Support {
+        let mut support = Support::default();
+        for occurrence in occurrences {
+            let is_on_disk = occurrence.is_on_disk();
+            let is_of_controller = occurrence.may_be_of_controller();
+
+            support.controller_disks += usize::from(is_on_disk && is_of_controller);
+            support.disks += usize::from(is_on_disk);
+            support.controllers += usize::from(is_of_controller);
+            support.total += 1;
+        }
+        support
+    }
+}
+
+fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> Option<Finding> {
+    let ids: Vec<&str> = by_id.values().filter_map(|group| Some(group.first()?.value.as_str())).collect();
+    let message =
+        format!("the nodes of one cluster have {} different cluster ids: {}", ids.len(), join_names(&ids));
+
+    let (first, rest) = deviating.split_first()?;
+    let mut finding = Finding::at(Code::KL130, first.value, message)
+        .label(first.label())
+        .key("cluster.id")
+        .help("The other nodes reject a node with a different id (INCONSISTENT_CLUSTER_ID).")
+        .precaution(
+            "If the cluster has data, use the cluster.id in the meta.properties of its controllers; only \
+             empty a directory that holds no data.",
+        );
+
+    for other in rest.iter().chain(expected) {
+        finding = finding.related_value(other.value, other.label());
+    }
+    for node in by_id.values().flatten().filter_map(|occurrence| occurrence.node) {
+        finding = finding.node(node);
+    }
+
+    finding.fingerprint_file = fingerprint_file(by_id);
+    Some(finding)
+}
+
+/// Baselines know the finding by the first id that is not the most common one.
+fn fingerprint_file(by_id: &ById<'_>) -> Option<FileId> {
+    let (most_common, _) = by_id.iter().max_by_key(|(_, group)| group.len())?;
+    let (_, rarer) = by_id.iter().find(|(id, _)| *id != most_common)?;
+    Some(rarer.first()?.value.span().file)
+}
+
+/// The expected id, if the files show that the quorum runs with it and no disk has another one.
+fn id_of_quorum<'m>(
+    cx: &OneCluster<'_>,
+    expected: &[Occurrence<'m>],
+    deviating: &[Occurrence<'_>],
+) -> Option<&'m str> {
+    let support = Support::of(expected);
+    let dissent = Support::of(deviating);
+    if dissent.disks > 0 {
+        return None;
+    }
+
+    let is_formatted = support.controller_disks > 0;
+    let only_brokers_deviate = dissent.controllers == 0 && support.disks + support.controllers > 0;
+    // If the voters differ too, one controller may be the old cluster, and the majority may be new.
+    let has_majority = support.controllers > dissent.controllers
+        && agreed_voters(cx.members()).is_some_and(|voters| 2 * support.controllers > voters.len());
+    if !(is_formatted || only_brokers_deviate || has_majority) {
+        return None;
+    }
+
+    let on_disk = expected.iter().find(|occurrence| occurrence.is_on_disk());
+    on_disk.or(expected.first())?.value.known()
+}
+
+/// The cluster id is not a setting of Kafka, so there is no line to paste into its configuration.
+fn advice(id: &str, deviating: &[Occurrence<'_>]) -> String {
+    let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
+    if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
+        let variable = image_facts(node).cluster_id_variable(node.versions);
+        return format!("Give every node the id {id}; the image reads it from the variable {variable}.");
+    }
+    format!("Give every node the id {id}.")
+}
+
+fn fix(id: &str, deviating: &[Occurrence<'_>]) -> Option<Fix> {
+    let mut edits = Vec::new();
+    for Occurrence { value, .. } in deviating {
+        edits.push(value.text().edit_at_source(value.bounds(), id)?);
+    }
+    Fix::of(format!("use the cluster id {id} everywhere"), edits)
+}

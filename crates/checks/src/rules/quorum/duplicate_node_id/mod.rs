@@ -1,0 +1,109 @@
+//! KL101: two nodes of a cluster with the same id.
+//!
+//! Brokers and controllers share one set of ids, but no node checks that when it starts. Later, the second
+//! broker with an id cannot register, and the second controller shuts down.
+
+mod finding;
+pub(super) mod template;
+
+use std::collections::BTreeMap;
+
+use crate::rules::founding::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
+    does_not_apply,
+};
+use crate::rules::prelude::*;
+
+const KEYS: &[&str] = &["node.id", "broker.id"];
+
+pub(crate) const CHECK: Founding = Founding {
+    check: FoundingCheck::NodeIds,
+    judge,
+    is_broken_by,
+    relies_on: Reliance::on(KEYS, Members::All),
+};
+
+fn is_broken_by(finding: &Finding) -> bool {
+    match finding.code {
+        Code::KL101 | Code::KL102 | Code::KL103 | Code::KL115 | Code::KL608 | Code::KL851 => true,
+        Code::KL940 => KEYS.iter().any(|key| finding.has_key(key)),
+        _ => false,
+    }
+}
+
+fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+    let by_id = nodes_by_id(cx);
+
+    let mut found = Vec::new();
+    for (id, nodes) in by_id.iter().filter(|(_, nodes)| nodes.len() > 1) {
+        found.extend(finding::of(cx, *id, &running_together(cx, nodes)));
+    }
+    if !found.is_empty() {
+        out.extend(found);
+        return Ok(Outcome::Broken);
+    }
+
+    if cx.operator_sets(KEYS) {
+        return does_not_apply("the operator chooses the ids");
+    }
+    if cx.is_single_node() {
+        return does_not_apply(SINGLE_NODE);
+    }
+    for node in cx.members().filter(|node| !gets_id_from_zookeeper(node)) {
+        was_compared(cx, node, &by_id)?;
+    }
+    if by_id.is_empty() {
+        return does_not_apply("ZooKeeper chooses the ids");
+    }
+    cx.all_nodes()?;
+
+    let ids = Vec::from_iter(by_id.keys().map(i32::to_string));
+    Ok(Outcome::Holds(format!("each node has its own id: {}", join_names(&ids))))
+}
+
+fn nodes_by_id<'m>(cx: &OneCluster<'m>) -> BTreeMap<i32, Vec<&'m Node>> {
+    let mut by_id: BTreeMap<i32, Vec<&Node>> = BTreeMap::new();
+    for node in cx.members() {
+        // With a negative id, a ZooKeeper-mode broker gets one automatically.
+        let Some(id @ 0..) = node.id() else { continue };
+        let nodes = by_id.entry(id).or_default();
+
+        // KL608 reports an id that all copies of a workload share, so they count once here.
+        let follows_sibling = nodes.last().is_some_and(|last| cx.model.are_siblings(last, node));
+        if follows_sibling && cx.model.siblings(node).iter().all(|sibling| sibling.id() == Some(id)) {
+            continue;
+        }
+
+        nodes.push(node);
+    }
+    by_id
+}
+
+/// Leaves out alternatives, such as services in different profiles.
+fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
+    let mut together = nodes.to_vec();
+    together.retain(|node| nodes.iter().any(|other| other != node && cx.model.together(node, other)));
+    together
+}
+
+fn gets_id_from_zookeeper(node: &Node) -> bool {
+    !node.is_kraft() && (node.id_setting().is_none() || node.id() == Some(-1))
+}
+
+/// Makes sure that the node has a known id, and runs only once with it.
+fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>) -> Result<(), Missing> {
+    let Some(id @ 0..) = node.id() else {
+        return Err(cx.missing(node, node.id_setting().map_or("node.id", Setting::key)));
+    };
+
+    let is_further_copy = by_id.get(&id).is_none_or(|nodes| !nodes.contains(&node));
+    if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
+        let what = format!("several copies of {node} may run with the id {id}");
+        return Err(Missing::to_supply(
+            what,
+            node.anchor,
+            "Write one replica, or give each copy its own id.",
+        ));
+    }
+    Ok(())
+}

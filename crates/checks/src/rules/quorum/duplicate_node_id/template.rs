@@ -1,0 +1,26 @@
+//! Without an inventory: a template gives one id to all hosts of a group.
+
+use super::finding::WHY;
+use crate::rules::prelude::*;
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let (Some(quorum), Some(setting), Some(id @ 0..)) = (node.quorum_of_group, node.id_setting(), node.id())
+    else {
+        return;
+    };
+
+    let message = format!("node id {id} is used by every host that gets {node}");
+    out.push(
+        Finding::at(Code::KL101, setting.place(), message)
+            // The group may have only one host.
+            .severity(Severity::Warning)
+            .key(setting.key())
+            .label("the same on each host")
+            .related(quorum, "made for a group of hosts")
+            .help(WHY)
+            .advise(
+                "Take the id from a variable that differs for each host, and that matches the voter list.",
+            ),
+    );
+}

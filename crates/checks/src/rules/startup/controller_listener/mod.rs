@@ -1,0 +1,188 @@
+//! KL210, KL216: each node names its controller listeners, and none of them is the inter-broker listener.
+//!
+//! Kafka removes the controller listeners from those that a broker advertises. It then cannot find the
+//! inter-broker listener among the rest, and refuses to start.
+
+mod finding;
+
+use super::{listeners, partly_known};
+use crate::rules::founding::outcome::{
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, ROLES, Reliance, Subject, USES_ZOOKEEPER,
+    does_not_apply,
+};
+use crate::rules::prelude::*;
+use model::InterBroker;
+
+const NAMES: &str = "controller.listener.names";
+const BY_NAME: &str = "inter.broker.listener.name";
+const BY_PROTOCOL: &str = "security.inter.broker.protocol";
+
+pub(crate) const CHECK: Founding = Founding {
+    check: FoundingCheck::ControllerListener,
+    judge,
+    is_broken_by: |finding| matches!(finding.code, Code::KL210 | Code::KL216),
+    relies_on: Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any),
+};
+
+/// The result for one node.
+enum Compared {
+    Differ,
+    /// They differ, unless its unknown image chooses an inter-broker listener.
+    DifferByDefault,
+    /// Kafka does not look at its inter-broker listener.
+    Unused,
+    Refused(Box<Finding>),
+}
+
+fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+    if cx.uses_zookeeper() {
+        return does_not_apply(USES_ZOOKEEPER);
+    }
+
+    let (mut shown, mut assumed) = (0, 0);
+    let (mut found, mut gap) = (Vec::new(), None);
+    for node in cx.kraft_nodes() {
+        match compare(cx, node) {
+            Ok(Compared::Differ) => shown += 1,
+            Ok(Compared::DifferByDefault) => assumed += 1,
+            Ok(Compared::Unused) => {}
+            Ok(Compared::Refused(finding)) => found.push(*finding),
+            Err(missing) => gap = gap.or(Some(missing)),
+        }
+    }
+
+    if !found.is_empty() {
+        out.extend(found);
+        return Ok(Outcome::Broken);
+    }
+    if cx.operator_sets(&[NAMES, BY_NAME, BY_PROTOCOL]) {
+        return does_not_apply("the operator chooses both listeners");
+    }
+    if let Some(missing) = gap {
+        return Err(missing);
+    }
+    if shown + assumed == 0 {
+        return does_not_apply("no broker is in these files");
+    }
+
+    let nodes = count(shown + assumed, "node");
+    let condition = if assumed > 0 { ", if the unknown image keeps the default, PLAINTEXT" } else { "" };
+    Ok(Outcome::Holds(format!("it differs from the inter-broker listener on {nodes}{condition}")))
+}
+
+fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {
+    if let Some(finding) = without_names(cx, node) {
+        return Ok(Compared::Refused(Box::new(finding)));
+    }
+    if node.is_controller() && !node.is_broker() && !minds_name_as_controller(node) {
+        return Ok(Compared::Unused);
+    }
+
+    let (setting, names) = node.controller_names().ok_or_else(|| cx.missing(node, NAMES))?;
+    let inter_broker = inter_broker(cx, node)?;
+
+    if let Some(name) = names.iter().find(|name| name.as_str().eq_ignore_ascii_case(inter_broker.name())) {
+        return match shared_listener(cx, node, &inter_broker, name) {
+            Some(finding) => Ok(Compared::Refused(Box::new(finding))),
+            None => {
+                Err(Missing::undecided(format!("both listeners of {node} have the same name"), node.anchor))
+            }
+        };
+    }
+    if setting.value.slice().has_hole() {
+        return Err(cx.missing(node, NAMES));
+    }
+
+    match inter_broker {
+        InterBroker::Default if !node.image_known && has_default_listener(node) => {
+            Ok(Compared::DifferByDefault)
+        }
+        InterBroker::Default if !node.image_known => Err(cx.missing(node, BY_NAME)),
+        _ => Ok(Compared::Differ),
+    }
+}
+
+fn inter_broker<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<InterBroker<'m>, Missing> {
+    if let Some(known) = node.inter_broker() {
+        return Ok(known);
+    }
+
+    // Kafka refuses both keys together, so no unseen setting overrules a protocol.
+    match (node.settings.get(BY_NAME), node.lookup(BY_PROTOCOL)) {
+        (None, Lookup::Set(setting)) => {
+            Ok(InterBroker::ByProtocol(setting, cx.value(node, BY_PROTOCOL)?.to_uppercase()))
+        }
+        (None, Lookup::Default(_)) => Ok(InterBroker::Default),
+        _ => Err(cx.missing(node, BY_NAME)),
+    }
+}
+
+/// Without a listener of this name, something that we do not see must choose another one.
+fn has_default_listener(node: &Node) -> bool {
+    node.listeners().is_some_and(|(_, all)| all.named("PLAINTEXT").is_some())
+}
+
+/// On a node that is only a controller, Kafka minds a listener that is chosen by name, from 4.0 on.
+fn minds_name_as_controller(node: &Node) -> bool {
+    node.settings.get(BY_NAME).is_some() && node.versions.meets(VersionSet::since((4, 0, 0)))
+}
+
+/// KL210.
+fn without_names(cx: &Context<'_>, node: &Node) -> Option<Finding> {
+    let has_none = match node.controller_names() {
+        Some((_, names)) => names.iter().next().is_none(),
+        None => node.is_complete(),
+    };
+    if !has_none {
+        return None;
+    }
+
+    let refusing = match partly_known::roles(node)? {
+        roles if roles.controller => VersionSet::all(),
+        roles if roles.broker => VersionSet::since((3, 1, 0)),
+        _ => return None,
+    };
+    refusal(node, refusing, RefusedBy::Config, listeners::no_controller_names(cx, node))
+}
+
+/// KL216, unless the node may start all the same.
+fn shared_listener(
+    cx: &Context<'_>,
+    node: &Node,
+    inter_broker: &InterBroker<'_>,
+    name: Slice<'_>,
+) -> Option<Finding> {
+    // Kafka does not recognise a controller listener in lower case, which is KL214.
+    if name.as_str() != inter_broker.name() {
+        return None;
+    }
+    if partly_known::is_broker(node) {
+        let refusing =
+            if starts_on_3_0(node, name.as_str()) { VersionSet::since((3, 1, 0)) } else { VersionSet::all() };
+        return refusal(node, refusing, RefusedBy::Config, finding::on_broker(cx, node, inter_broker, name));
+    }
+
+    let is_default = matches!(inter_broker, InterBroker::Default);
+    if is_default && !node.is_complete() {
+        return None;
+    }
+    let only_serves_quorum = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
+    let advertises_default = is_default && node.advertised().is_some();
+    if node.is_controller() || only_serves_quorum && !advertises_default {
+        let InterBroker::Named(setting, _) = inter_broker else { return None };
+        let finding = finding::on_controller(cx, node, setting, name);
+        return refusal(node, VersionSet::since((4, 0, 0)), RefusedBy::Config, finding);
+    }
+
+    // Its roles are not written down. Up to 3.9, it starts if it becomes only a controller.
+    Some(finding::on_broker(cx, node, inter_broker, name).severity(Severity::Warning).node(node))
+}
+
+/// 3.0 starts if the listener is advertised with another address than it is opened with.
+fn starts_on_3_0(node: &Node, name: &str) -> bool {
+    let Some((_, advertised)) = node.advertised() else { return !node.is_complete() };
+    let Some(offered) = advertised.named(name) else { return !advertised.names_known() };
+
+    let opened = node.listeners().and_then(|(_, all)| all.named(name));
+    opened.is_none_or(|own| own.host.as_str() != offered.host.as_str() || own.number() != offered.number())
+}
