@@ -218,7 +218,7 @@ fn one_place_for_a_rule(complaints: &mut Complaints) {
         let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
         let table = code.split_once("const CHECKS: &[Check] = &[").map_or("", |(_, table)| table);
         for (call, rules) in table.split(')').filter_map(|row| row.split_once('(')?.1.split_once("&[")) {
-            let module = name.replace("mod.rs", call.split("::").next().unwrap());
+            let module = name.replace("mod.rs", call.trim_start_matches('&').split("::").next().unwrap());
             rules_of
                 .entry(module)
                 .or_default()
