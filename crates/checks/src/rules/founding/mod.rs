@@ -5,10 +5,7 @@
 //! not read. `answers` turns the outcomes into what the user sees.
 
 pub(super) mod answers;
-pub(super) mod cluster_id;
-pub(super) mod controller_listener;
 mod guard;
 pub(super) mod loose_limits;
 pub(super) mod message_sizes;
-pub(super) mod node_ids;
 pub(super) mod outcome;
