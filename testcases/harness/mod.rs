@@ -16,6 +16,7 @@ mod compose;
 mod corpus;
 mod docs;
 mod fingerprints;
+mod firewalls;
 mod followed_plans;
 mod formats;
 mod harmless;
@@ -94,6 +95,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());
+    trials.extend(firewalls::trials());
     trials.extend(servers::trials());
     trials.extend(node_verdicts::trials());
     trials.extend(images::trials());

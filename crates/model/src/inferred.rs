@@ -1,6 +1,7 @@
 //! What loading takes to be likely, where the files leave it open. No error may rest on it.
 
 use crate::client::TopicFile;
+use crate::firewall::rules::Firewall;
 use crate::guess::Guesses;
 use crate::loose_end::LooseEnd;
 use crate::scripted::Scripted;
@@ -30,6 +31,8 @@ pub struct Inferred {
     pub loose_caps: Vec<LooseLimit>,
     /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
     pub tool_folders: HashMap<String, String>,
+    /// The firewalls of the hosts of inventories, by machine.
+    pub firewalls: HashMap<String, Vec<Firewall>>,
     pub(crate) scripted: HashMap<NodeRef, Scripted>,
 }
 

@@ -1,6 +1,6 @@
 //! What scripts probably do on the machine of a node.
 
-use crate::firewall::Firewall;
+use crate::firewall::rules::Firewall;
 use knowledge::script::Format;
 use reading::source::Span;
 

@@ -60,7 +60,7 @@ pub struct Model {
     pub hosts: HashMap<String, DeploymentRef>,
     /// The firewalls of the hosts of inventories, by machine.
     #[doc(hidden)]
-    pub firewalls: HashMap<String, Vec<crate::firewall::Firewall>>,
+    pub firewalls: HashMap<String, Vec<crate::firewall::former::Firewall>>,
     /// Property files with Kafka configuration, for rules that check their text.
     pub documents: Vec<Document>,
     /// Every node.

@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use crate::shared::rendered::Rendered;
 use knowledge::kafka::jaas;
 use model::Document;
-use model::firewall::Firewall;
+use model::firewall::{Firewall, former};
 use model::inferred::Inferred;
 
 #[derive(Default)]
@@ -96,7 +96,10 @@ impl Machines {
         reader.rendered_units = self.units;
         reader.rendered = self.rendered;
         model.clients.extend(self.clients);
-        model.firewalls = self.firewalls;
+        for (machine, firewalls) in &self.firewalls {
+            model.firewalls.insert(machine.clone(), firewalls.iter().map(former::of).collect());
+        }
+        Inferred::of_mut(model).firewalls = self.firewalls;
         Inferred::of_mut(model).tool_folders.extend(self.tool_folders);
         for (host, deliveries) in self.deliveries {
             reader.deliveries.entry(host).or_default().extend(deliveries);

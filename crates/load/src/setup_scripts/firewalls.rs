@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 
 use super::reach;
 use crate::shared::cloud_init;
-use crate::shared::firewall::changes::{self, Change, Changes};
-use crate::shared::firewall::tasks;
+use crate::shared::firewall::changes::{self, Change, Step};
+use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
-use model::firewall::{Manager, Passage, Rule};
+use model::firewall::{Action, Manager, Rule};
 use model::scripted::Scripted;
 
 /// What the scripts do on one machine.
 #[derive(Default)]
 struct Machine {
-    own: Changes,
+    own: Vec<Step>,
     /// Those of scripts that may be for another machine. They close nothing.
-    possible: Changes,
+    possible: Vec<Step>,
 }
 
 /// Gives the nodes their firewalls.
@@ -24,7 +24,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     for (candidate, file) in files {
         let Some(script) = commands(reader, candidate, *file) else { continue };
         let steps = steps(&script);
-        let Some((first, _)) = steps.first() else { continue };
+        if steps.is_empty() {
+            continue;
+        }
 
         let named = reach::nodes(model, &reader.sources, *file);
         // Without a sign of its machine, it may still open a port on any.
@@ -39,7 +41,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
                 machine.own.extend(found);
                 is_used = true;
             } else {
-                machine.possible.extend(found.into_iter().filter_map(|change| opening(change, first.span)));
+                machine.possible.extend(found.iter().filter_map(opening));
             }
         }
         if is_used && model.scripts.get(*file).is_some_and(|script| !script.is_for_kafka) {
@@ -50,12 +52,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     }
 
     for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
-        let mut all = [machine.possible, machine.own].concat();
-        // A rule that is not in effect only explains why no other one lets a connection through.
-        all.order_by_key(
-            |(_, change)| matches!(change, Change::Add(rule) if rule.passage == Passage::Closed),
-        );
-        Scripted::of_mut(model, at).firewalls = changes::firewalls(&all);
+        Scripted::of_mut(model, at).firewalls = replay::firewalls(&[machine.possible, machine.own].concat());
     }
 }
 
@@ -74,62 +71,46 @@ fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<
     }
 }
 
-/// The commands that change a firewall, each with its changes.
-fn steps(script: &Script) -> Vec<(&Command, Changes)> {
-    let last_reload = script.commands.iter().rposition(reloads_firewalld);
-    let last_start = script.commands.iter().rposition(starts_kafka);
-    let mut steps = Vec::new();
-    for (at, command) in script.commands.iter().enumerate().filter(|(_, command)| !command.delegates) {
+/// The changes to a firewall, each with its command.
+fn steps(script: &Script) -> Vec<(&Command, Step)> {
+    let (mut commands, mut steps) = (Vec::new(), Vec::new());
+    let mut is_final = false;
+    for command in script.commands.iter().filter(|command| !command.delegates) {
         let mut found = tasks::of_command(command, command.span);
-        if found.is_empty() && may_open_ports(command) {
-            found = changes::unknown(command.span);
+        if found.is_empty()
+            && let Some(change) = unfollowed(command)
+        {
+            found = changes::in_any(&change, command.span);
         }
-        found.retain(|(_, change)| !(command.is_conditional && change.denies()));
 
-        // A reload activates the permanent rules before it, and drops the others.
-        let is_permanent = command.has_word_with("--perm");
-        let is_inactive = match last_reload {
-            Some(reload) => is_permanent == (at > reload),
-            None => is_permanent && last_start.is_some_and(|start| start > at),
-        };
-        if is_inactive && command.program() == "firewall-cmd" {
-            found.iter_mut().for_each(|(_, change)| deactivate(change));
-        }
-        if !found.is_empty() {
-            steps.push((command, found));
-        }
+        // Such a script does not leave the reload to somebody else.
+        is_final |= found.iter().any(|step| matches!(step.change, Change::Reload))
+            || !steps.is_empty() && starts_kafka(command);
+        steps.extend(found);
+        commands.resize(steps.len(), command);
     }
-    steps
+
+    reloads::settle(&mut steps, is_final);
+    commands.into_iter().zip(steps).collect()
 }
 
-fn deactivate(change: &mut Change) {
-    if let Change::Add(rule @ Rule { passage: Passage::Open, .. }) = change {
-        rule.passage = Passage::Closed;
-    }
-}
-
-fn reloads_firewalld(command: &Command) -> bool {
-    match command.program() {
-        "firewall-cmd" => command.has_word_with("-reload"),
-        "systemctl" | "service" => {
-            command.has_word_with("firewalld") && (command.has_word("reload") || command.has_word("restart"))
-        }
-        program => program == "reboot",
-    }
-}
-
-/// A command that touches the files of a firewall, or hands rules to it in a way that is not followed.
-fn may_open_ports(command: &Command) -> bool {
+/// What a command may do that touches the files of a firewall, or hands rules to it in a way that is not followed.
+fn unfollowed(command: &Command) -> Option<Change> {
+    const FILES: [&str; 3] = ["/etc/ufw", "/etc/default/ufw", "/firewalld/"];
+    const CLOSING: [&str; 5] = ["ufw deny", "ufw reject", "ufw delete", "--remove-port", "--add-rich"];
+    const OPENING: [&str; 3] = ["ufw allow", "--add-port", "--add-service"];
     if matches!(command.program(), "ufw" | "firewall-cmd") {
-        return command.has_word("--runtime-to-permanent");
+        return None;
     }
-    let is_file =
-        |word: &str| ["/etc/ufw", "/etc/default/ufw", "/firewalld/"].iter().any(|part| word.contains(part));
-    command.program() == "nft"
-        || command.texts().chain(command.writes.iter().map(Text::as_str)).any(is_file)
-        || command.has_word("allow")
-        || command.has_word_with("ufw allow")
-        || ["--add-port", "--add-rich", "--add-service"].iter().any(|option| command.has_word_with(option))
+
+    let has = |parts: &[&str]| {
+        let mut words = command.texts().chain(command.writes.iter().map(Text::as_str));
+        words.any(|word| parts.iter().any(|part| word.contains(part)))
+    };
+    if has(&FILES) || has(&CLOSING) || command.has_word("deny") {
+        return Some(Change::unknown(command.span));
+    }
+    (has(&OPENING) || command.has_word("allow")).then(|| Change::may_open(command.span))
 }
 
 fn starts_kafka(command: &Command) -> bool {
@@ -139,39 +120,42 @@ fn starts_kafka(command: &Command) -> bool {
         || command.program() == "systemctl" && starts && command.texts().any(is_unit)
 }
 
-fn on_machine_of(node: &Node, steps: &[(&Command, Changes)]) -> Changes {
+fn on_machine_of(node: &Node, steps: &[(&Command, Step)]) -> Vec<Step> {
     let mut all = Vec::new();
-    for (command, found) in steps {
-        match command.hosts.first().and_then(Text::known) {
+    for (command, step) in steps {
+        let host = command.hosts.first().and_then(Text::known);
+        if host.is_none_or(|host| reach::is_named_in(node, host)) {
+            all.push(step.clone());
+        } else if !step.change.rules().is_empty() {
             // It may be another name of this machine.
-            Some(host) if !reach::is_named_in(node, host) => {
-                let rules = found.iter().filter(|(_, change)| matches!(change, Change::Add(_)));
-                all.extend(rules.filter_map(|change| opening(change.clone(), command.span)));
-            }
-            _ => all.extend(found.iter().cloned()),
+            all.extend(opening(step));
         }
     }
     all
 }
 
 /// Does a rule name a port of the node?
-fn has_rule_for(node: &Node, found: &Changes) -> bool {
+fn has_rule_for(node: &Node, found: &[Step]) -> bool {
     let mut ports = model::machine::ports(node);
     ports.push(9092);
-    found.iter().any(|(_, change)| {
-        matches!(change, Change::Add(rule) if *rule.ports.start() > 0 && ports.iter().any(|port| rule.ports.contains(port)))
-    })
+    let mut rules = found.iter().flat_map(|step| step.change.rules().iter().chain(step.change.removed()));
+    rules.any(|rule| *rule.ports.start() > 0 && ports.iter().any(|port| rule.ports.contains(port)))
 }
 
 /// What is left of a change that may be for another machine.
-fn opening((manager, change): (Manager, Change), place: Span) -> Option<(Manager, Change)> {
-    let change = match change {
-        _ if change.denies() => return None,
-        Change::Add(rule) | Change::Prepend(rule) => Change::Add(Rule { passage: Passage::Unknown, ..rule }),
-        Change::Stop | Change::AllowsRest(true) => Change::unknown(place),
+fn opening(step: &Step) -> Option<Step> {
+    let change = match &step.change {
+        Change::Add(_) | Change::Loose(_) if !step.change.is_outgoing() => Change::Loose(
+            step.change.rules().iter().filter(|rule| rule.allows()).map(Rule::uncertain).collect(),
+        ),
+        Change::Remove(_) if step.change.removed().iter().any(|rule| rule.action == Action::Deny) => {
+            Change::may_open(step.place)
+        }
+        Change::DefaultZone(zone) if zone != "public" => Change::may_open(step.place),
+        Change::Stop | Change::Disable => Change::may_open(step.place),
         // It only counts if another script has rules for Kafka in this firewall.
-        Change::Start(_) if manager == Manager::Ufw => change,
-        Change::Start(_) | Change::Use(_) | Change::AllowsRest(false) => return None,
+        Change::Start if step.manager == Manager::Ufw => Change::Start,
+        _ => return None,
     };
-    Some((manager, change))
+    Some(Step { change, ..*step })
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use super::programs::{Programs, Target};
 use super::setup::Setup;
 use crate::platform::machines::Machines;
-use crate::shared::firewall::changes::{self, Change, Changes};
-use crate::shared::firewall::tasks;
+use crate::shared::firewall::changes::{self, Step};
+use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
 use model::Host;
 
@@ -62,19 +62,24 @@ pub(super) fn programs(
 /// Gives the machines their firewalls. What is at `doubt` may change any of them.
 pub(super) fn add_firewalls(machines: &mut Machines, all: &[Played], doubt: Option<Span>) {
     let elsewhere = doubt.map(changes::unknown).unwrap_or_default();
-    let mut by_machine: HashMap<&str, Changes> = HashMap::default();
+    let mut by_machine: HashMap<&str, Vec<Step>> = HashMap::default();
     // The playbook of the nodes has the last word on whether a firewall is on.
     for played in all.iter().rev() {
-        // Another one that blocks a port is for a drill, or takes the cluster down.
-        let counts = |change: &Change| played.gives_nodes || !change.denies();
-        for (host, setup) in played.hosts.iter().zip(&played.setups) {
-            for change in setup.firewall.iter().filter(|(_, change)| counts(change)) {
-                by_machine.entry(&host.machine).or_insert_with(|| elsewhere.clone()).push(change.clone());
+        for (host, setup) in
+            played.hosts.iter().zip(&played.setups).filter(|(_, setup)| !setup.firewall.is_empty())
+        {
+            let mut steps = setup.firewall.clone();
+            reloads::settle(&mut steps, false);
+
+            // Another playbook that closes a port may be for a drill, or take the cluster down.
+            for step in &mut steps {
+                step.is_conditional |= !played.gives_nodes && step.change.closes();
             }
+            by_machine.entry(&host.machine).or_insert_with(|| elsewhere.clone()).extend(steps);
         }
     }
     for (machine, all) in by_machine {
-        machines.firewalls.insert(machine.to_owned(), changes::firewalls(&all));
+        machines.firewalls.insert(machine.to_owned(), replay::firewalls(&all));
     }
 }
 

@@ -7,7 +7,7 @@ use super::setup::{Setup, Shell, ToolTask, Written};
 use super::task::{Chance, Module, Task};
 use super::variables::{BYTES_OF_VARIABLE, Layer};
 use crate::platform::copies;
-use crate::shared::firewall::changes::{self, Change, Changes};
+use crate::shared::firewall::changes::{self, Change};
 use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
@@ -52,6 +52,9 @@ impl Run<'_, '_, '_> {
                     }
                     Module::Regroup => {}
                     _ if context.is_dry => {}
+                    // A handler often reloads the firewall.
+                    Module::Firewall if context.is_handler => run.firewall(step),
+                    Module::Command if context.is_handler => run.command_of_handler(step),
                     Module::Command | Module::Firewall | Module::Download if chance == Chance::Unfollowed => {
                     }
                     Module::Command => _ = run.command(step),
@@ -232,11 +235,14 @@ impl Run<'_, '_, '_> {
         self.change_firewall(step, firewall::of_task(step.task.name, &options));
     }
 
-    fn change_firewall(&mut self, step: Step<'_>, mut changes: Changes) {
-        changes.retain(|(_, change)| match change {
-            Change::Start(_) | Change::Use(_) => step.chance > Chance::OnSomeHosts,
-            _ => step.chance == Chance::Always || !change.denies(),
-        });
+    fn change_firewall(&mut self, step: Step<'_>, mut changes: Vec<changes::Step>) {
+        for one in &mut changes {
+            one.is_conditional |= step.chance != Chance::Always;
+            if step.chance <= Chance::OnSomeHosts && matches!(one.change, Change::Start | Change::Use) {
+                one.change = Change::MayStart;
+            }
+        }
+
         let delegate =
             step.context.delegate.as_ref().and_then(|name| self.text(step.host, step.context, name));
         let host = delegate.and_then(|name| self.host(name.as_str())).unwrap_or(step.host);
@@ -259,6 +265,14 @@ impl Run<'_, '_, '_> {
             if let Some(setup) = self.setups.get_mut(*host) {
                 setup.firewall.extend(changes::unknown(place));
             }
+        }
+    }
+
+    fn command_of_handler(&mut self, step: Step<'_>) {
+        if let Some(line) = self.command_line(step.task, step.host, step.context)
+            && has_any(line.as_str().as_bytes(), &firewall::SIGNS)
+        {
+            self.change_machine(step, &line);
         }
     }
 

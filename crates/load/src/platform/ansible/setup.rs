@@ -2,7 +2,7 @@
 
 use super::task::Chance;
 use crate::shared::delivery::Delivery;
-use crate::shared::firewall::changes::Changes;
+use crate::shared::firewall::changes::Step;
 use crate::shared::prelude::*;
 use reading::jinja::{Filled, Missing, Traced, Value};
 
@@ -14,7 +14,7 @@ pub(super) struct Setup {
     pub(super) tasks: Vec<(Value, Value)>,
     pub(super) commands: Vec<Shell>,
     pub(super) tools: Vec<ToolTask>,
-    pub(super) firewall: Changes,
+    pub(super) firewall: Vec<Step>,
     /// The links and copies that tasks make, with holes. Any file may be there.
     pub(super) other_paths: Vec<String>,
     /// An archive or a variable that names the release of Kafka.

@@ -1,125 +1,137 @@
-//! The changes to a firewall, and what they add up to.
-
-use std::net::Ipv4Addr;
-use std::ops::RangeInclusive;
+//! What one task or command does to a firewall.
 
 use crate::shared::prelude::*;
-use model::firewall::{Firewall, Manager, Passage, Rule};
+use model::firewall::{Action, Manager, Rule};
 
-/// How the names of services and profiles start that have no port of Kafka.
-const OTHER_SERVICES: [&str; 12] = [
-    "apache f", "cockpit", "dhcp", "dns", "http", "nginx", "ntp", "openssh", "smtp", "snmp", "ssh", "zabbix",
-];
+#[derive(Clone)]
+pub(crate) struct Step {
+    pub(crate) manager: Manager,
+    pub(crate) change: Change,
+    pub(crate) place: Span,
+    /// Its task or command may not run.
+    pub(crate) is_conditional: bool,
+}
 
 #[derive(Clone)]
 pub(crate) enum Change {
-    /// A task turns it on.
-    Start(Span),
-    /// A task only works if it is on.
-    Use(Span),
+    /// Turns it on.
+    Start,
+    /// Only works if it is on.
+    Use,
+    /// One of these two, in a task that may not be for this machine.
+    MayStart,
     Stop,
-    /// Whether it lets through what no rule is for.
-    AllowsRest(bool),
-    Add(Rule),
-    /// A rule that goes before all others.
-    Prepend(Rule),
+    /// It stays on, but does not start with the machine.
+    Disable,
+    Reboot,
+    /// firewalld replaces its runtime rules with the permanent ones.
+    Reload,
+    /// firewalld makes its runtime rules permanent.
+    Save,
+    /// Drops all rules and policies.
+    Reset,
+    DefaultZone(String),
+    Add(Entry),
+    Remove(Entry),
+    /// Rules that no later command changes: they are uncertain, or lost.
+    Loose(Vec<Rule>),
 }
 
-/// In the order of their tasks.
-pub(crate) type Changes = Vec<(Manager, Change)>;
+/// What a firewall stores for one command.
+#[derive(Clone)]
+pub(crate) struct Entry {
+    /// The zone of firewalld, which is empty for the default zone. For ufw, the direction.
+    pub(super) zone: String,
+    /// A command with the same zone and key replaces or removes it.
+    pub(super) key: String,
+    pub(super) kind: Kind,
+    pub(super) store: Store,
+    pub(super) rules: Vec<Rule>,
+}
+
+/// Entries are tried in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    /// Sends the callers of its rule to its zone.
+    Source,
+    /// Sends an unknown part of the callers to its zone.
+    Interface,
+    /// Goes before the rules that are already there.
+    First,
+    Last,
+    /// Decides what no rule is for.
+    Policy,
+}
+
+/// Which configuration of firewalld a command changes.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Store {
+    Runtime,
+    Permanent,
+    Both,
+}
+
+/// The zone of ufw's rules for outgoing connections.
+pub(super) const OUTGOING: &str = "out";
 
 impl Change {
+    /// It was not understood, so it may open or close any port.
     pub(crate) fn unknown(place: Span) -> Change {
-        Change::Add(Rule::for_all(Passage::Unknown, place))
+        Change::Loose(
+            [Action::Allow, Action::Deny].map(|action| Rule::for_all(action, place).uncertain()).into(),
+        )
     }
 
-    pub(crate) fn denies(&self) -> bool {
-        matches!(self, Change::Add(rule) if rule.passage == Passage::Denied)
+    pub(crate) fn may_open(place: Span) -> Change {
+        Change::Loose(vec![Rule::for_all(Action::Allow, place).uncertain()])
     }
-}
 
-/// Something that may open any port in any firewall.
-pub(crate) fn unknown(place: Span) -> Changes {
-    Vec::from([Manager::Ufw, Manager::Firewalld].map(|manager| (manager, Change::unknown(place))))
-}
-
-/// The firewalls that are on in the end.
-pub(crate) fn firewalls(changes: &Changes) -> Vec<Firewall> {
-    [Manager::Ufw, Manager::Firewalld].into_iter().filter_map(|manager| firewall(manager, changes)).collect()
-}
-
-fn firewall(manager: Manager, changes: &Changes) -> Option<Firewall> {
-    let mut rules = Vec::new();
-    let (mut started, mut is_stopped, mut allows_rest) = (None, false, false);
-    for (_, change) in changes.iter().filter(|(own, _)| *own == manager) {
-        match change {
-            Change::Start(place) => (started, is_stopped) = (Some(*place), false),
-            Change::Use(place) => started = started.or(Some(*place)),
-            Change::Stop => is_stopped = true,
-            Change::AllowsRest(allows) => allows_rest = *allows,
-            Change::Add(rule) => rules.push(rule.clone()),
-            Change::Prepend(rule) => rules.insert(0, rule.clone()),
+    /// The rules that it adds.
+    pub(crate) fn rules(&self) -> &[Rule] {
+        match self {
+            Change::Add(Entry { rules, .. }) | Change::Loose(rules) => rules,
+            _ => &[],
         }
     }
 
-    rules.push(Rule::for_all(if allows_rest { Passage::Open } else { Passage::Closed }, started?));
-    (!is_stopped).then_some(Firewall { manager, rules })
-}
-
-/// The rules for `9092,9093`, `9092:9094/tcp`, `9092-9094/tcp` or `ssh`. An empty text means all ports.
-pub(super) fn for_ports(written: &str, rule: &Rule) -> Vec<Change> {
-    // The shell makes several words of `{9092,9093}/tcp`.
-    if let Some((list, end)) = written.strip_prefix('{').and_then(|rest| rest.split_once('}'))
-        && !list.contains('{')
-        && !end.contains('{')
-    {
-        return list.split(',').flat_map(|item| for_ports(&(item.replace("..", "-") + end), rule)).collect();
-    }
-
-    let (ports, protocol) = written.split_once('/').unwrap_or((written, ""));
-    if !may_be_tcp(protocol) || OTHER_SERVICES.iter().any(|name| ports.to_lowercase().starts_with(name)) {
-        return Vec::new();
-    }
-
-    let mut changes = Vec::new();
-    for part in ports.split(',') {
-        match port_range(part.trim()) {
-            Some(ports) => changes.push(Change::Add(Rule { ports, ..rule.clone() })),
-            None if rule.passage == Passage::Denied => {}
-            None => changes.push(Change::Add(Rule { passage: Passage::Unknown, ..rule.clone() })),
+    /// The rules that it takes away.
+    pub(crate) fn removed(&self) -> &[Rule] {
+        match self {
+            Change::Remove(entry) => &entry.rules,
+            _ => &[],
         }
     }
-    changes
-}
 
-pub(super) fn may_be_tcp(protocol: &str) -> bool {
-    !matches!(protocol, "ah" | "dccp" | "esp" | "gre" | "icmp" | "igmp" | "sctp" | "udp" | "vrrp")
-}
-
-fn port_range(text: &str) -> Option<RangeInclusive<u16>> {
-    if text.is_empty() {
-        return Some(0..=u16::MAX);
+    pub(crate) fn is_outgoing(&self) -> bool {
+        matches!(self, Change::Add(entry) if entry.zone == OUTGOING)
     }
-    let (first, last) = text.split_once([':', '-']).unwrap_or((text, text));
-    Some(first.parse().ok()?..=last.parse().ok()?)
+
+    /// Does it add a rule that blocks something, or take rules away?
+    pub(crate) fn closes(&self) -> bool {
+        matches!(self, Change::Remove(_) | Change::Reset)
+            || self.rules().iter().any(|rule| rule.action == Action::Deny)
+    }
 }
 
-/// A rule that lets `source` reach all ports.
-pub(super) fn allowing(source: &str, place: Span) -> Rule {
-    Rule { callers: network(source), ..Rule::for_all(Passage::Open, place) }
+pub(super) fn steps(manager: Manager, changes: Vec<Change>, place: Span) -> Vec<Step> {
+    changes.into_iter().map(|change| Step { manager, change, place, is_conditional: false }).collect()
 }
 
-/// The addresses of `10.0.0.0/24` or `10.0.0.7`.
-fn network(text: &str) -> Option<RangeInclusive<Ipv4Addr>> {
-    let (address, bits) = text.split_once('/').unwrap_or((text, "32"));
-    let address = address.parse::<Ipv4Addr>().ok()?.to_bits();
-    let free = u32::MAX.checked_shr(bits.parse().ok()?).unwrap_or(0);
-    Some(Ipv4Addr::from_bits(address & !free)..=Ipv4Addr::from_bits(address | free))
+/// The same change in whichever firewall the machine has.
+pub(crate) fn in_any(change: &Change, place: Span) -> Vec<Step> {
+    [Manager::Ufw, Manager::Firewalld]
+        .into_iter()
+        .flat_map(|manager| steps(manager, vec![change.clone()], place))
+        .collect()
 }
 
-/// Gives the first of these options that a task has, or an empty text.
-pub(super) type Options<'o> = &'o dyn Fn(&[&str]) -> String;
+/// Something that may open or close any port in any firewall.
+pub(crate) fn unknown(place: Span) -> Vec<Step> {
+    in_any(&Change::unknown(place), place)
+}
 
-pub(super) fn is_true(option: &str) -> bool {
-    matches!(option.to_lowercase().as_str(), "true" | "yes" | "on" | "1")
+/// What removing these rules may do, if it is unknown whether they are removed.
+pub(super) fn opposites(rules: &[Rule]) -> Vec<Rule> {
+    let opposite = |rule: &Rule| if rule.allows() { Action::Deny } else { Action::Allow };
+    rules.iter().map(|rule| Rule { action: opposite(rule), ..rule.uncertain() }).collect()
 }

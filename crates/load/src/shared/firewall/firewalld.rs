@@ -1,87 +1,235 @@
-//! The module `firewalld` of ansible.posix, and `firewall-cmd`.
-//!
-//! The files do not say in which zone the peers are, so a port that any zone opens counts as open.
+//! `firewall-cmd` of firewalld 1.3.3, and the module `firewalld` of ansible.posix.
 
-use super::changes::{Change, Options, allowing, for_ports, may_be_tcp};
+use super::changes::{Change, Entry, Kind, Store};
+use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp};
 use crate::shared::prelude::*;
+use model::firewall::{Action, Loss, Rule};
 use reading::text::Holes as _;
 
-/// The zones that come with firewalld, and only let a few services in.
-const STRICT_ZONES: [&str; 9] =
-    ["", "block", "dmz", "drop", "external", "home", "internal", "public", "work"];
+/// What a zone can have, as the options of the command call it.
+const THINGS: [&str; 7] = ["port", "service", "rich-rule", "protocol", "source", "interface", "target"];
 
-/// The options of the module that can open a port, each with that of the command.
-const OPENING: [(&str, &str); 9] = [
-    ("port", "--add-port"),
-    ("service", "--add-service"),
-    ("rich_rule", "--add-rich-rule"),
-    ("protocol", "--add-protocol"),
-    ("source", "--add-source"),
-    ("interface", "--add-interface"),
-    ("interface", "--change-interface"),
-    ("target", "--set-target"),
-    ("default", "--set-default-zone"),
+/// Parts of the options that neither open nor close a port.
+const HARMLESS: [&str; 17] = [
+    "--check",
+    "--get-",
+    "--help",
+    "--info-",
+    "--list-",
+    "--new-service",
+    "--new-zone",
+    "--perm",
+    "--query-",
+    "--quiet",
+    "--set-description",
+    "--set-log",
+    "--set-short",
+    "--state",
+    "--version",
+    "-icmp-",
+    "-masquerade",
 ];
 
-pub(super) fn of_task(option: Options<'_>, place: Span) -> Vec<Change> {
-    if matches!(option(&["state"]).as_str(), "disabled" | "absent") {
-        return Vec::new();
-    }
-    let zone = option(&["zone"]);
-    OPENING.iter().flat_map(|(kind, _)| added(kind, &option(&[kind]), &zone, place)).collect()
+/// What the options of one task or command share.
+struct Call<'c> {
+    zone: &'c str,
+    store: Store,
+    place: Span,
 }
 
-pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
-    let mut pairs = Vec::new();
-    for (at, word) in arguments.iter().enumerate() {
-        pairs
-            .push(word.split_once('=').unwrap_or((word, arguments.get(at + 1).copied().unwrap_or_default())));
-    }
-    let zone = pairs.iter().find(|(option, _)| matches!(*option, "--zone" | "--set-default-zone"));
-    let zone = zone.map_or("", |(_, zone)| zone);
+pub(super) fn of_task(option: Options<'_>, place: Span) -> Vec<Change> {
+    let (permanent, immediate) = (option(&["permanent"]), option(&["immediate"]));
+    let store = match (is_true(&permanent) || permanent.as_str().has_hole(), is_true(&immediate)) {
+        (true, true) => Store::Both,
+        (true, false) => Store::Permanent,
+        (false, _) => Store::Runtime,
+    };
+    let call = Call { zone: &option(&["zone"]), store, place };
 
     let mut changes = Vec::new();
-    for (option, value) in &pairs {
-        match OPENING.iter().find(|(_, known)| known == option) {
-            Some((kind, _)) => changes.extend(added(kind, value, zone, place)),
-            None if option.has_hole() || *option == "--direct" => changes.push(Change::unknown(place)),
-            None => {}
+    for thing in THINGS {
+        let value = option(&[&thing.replace('-', "_")]);
+        match option(&["state"]).as_str() {
+            _ if value.is_empty() => {}
+            "disabled" | "absent" => changes.extend(call.remove(thing, &value)),
+            state if state.has_hole() => changes.extend([Change::unknown(place), Change::Use]),
+            _ => changes.extend([call.add(thing, &value), Change::Use]),
+        }
+    }
+    if !matches!(option(&["timeout"]).as_str(), "" | "0") {
+        changes.push(Change::unknown(place));
+    }
+    changes
+}
+
+/// `is_offline`: the program is `firewall-offline-cmd`, whose rules take effect when firewalld starts.
+pub(super) fn of_command(arguments: &[&str], is_offline: bool, place: Span) -> Vec<Change> {
+    let options = options(arguments);
+    let value_of =
+        |name: &str| options.iter().find(|(option, _)| option.starts_with(name)).map(|(_, value)| *value);
+    let store = match value_of("--perm") {
+        _ if is_offline => Store::Both,
+        Some(_) => Store::Permanent,
+        None => Store::Runtime,
+    };
+    let call = Call { zone: value_of("--zone").unwrap_or_default(), store, place };
+
+    // These only define a name. A rule that uses it is uncertain.
+    if !is_offline && ["--service", "--ipset", "--new-ipset"].into_iter().any(|name| value_of(name).is_some())
+    {
+        return Vec::new();
+    }
+
+    let mut changes = Vec::new();
+    for (option, value) in &options {
+        for value in expand_braces(value) {
+            changes.extend(call.option(option, &value));
         }
     }
     changes
 }
 
-fn added(kind: &str, value: &str, zone: &str, place: Span) -> Vec<Change> {
-    if value.is_empty() {
-        return Vec::new();
+/// Each option with its value, which follows `=` or is the next word.
+fn options<'w>(arguments: &[&'w str]) -> Vec<(&'w str, &'w str)> {
+    let mut words = arguments.iter().copied().peekable();
+    let mut options = Vec::new();
+    while let Some(word) = words.next() {
+        let is_flag = word.starts_with("--perm") || matches!(word, "-q" | "--quiet");
+        options.push(match word.split_once('=') {
+            Some(pair) => pair,
+            None if is_flag => (word, ""),
+            None => (word, words.next_if(|next| !next.starts_with('-')).unwrap_or_default()),
+        });
     }
-    let mut changes = match kind {
-        "port" | "service" => for_ports(value, &allowing("", place)),
-        "rich_rule" => rich_rule(value, place),
-        "protocol" if !may_be_tcp(value) => Vec::new(),
-        "target" if matches!(value, "default" | "DROP" | "REJECT" | "%%REJECT%%") => Vec::new(),
-        "protocol" | "target" => for_ports("", &allowing("", place)),
-        _ if STRICT_ZONES.contains(&zone) || value == "lo" => Vec::new(),
-        _ if zone == "trusted" => for_ports("", &allowing(value, place)),
-        _ => vec![Change::unknown(place)],
-    };
-    changes.push(Change::Use(place));
-    changes
+    options
 }
 
-/// `rule family=ipv4 source address=10.0.0.0/24 port port=9093 protocol=tcp accept`
-fn rich_rule(text: &str, place: Span) -> Vec<Change> {
-    let text = text.replace(['"', '\''], "");
-    let words = || text.split_whitespace();
-    if !words().any(|word| word == "accept") {
-        return Vec::from_iter(text.as_str().has_hole().then(|| Change::unknown(place)));
+/// The shell makes several words of `{9092,9093}/tcp`.
+fn expand_braces(value: &str) -> Vec<String> {
+    match value.strip_prefix('{').and_then(|rest| rest.split_once('}')) {
+        Some((list, end)) if !list.contains('{') => {
+            list.split(',').map(|item| item.replace("..", "-") + end).collect()
+        }
+        _ => vec![value.to_owned()],
+    }
+}
+
+impl Call<'_> {
+    fn option(&self, option: &str, value: &str) -> Vec<Change> {
+        match option.trim_start_matches('-').split_once('-') {
+            Some(("add" | "change" | "set", thing)) if THINGS.contains(&thing) => {
+                vec![self.add(thing, value), Change::Use]
+            }
+            Some(("remove", thing)) if THINGS.contains(&thing) => Vec::from_iter(self.remove(thing, value)),
+            _ => match option {
+                "--reload" | "--complete-reload" => vec![Change::Reload],
+                "--runtime-to-permanent" => vec![Change::Save],
+                "--set-default-zone" => vec![Change::DefaultZone(value.to_owned()), Change::Use],
+                "--zone" | "-q" => Vec::new(),
+                _ if HARMLESS.iter().any(|part| option.contains(part)) => Vec::new(),
+                _ => vec![Change::unknown(self.place)],
+            },
+        }
     }
 
-    let part = |name: &str, key: &str| words().skip_while(|word| *word != name).nth(1)?.strip_prefix(key);
-    let protocol = words().find_map(|word| word.strip_prefix("protocol=")).or(part("protocol", "value="));
-    if !protocol.is_none_or(may_be_tcp) {
-        return Vec::new();
+    fn remove(&self, thing: &str, value: &str) -> Option<Change> {
+        match self.add(thing, value) {
+            Change::Add(entry) => Some(Change::Remove(entry)),
+            other if other.closes() => Some(other),
+            _ => None,
+        }
     }
-    let ports = part("port", "port=").or(part("service", "name=")).unwrap_or_default();
-    for_ports(ports, &allowing(part("source", "address=").unwrap_or_default(), place))
+
+    fn add(&self, thing: &str, value: &str) -> Change {
+        let all = Rule::for_all(Action::Allow, self.place);
+        let key = format!("{thing} {value}");
+        match (thing, value) {
+            ("port", _) => self.port(value, &all),
+            ("rich-rule", _) => self.rich_rule(&value.replace(['"', '\''], "")),
+            ("service", _) => self.entry(key, Kind::Last, for_ports(value, &all)),
+            ("protocol", "tcp") => self.entry(key, Kind::Last, vec![all]),
+            ("protocol", _) if may_be_tcp(value) => self.entry(key, Kind::Last, vec![all.uncertain()]),
+            ("source", _) => self.entry(key, Kind::Source, vec![for_addresses(value, "", &all)]),
+            ("interface", _) if value != "lo" => self.entry(key, Kind::Interface, vec![all.uncertain()]),
+            ("target", _) => {
+                let rule = match value {
+                    "ACCEPT" => all,
+                    "default" | "DROP" | "REJECT" | "%%REJECT%%" => {
+                        Rule::for_all(Action::DenyRest, self.place)
+                    }
+                    _ => all.uncertain(),
+                };
+                self.entry(String::new(), Kind::Policy, vec![rule])
+            }
+            _ => Change::Loose(Vec::new()),
+        }
+    }
+
+    fn entry(&self, key: String, kind: Kind, rules: Vec<Rule>) -> Change {
+        Change::Add(Entry { zone: self.zone.to_owned(), key, kind, store: self.store, rules })
+    }
+
+    fn port(&self, value: &str, rule: &Rule) -> Change {
+        let (ports, protocol) = value.split_once('/').unwrap_or((value, ""));
+        if !may_be_tcp(protocol) {
+            return Change::Loose(Vec::new());
+        }
+        if is_refused(ports, protocol) {
+            return Change::Loose(lost(value, rule, Loss::Refused));
+        }
+
+        // The known ports share one key, because a part of a range can be removed.
+        if is_numeric(ports) && protocol == "tcp" {
+            return self.entry("ports".to_owned(), Kind::Last, for_ports(ports, rule));
+        }
+        self.entry(value.to_owned(), Kind::Last, for_ports(ports, &rule.uncertain()))
+    }
+
+    /// `rule family=ipv4 source address=10.0.0.0/24 port port=9093 protocol=tcp accept`
+    fn rich_rule(&self, text: &str) -> Change {
+        let words = Vec::from_iter(text.split_whitespace());
+        let has = |names: &[&str]| words.iter().any(|word| names.contains(word));
+        let value = |key: &str| words.iter().find_map(|word| word.strip_prefix(key));
+
+        // firewalld tries the rules that block before those that accept.
+        let (action, kind) = match (has(&["accept"]), has(&["reject", "drop"])) {
+            (true, _) => (Action::Allow, Kind::Last),
+            (_, true) => (Action::Deny, Kind::First),
+            _ if text.has_hole() || words.len() < 2 => return Change::unknown(self.place),
+            _ => return Change::Loose(Vec::new()),
+        };
+        let protocol = value(if has(&["protocol"]) { "value=" } else { "protocol=" }).unwrap_or_default();
+        if !may_be_tcp(protocol) || has(&["icmp-type"]) {
+            return Change::Loose(Vec::new());
+        }
+
+        // `not`, `ipset=` and `mac=` are not addresses, so they make the rule uncertain.
+        let anywhere = if value("family=") == Some("ipv6") { "::/0" } else { "" };
+        let address = |side: &str| {
+            let word = words.iter().skip_while(|word| **word != side).nth(1);
+            word.map_or(anywhere, |word| word.trim_start_matches("address="))
+        };
+        let mut rule =
+            for_addresses(address("source"), address("destination"), &Rule::for_all(action, self.place));
+        rule.is_certain &= !text.has_hole();
+
+        let ports = value("port=").or(value("name=")).unwrap_or_default();
+        let lacks_family = value("address=").is_some() && value("family=").is_none();
+        if !text.has_hole() && (lacks_family || is_refused(ports, protocol)) {
+            return Change::Loose(lost(ports, &rule, Loss::Refused));
+        }
+        if has(&["source-port"]) {
+            return Change::Loose(lost(ports, &rule, Loss::SourcePort));
+        }
+        // Priorities are not followed, so the rule may come before or after any other.
+        if value("priority=").is_some_and(|priority| priority != "0") {
+            return Change::Loose(for_ports(ports, &rule.uncertain()));
+        }
+        self.entry(words.join(" "), kind, for_ports(ports, &rule))
+    }
+}
+
+/// firewalld only takes `PORT[-PORT]/PROTOCOL`.
+fn is_refused(ports: &str, protocol: &str) -> bool {
+    is_numeric(ports) && (ports.contains([':', ',']) || protocol.is_empty() || protocol.contains('/'))
 }

@@ -1,6 +1,6 @@
 //! Which tasks, commands and files change a firewall.
 
-use super::changes::{self, Change, Changes};
+use super::changes::{self, Change, Step, steps};
 use super::{firewalld, ufw};
 use crate::shared::prelude::*;
 use model::firewall::Manager;
@@ -10,7 +10,7 @@ use reading::jinja::Value;
 pub(crate) const SIGNS: [&str; 3] = ["ufw", "firewall", "iptables"];
 
 /// `name` is the key of the module, and the `options` are filled in.
-pub(crate) fn of_task(name: &Value, options: &Value) -> Changes {
+pub(crate) fn of_task(name: &Value, options: &Value) -> Vec<Step> {
     let Some(place) = name.place() else { return Vec::new() };
     if options.get("").is_some() {
         return changes::unknown(place);
@@ -22,53 +22,68 @@ pub(crate) fn of_task(name: &Value, options: &Value) -> Changes {
     };
 
     match name.source().rsplit('.').next().unwrap_or_default() {
-        // It may come before a rule of an earlier task.
-        "ufw" if !option(&["insert"]).is_empty() => changes::unknown(place),
-        "ufw" => of(Manager::Ufw, ufw::of_task(&option, place)),
-        "firewalld" => of(Manager::Firewalld, firewalld::of_task(&option, place)),
-        "iptables" => changes::unknown(place),
+        "ufw" => steps(Manager::Ufw, ufw::of_task(&option, place), place),
+        "firewalld" => steps(Manager::Firewalld, firewalld::of_task(&option, place), place),
+        "iptables" => of_iptables(place),
         _ => of_service(&option(&["name"]), &option(&["state"]), place),
     }
 }
 
 /// Those of all commands in a script. They count as written at `place`.
-pub(crate) fn of_script(script: &Script, place: Span) -> Changes {
+pub(crate) fn of_script(script: &Script, place: Span) -> Vec<Step> {
     script.commands.iter().flat_map(|command| of_command(command, place)).collect()
 }
 
-pub(crate) fn of_command(command: &Command, place: Span) -> Changes {
+pub(crate) fn of_command(command: &Command, place: Span) -> Vec<Step> {
     let arguments = Vec::from_iter(command.texts().skip(1));
-    match (command.program(), arguments.as_slice()) {
-        ("ufw", _) => of(Manager::Ufw, ufw::of_command(&arguments, place)),
-        ("firewall-cmd" | "firewall-offline-cmd", _) => {
-            of(Manager::Firewalld, firewalld::of_command(&arguments, place))
+    let mut found = match (command.program(), arguments.as_slice()) {
+        ("ufw", _) => steps(Manager::Ufw, ufw::of_command(&arguments, place), place),
+        (program @ ("firewall-cmd" | "firewall-offline-cmd"), _) => {
+            let is_offline = program != "firewall-cmd";
+            steps(Manager::Firewalld, firewalld::of_command(&arguments, is_offline, place), place)
         }
-        ("iptables" | "iptables-restore", _) => changes::unknown(place),
+        ("iptables" | "iptables-restore" | "nft", _) => of_iptables(place),
+        ("reboot", _) | ("systemctl", ["reboot"]) | ("shutdown", ["-r", ..]) => {
+            changes::in_any(&Change::Reboot, place)
+        }
         ("systemctl", _) => of_systemctl(&arguments, place),
         ("service", [name, verb]) => of_service(name, verb, place),
         _ => Vec::new(),
-    }
+    };
+    found.iter_mut().for_each(|step| step.is_conditional = command.is_conditional);
+    found
 }
 
-fn of_systemctl(arguments: &[&str], place: Span) -> Changes {
+/// What a packet filter may close is a loose end, with or without a firewall.
+fn of_iptables(place: Span) -> Vec<Step> {
+    changes::in_any(&Change::may_open(place), place)
+}
+
+fn of_systemctl(arguments: &[&str], place: Span) -> Vec<Step> {
     let mut words = arguments.iter().copied().filter(|word| !word.starts_with('-'));
-    let verb = match words.next().unwrap_or_default() {
-        "enable" if arguments.contains(&"--now") => "start",
-        verb => verb,
+    let verb = match (words.next().unwrap_or_default(), arguments.contains(&"--now")) {
+        ("enable", true) => "start",
+        ("disable" | "mask", true) => "stop",
+        (verb, _) => verb,
     };
     words.flat_map(|name| of_service(name, verb, place)).collect()
 }
 
-fn of_service(name: &str, state: &str, place: Span) -> Changes {
-    let stops = matches!(state, "stopped" | "stop" | "disable" | "mask");
-    match name.trim_end_matches(".service") {
-        "ufw" if stops => vec![(Manager::Ufw, Change::Stop)],
-        "firewalld" if stops => vec![(Manager::Firewalld, Change::Stop)],
-        "firewalld" if state.contains("start") => vec![(Manager::Firewalld, Change::Start(place))],
+fn of_service(name: &str, state: &str, place: Span) -> Vec<Step> {
+    let manager = match name.trim_end_matches(".service") {
+        "ufw" => Manager::Ufw,
+        "firewalld" => Manager::Firewalld,
+        _ => return Vec::new(),
+    };
+    let changes = match state {
+        "stop" | "stopped" => vec![Change::Stop],
+        "disable" | "mask" => vec![Change::Disable],
+        // Starting its unit does not enable it.
+        _ if manager == Manager::Ufw => Vec::new(),
+        "start" | "started" => vec![Change::Start],
+        "restart" | "restarted" | "reload-or-restart" => vec![Change::Start, Change::Reload],
+        "reload" | "reloaded" | "try-restart" => vec![Change::Reload],
         _ => Vec::new(),
-    }
-}
-
-fn of(manager: Manager, changes: Vec<Change>) -> Changes {
-    changes.into_iter().map(|change| (manager, change)).collect()
+    };
+    steps(manager, changes, place)
 }

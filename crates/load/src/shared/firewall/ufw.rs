@@ -1,103 +1,247 @@
-//! The module `ufw` of community.general, and the command that it runs.
+//! The command `ufw`, as its `parser.py` reads it in 0.36.2, and the module of community.general that runs it.
 
-use super::changes::{Change, Options, allowing, for_ports, is_true, may_be_tcp};
+use super::changes::{Change, Entry, Kind, OUTGOING, Store};
+use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp, network};
 use crate::shared::prelude::*;
-use model::firewall::{Passage, Rule};
+use model::firewall::{Action, Loss, Rule};
+use reading::text::Holes as _;
 
 /// The parts of a rule. Those that it does not have are empty.
+#[derive(Default)]
 struct Parts<'p> {
     verb: &'p str,
-    ports: &'p str,
+    direction: &'p str,
+    interface: &'p str,
     protocol: &'p str,
     source: &'p str,
+    source_ports: &'p str,
     target: &'p str,
-    interface: &'p str,
+    ports: &'p str,
+}
+
+#[derive(Clone, Copy)]
+enum Operation {
+    Append,
+    Prepend,
+    /// Its position depends on the rules that the machine already has.
+    Insert,
+    Delete,
 }
 
 pub(super) fn of_task(option: Options<'_>, place: Span) -> Vec<Change> {
     let mut changes = match option(&["state"]).as_str() {
         "" | "reloaded" => Vec::new(),
-        "enabled" => vec![Change::Start(place)],
-        _ => vec![Change::Stop],
+        "enabled" => vec![Change::Start],
+        "disabled" => vec![Change::Stop],
+        "reset" => vec![Change::Reset, Change::Stop],
+        _ => vec![Change::Start, Change::may_open(place)],
     };
-    let is_incoming =
-        !is_outwards(&option(&["direction"])) && option(&["interface_out", "if_out"]).is_empty();
-    if !is_incoming || is_true(&option(&["route"])) || is_true(&option(&["delete"])) {
+
+    let (direction, default) = (option(&["direction"]), option(&["default", "policy"]));
+    if !default.is_empty() {
+        changes.extend(policy(&default, &direction, place));
+    }
+
+    let parts = Parts {
+        verb: &option(&["rule"]),
+        direction: if option(&["interface_out", "if_out"]).is_empty() { &direction } else { OUTGOING },
+        interface: &option(&["interface", "if", "interface_in", "if_in", "interface_out", "if_out"]),
+        protocol: &option(&["proto", "protocol"]),
+        source: &option(&["from_ip", "from", "src"]),
+        source_ports: &option(&["from_port"]),
+        target: &option(&["to_ip", "to", "dest"]),
+        ports: &option(&["to_port", "port", "name", "app"]),
+    };
+    if parts.verb.is_empty() || is_true(&option(&["route"])) {
         return changes;
     }
 
-    let policy = option(&["default", "policy"]);
-    if !policy.is_empty() {
-        changes.push(Change::AllowsRest(!forbids(&policy)));
-    }
-    let parts = Parts {
-        verb: &option(&["rule"]),
-        ports: &option(&["to_port", "port", "name", "app"]),
-        protocol: &option(&["proto", "protocol"]),
-        source: &option(&["from_ip", "from", "src"]),
-        target: &option(&["to_ip", "to", "dest"]),
-        interface: &option(&["interface", "if", "interface_in", "if_in"]),
+    let delete = option(&["delete"]);
+    let operation = match (option(&["insert"]).as_str(), option(&["insert_relative_to"]).as_str()) {
+        _ if is_true(&delete) => Operation::Delete,
+        ("", _) => Operation::Append,
+        ("1", "" | "zero") | ("0", "first-ipv4") => Operation::Prepend,
+        _ => Operation::Insert,
     };
-    changes.extend(parts.rules(place));
+    if delete.as_str().has_hole() {
+        changes.push(Change::unknown(place));
+    }
+    changes.extend(parts.changes(operation, place));
     changes
 }
 
 pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
-    let words = arguments.iter().copied().take_while(|word| *word != "comment");
-    let words = Vec::from_iter(words.filter(|word| !word.starts_with('-') && !matches!(*word, "in" | "log")));
-    if words.iter().any(|word| is_outwards(word)) {
+    if arguments.contains(&"--dry-run") {
         return Vec::new();
     }
+    let mut words = Vec::from_iter(arguments.iter().copied().filter(|word| !word.starts_with('-')));
+    if let Some(at) = words.iter().position(|word| *word == "comment") {
+        words.drain(at..words.len().min(at + 2));
+    }
 
-    let after = |key: &str| words.iter().copied().skip_while(|word| *word != key).nth(1);
-    match words.as_slice() {
-        ["enable"] => vec![Change::Start(place)],
-        ["disable" | "reset"] => vec![Change::Stop],
-        ["default", policy, ..] => vec![Change::AllowsRest(!forbids(policy))],
-        ["delete", "deny" | "reject", ..] => vec![Change::Prepend(Rule::for_all(Passage::Unknown, place))],
-        [] | ["app" | "delete" | "logging" | "reload" | "route" | "show" | "status" | "version", ..] => {
+    match words.strip_prefix(&["rule"]).unwrap_or(&words) {
+        ["enable"] => vec![Change::Start],
+        ["disable"] => vec![Change::Stop],
+        ["reset"] => vec![Change::Reset, Change::Stop],
+        ["default", verb] => Vec::from_iter(policy(verb, "", place)),
+        ["default", verb, direction, ..] => Vec::from_iter(policy(verb, direction, place)),
+        [] | ["app" | "help" | "logging" | "reload" | "route" | "show" | "status" | "version", ..] => {
             Vec::new()
         }
-        ["prepend", rule @ ..] | ["insert", "1", rule @ ..] if rule.first() == Some(&"allow") => {
-            let first = |change| if let Change::Add(rule) = change { Change::Prepend(rule) } else { change };
-            of_command(rule, place).into_iter().map(first).collect()
-        }
-        [verb @ ("allow" | "deny" | "limit" | "reject"), rest @ ..] => {
-            let ports = match rest {
-                [ports] | [.., "port" | "app", ports] | [.., "port", ports, "proto", _] => ports,
-                _ => "",
-            };
-            let [protocol, source, target, interface] =
-                ["proto", "from", "to", "on"].map(|key| after(key).unwrap_or_default());
-            Parts { verb, ports, protocol, source, target, interface }.rules(place)
+        ["delete", rule @ ..] => of_rule(rule, Operation::Delete, place),
+        ["prepend", rule @ ..] | ["insert", "1", rule @ ..] => of_rule(rule, Operation::Prepend, place),
+        ["insert", _, rule @ ..] => of_rule(rule, Operation::Insert, place),
+        rule => of_rule(rule, Operation::Append, place),
+    }
+}
+
+fn policy(verb: &str, direction: &str, place: Span) -> Option<Change> {
+    let zone = zone(direction)?.to_owned();
+    let rule = match action(verb) {
+        Some(Action::Deny) => Rule::for_all(Action::DenyRest, place),
+        Some(_) if !direction.has_hole() => Rule::for_all(Action::Allow, place),
+        _ => Rule::for_all(Action::Allow, place).uncertain(),
+    };
+    Some(Change::Add(Entry {
+        zone,
+        key: String::new(),
+        kind: Kind::Policy,
+        store: Store::Both,
+        rules: vec![rule],
+    }))
+}
+
+fn of_rule(words: &[&str], operation: Operation, place: Span) -> Vec<Change> {
+    if let Some(parts) = Parts::parse(words) {
+        return parts.changes(operation, place);
+    }
+
+    // A variable or a template may stand for any number of words.
+    let is_plain =
+        |word: &&str| word.chars().all(|sign| sign.is_ascii_alphanumeric() || "./:,-".contains(sign));
+    match words.first().copied().and_then(action) {
+        Some(action) if words.iter().all(is_plain) => {
+            vec![Change::Loose(lost(&words.join(" "), &Rule::for_all(action, place), Loss::Refused))]
         }
         _ => vec![Change::unknown(place)],
     }
 }
 
-impl Parts<'_> {
-    fn rules(&self, place: Span) -> Vec<Change> {
-        if self.verb.is_empty() || self.interface == "lo" || !may_be_tcp(self.protocol) {
-            return Vec::new();
+impl<'p> Parts<'p> {
+    /// Returns `None` if ufw refuses these words in this order.
+    fn parse(words: &[&'p str]) -> Option<Parts<'p>> {
+        let (verb, mut rest) = words.split_first()?;
+        let mut parts = Parts { verb, ..Parts::default() };
+        if let [direction @ ("in" | "out"), after @ ..] = rest {
+            (parts.direction, rest) = (*direction, after);
+            if let ["on", interface, after @ ..] = rest {
+                (parts.interface, rest) = (*interface, after);
+            }
         }
-        if !forbids(self.verb) {
-            return for_ports(self.ports, &allowing(self.source, place));
+        if let ["log" | "log-all", after @ ..] = rest {
+            rest = after;
         }
 
-        // A rule for some callers or networks is probably not for the peers.
-        let is_for_all =
-            [self.source, self.target, self.interface].iter().all(|part| matches!(*part, "" | "any"));
-        if !is_for_all || self.ports.is_empty() {
+        if let ([short], "") = (rest, parts.interface) {
+            (parts.ports, parts.protocol) = short.split_once('/').unwrap_or((short, ""));
+            return Some(parts);
+        }
+        parts.with_clauses(rest)
+    }
+
+    /// A port belongs to the last `from` or `to` before it.
+    fn with_clauses(mut self, words: &[&'p str]) -> Option<Parts<'p>> {
+        let mut side = "";
+        for clause in words.chunks(2) {
+            match (clause, side) {
+                (&["proto", protocol], _) if self.protocol.is_empty() => self.protocol = protocol,
+                (&["from", source], _) if self.source.is_empty() => (side, self.source) = ("from", source),
+                (&["to", target], _) if self.target.is_empty() => (side, self.target) = ("to", target),
+                (&["port", ports], _) if ports.contains('/') => return None,
+                (&["port" | "app", ports], "from") => self.source_ports = ports,
+                (&["port" | "app", ports], "to") => self.ports = ports,
+                _ => return None,
+            }
+        }
+        if side.is_empty() && self.interface.is_empty() {
+            return None;
+        }
+        Some(self)
+    }
+
+    fn changes(&self, operation: Operation, place: Span) -> Vec<Change> {
+        let Some(zone) = zone(self.direction) else { return Vec::new() };
+        if self.interface == "lo" || !may_be_tcp(self.protocol) {
             return Vec::new();
         }
-        for_ports(self.ports, &Rule::for_all(Passage::Denied, place))
+        let Some(action) = action(self.verb) else { return vec![Change::unknown(place)] };
+
+        let mut rule = for_addresses(self.source, self.target, &Rule::for_all(action, place));
+        if self.has_bad_ports() {
+            return vec![Change::Loose(lost(self.ports, &rule, Loss::Refused))];
+        }
+        // A node calls from a random port.
+        if self.source_ports.parse::<u16>().is_ok() {
+            return vec![Change::Loose(lost(self.source_ports, &rule, Loss::SourcePort))];
+        }
+        rule.is_certain &= self.interface.is_empty()
+            && is_any(self.source_ports)
+            && (is_any(self.protocol) || self.protocol == "tcp");
+
+        let rules = for_ports(self.ports, &rule);
+        let entry =
+            Entry { zone: zone.to_owned(), key: self.key(), kind: Kind::Last, store: Store::Both, rules };
+        match operation {
+            Operation::Append => vec![Change::Add(entry)],
+            Operation::Prepend => vec![Change::Add(Entry { kind: Kind::First, ..entry })],
+            Operation::Insert => {
+                vec![Change::Loose(entry.rules.iter().map(Rule::uncertain).collect()), Change::Add(entry)]
+            }
+            Operation::Delete => vec![Change::Remove(entry)],
+        }
+    }
+
+    fn has_bad_ports(&self) -> bool {
+        if !is_numeric(self.ports) {
+            return self.ports.split_once('/').is_some_and(|(ports, _)| is_numeric(ports));
+        }
+        let number = |text: &str| text.parse::<u16>().ok().filter(|port| *port > 0);
+        let is_valid = |part: &str| match part.split_once(':') {
+            Some((first, last)) => number(first).is_some() && number(first) < number(last),
+            None => number(part).is_some(),
+        };
+
+        // iptables takes up to 15 ports, and only for one protocol.
+        let most_separators = if is_any(self.protocol) { 0 } else { 14 };
+        self.ports.matches([',', ':']).count() > most_separators || !self.ports.split(',').all(is_valid)
+    }
+
+    /// Two rules are the same if only their actions differ.
+    fn key(&self) -> String {
+        let [source, target] = [self.source, self.target]
+            .map(|text| network(text).map_or_else(|| text.to_owned(), |known| format!("{known:?}")));
+        let parts = [self.interface, self.protocol, &source, self.source_ports, &target, self.ports];
+        parts.map(|part| if is_any(part) { "any" } else { part }).join(" ")
     }
 }
 
-fn forbids(verb: &str) -> bool {
-    matches!(verb, "deny" | "reject")
+fn is_any(part: &str) -> bool {
+    matches!(part, "" | "any")
 }
 
-fn is_outwards(direction: &str) -> bool {
-    matches!(direction, "out" | "outgoing" | "routed")
+fn action(verb: &str) -> Option<Action> {
+    match verb {
+        "allow" | "limit" => Some(Action::Allow),
+        "deny" | "reject" => Some(Action::Deny),
+        _ => None,
+    }
+}
+
+/// Returns `None` for connections that the machine only passes on.
+fn zone(direction: &str) -> Option<&'static str> {
+    match direction.to_lowercase().as_str() {
+        "routed" | "forward" => None,
+        "out" | "outgoing" | "output" => Some(OUTGOING),
+        _ => Some("in"),
+    }
 }

@@ -5,6 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use model::Platform;
 use model::folders::is_for_tests;
+use model::inferred::Inferred;
 use model::loose_end::{Cause, LooseEnd, Touch};
 use model::scripted::Scripted;
 use reading::source::role_of;
@@ -123,7 +124,7 @@ fn managed(notes: &mut Notes<'_>, place: Span) {
     let model = notes.model;
     let is_playbook = role_of(notes.path(place)) == Some(Role::Yaml);
     let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
-        Some(host) => is_playbook || model.firewalls.contains_key(&host.machine),
+        Some(host) => is_playbook || Inferred::of(model).firewalls.contains_key(&host.machine),
         None => !Scripted::of(model, node.at).firewalls.is_empty(),
     };
     if !notes.some_near(Whom::BareMachines, place).iter().any(is_followed) {

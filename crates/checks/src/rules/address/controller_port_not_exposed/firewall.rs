@@ -1,22 +1,49 @@
 //! A firewall on the machine of a controller that keeps its peers out.
 
+use crate::english::capitalized;
 use crate::rules::prelude::*;
-use model::firewall::{Manager, Passage, Wall, is_inactive};
+use model::firewall::{Action, Loss, Manager, Wall};
 
 pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
-    let Wall { rule, firewall, caller } = wall;
-    let for_others = firewall.rule(port, None).filter(|rule| rule.passage == Passage::Open);
-    let callers = caller.zip(for_others).map_or_else(|| "its peers".to_owned(), |(one, _)| one.to_string());
-    let message = format!("the firewall of {node} does not let {callers} reach the controller port {port}");
-    let label = match rule.passage {
-        Passage::Denied => "blocks it",
-        _ if is_inactive(rule) => "needs --permanent, and a reload after it",
-        _ => "blocks all that no rule allows",
+    let Wall { rule, firewall, caller, .. } = wall;
+    let mut for_port = firewall.incoming.iter().filter(|rule| rule.ports.contains(&port));
+    let callers = match caller {
+        Some(address)
+            if for_port.any(|rule| rule.callers.is_some() && !matches!(rule.action, Action::Lost(_))) =>
+        {
+            address.to_string()
+        }
+        _ => "its peers".to_owned(),
     };
-    let advice = if node.host.as_ref().is_some_and(|host| host.place.is_some()) {
-        format!("Add this task: {}", task(port, wall))
+    let message = format!("the firewall of {node} does not let {callers} reach the controller port {port}");
+
+    let label = match (rule.action, firewall.manager) {
+        (Action::Deny, _) => "blocks it",
+        (Action::Lost(Loss::Inactive), _) => "needs --permanent, and a reload after it",
+        (Action::Lost(Loss::Removed), _) => "removes the rule that allows it",
+        (Action::Lost(Loss::SourcePort), _) => "names the port that a connection comes from",
+        (Action::Lost(Loss::Refused), Manager::Ufw) => "ufw rejects this rule as invalid",
+        (Action::Lost(Loss::Refused), Manager::Firewalld) => "firewalld rejects this rule as invalid",
+        (Action::DenyRest | Action::Allow, _) => "blocks all that no rule allows",
+    };
+
+    let is_task = node.host.as_ref().is_some_and(|host| host.place.is_some());
+    let (noun, line) = if is_task { ("task", task(port, wall)) } else { ("command", command(port, wall)) };
+    let edit = match rule.action {
+        Action::Lost(Loss::Refused) => {
+            format!("replace the rule with a {noun} like this for each of its ports")
+        }
+        Action::Lost(Loss::Removed) => format!("add this {noun} after it"),
+        // firewalld blocks before it accepts, and ufw does not insert a second rule for the same network.
+        Action::Deny if firewall.manager == Manager::Firewalld || rule.callers.is_some() => {
+            format!("remove the rule, also on the host, and add this {noun}")
+        }
+        _ => format!("add this {noun}"),
+    };
+    let advice = if is_task {
+        format!("{}: {line}", capitalized(&edit))
     } else {
-        format!("If this script sets up its host, add this command: {}", command(port, wall))
+        format!("If this script sets up its host, {edit}: {line}")
     };
 
     Finding::new(Code::KL240, rule.place, message)
@@ -34,7 +61,7 @@ pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
 fn command(port: u16, wall: Wall<'_>) -> String {
     match wall.firewall.manager {
         Manager::Ufw => {
-            let position = if wall.rule.passage == Passage::Denied { "prepend " } else { "" };
+            let position = if wall.rule.action == Action::Deny { "prepend " } else { "" };
             format!("ufw {position}allow from <network of the nodes> to any port {port} proto tcp")
         }
         Manager::Firewalld => format!(
@@ -47,7 +74,7 @@ fn command(port: u16, wall: Wall<'_>) -> String {
 fn task(port: u16, wall: Wall<'_>) -> String {
     match wall.firewall.manager {
         Manager::Ufw => {
-            let position = if wall.rule.passage == Passage::Denied { ", insert: 1" } else { "" };
+            let position = if wall.rule.action == Action::Deny { ", insert: 1" } else { "" };
             format!(
                 "community.general.ufw: {{rule: allow, port: \"{port}\", proto: tcp, \
                  src: <network of the nodes>{position}}}"
