@@ -9,6 +9,9 @@ use reading::compose;
 
 const SETTLE: &str = "Name the files with -f, or in a [[project]] in kraftlint.toml.";
 
+/// The projects that a command puts on top of other files, each with those files.
+type Parts = HashMap<DeploymentRef, Vec<FileId>>;
+
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, guesses: &mut Guesses) {
     let Search { reader, model, .. } = search;
     let is_project = |(_, one): &(DeploymentRef, &Deployment)| matches!(one.platform, Platform::Compose);
@@ -19,10 +22,20 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, guesses: &mut Guess
     }
 
     let commands = compose::started_together(reader.files, &reader.sources);
-    let on_top: HashSet<FileId> = commands.iter().flat_map(|files| files.iter().skip(1).copied()).collect();
-    let is_part = |project: &Deployment| project.files.first().is_some_and(|file| on_top.contains(file));
-    let parts = projects.iter().filter(|(_, project)| is_part(project)).map(|(at, _)| *at).collect();
-    started_alone(model, clusters, &parts, guesses);
+    let mut companions: HashMap<FileId, Vec<FileId>> = HashMap::default();
+    for files in &commands {
+        for on_top in files.iter().skip(1) {
+            companions.entry(*on_top).or_default().extend(files);
+        }
+    }
+
+    let mut parts = Parts::default();
+    for (at, project) in &projects {
+        if let Some(files) = project.files.first().and_then(|file| companions.get(file)) {
+            parts.insert(*at, distinct(files.iter().copied().filter(|file| !project.files.contains(file))));
+        }
+    }
+    started_alone(search, clusters, &parts, guesses);
 
     let commands: HashSet<&[FileId]> = commands.iter().map(Vec::as_slice).collect();
     for (_, project) in projects.iter().filter(|(_, one)| !commands.contains(one.files.as_slice())) {
@@ -42,20 +55,37 @@ fn merged(reader: &Reader<'_>, project: &Deployment, guesses: &mut Guesses) {
     guesses.add(Guess::new(Premise::Merged(later.clone()), text), later.into_iter().map(Subject::File));
 }
 
-/// The `parts` were each read as a project, but a command puts them on top of another file.
-fn started_alone(model: &Model, clusters: &Clusters, parts: &HashSet<DeploymentRef>, guesses: &mut Guesses) {
+/// The `parts` were each read as a project. That is only a guess where the other files have something to add.
+fn started_alone(search: &Search<'_>, clusters: &Clusters, parts: &Parts, guesses: &mut Guesses) {
     const WHY: &str = "a command starts its compose file together with others";
     if parts.is_empty() {
         return;
     }
-    let is_in_part = |process: Option<ProcessRef>| process.is_some_and(|at| parts.contains(&at.deployment));
+    let Search { reader, model, .. } = search;
+    let others =
+        |process: Option<ProcessRef>| process.and_then(|at| parts.get(&at.deployment)).into_iter().flatten();
+    let may_be_amended = |process: Option<ProcessRef>| {
+        let service = process.and_then(|at| model.process(at));
+        service.is_some_and(|service| {
+            others(process).any(|file| may_define(reader, *file, service.name.as_str()))
+        })
+    };
+    let of_nodes = model.nodes.iter().flat_map(|node| &node.files).copied();
+    let with_nodes: HashSet<FileId> = of_nodes.chain(model.unread.iter().map(|one| one.span.file)).collect();
+    let may_get_peers = |node: &&Node| {
+        may_be_amended(node.process)
+            || others(node.process).any(|file| with_nodes.contains(file) || reader.says(*file, &["extends:"]))
+    };
+
+    let is_in_part =
+        |process: Option<ProcessRef>| process.is_some_and(|at| parts.contains_key(&at.deployment));
     let alone = |name: &str| {
         format!("This assumes that the file of {name} is a project of its own, but {WHY}. {SETTLE}")
     };
 
     for (at, cluster) in clusters.entries() {
         let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
-        if let Some(node) = nodes().find(|node| is_in_part(node.process)) {
+        if let Some(node) = nodes().find(may_get_peers) {
             guesses.add(
                 Guess::new(Premise::AllNodes { is_likely: false }, alone(&node.name)),
                 [Subject::Cluster(at)],
@@ -71,11 +101,23 @@ fn started_alone(model: &Model, clusters: &Clusters, parts: &HashSet<DeploymentR
         }
     }
 
-    for node in model.nodes.iter().filter(|node| is_in_part(node.process) && !is_finished(model, node)) {
+    for node in model.nodes.iter().filter(|node| may_be_amended(node.process) && !is_finished(model, node)) {
         guesses.add(no_others(Program::Node(node.at), &node.name, WHY), [Subject::Node(node.at)]);
     }
-    for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| is_in_part(one.process)) {
+    for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| may_be_amended(one.process))
+    {
         guesses
             .add(no_others(Program::Neighbour(at), &neighbour.name, WHY), [Subject::Text(neighbour.anchor)]);
     }
+}
+
+/// May this compose file have a part of the service?
+fn may_define(reader: &Reader<'_>, file: FileId, service: &str) -> bool {
+    let tree = reader.yaml(file);
+    let has_it = |root: &_| {
+        let services = tree.get(*root, "services");
+        tree.get(*root, "include").is_some()
+            || services.is_some_and(|all| tree.get(all.value, service).is_some())
+    };
+    !tree.problems().is_empty() || tree.documents().iter().any(has_it)
 }
