@@ -61,6 +61,17 @@ pub(super) fn not_known(report: &Report) -> Option<String> {
     Some(Vec::from_iter(names).join(", "))
 }
 
+/// `From saved files: voters.` An answer that has passed only has a place if it needs such a file.
+pub(super) fn from_saved_files(answers: &[Answer]) -> Option<String> {
+    let passed = answers.iter().filter(|one| matches!(one.status, Status::Holds | Status::NotApplicable));
+    let titles = Vec::from_iter(passed.filter(|one| one.span.is_some()).map(|one| one.check.title()));
+    match titles.len() {
+        0 => None,
+        count if count == answers.len() => Some("From saved files: all of these.".to_owned()),
+        _ => Some(format!("From saved files: {}.", titles.join(", "))),
+    }
+}
+
 /// It names no rules, so that the output never has the code of a finding that the user has hidden.
 #[derive(Serialize)]
 pub(super) struct JsonAnswer<'a> {

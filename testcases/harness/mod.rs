@@ -49,6 +49,7 @@ mod render;
 mod rollouts;
 mod run;
 pub(crate) mod sample;
+mod saved_twins;
 mod schemas;
 mod secrets;
 mod seeded_faults;
@@ -113,6 +114,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(unrelated::trials(&subjects));
     trials.extend(layouts::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
+    trials.extend(saved_twins::trials(&subjects));
     trials.extend(noise::trials(&subjects));
     trials.extend(advice::trials(&subjects));
     trials.extend(schemas::trials(&subjects));

@@ -87,7 +87,7 @@ pub struct Answer {
     pub reason: String,
     /// How to supply what is missing.
     pub help: Option<&'static str>,
-    /// The place of the fault, or of what is missing.
+    /// The place of the fault, or of what is missing. Otherwise a saved file, if the answer rests on those.
     pub span: Option<Span>,
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,

@@ -9,16 +9,31 @@ use crate::{
     application, container, discover, doubts, group, guesses, handling, host, inputs, paths, release, select,
     setup_scripts, state, test_data, unread,
 };
+use model::finished::{Finished, View};
 use model::inferred::Inferred;
 use model::{Loaded, Places};
 use reading::source::Files;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
+    let mut loaded = load_view(View::Both, files, roots, options);
+
+    // Where saved and other files say different things, one model can only have one of them.
+    let finished = Finished::of(&loaded.model);
+    let views = [(View::Source, !finished.files.is_empty()), (View::Saved, !finished.differences.is_empty())];
+    for (view, is_needed) in views {
+        if is_needed {
+            View::others(&mut loaded.model).push((view, load_view(view, files, roots, options)));
+        }
+    }
+    loaded
+}
+
+fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
     let mut found = discover::files(&mut reader, roots);
-    let mut saved_nodes = Homes::take(&mut reader, &mut found);
+    let mut saved_nodes = Homes::take(&mut reader, &mut found, view);
     // Samples and backups go first, so that no stage takes them for evidence.
     let mut selected = select::files(&mut reader, &mut found);
     let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
@@ -42,7 +57,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // An image only counts on its own if no node is near it.
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
     container::read(&mut reader, &mut model, first_image);
-    saved_nodes.apply(&mut reader, &mut model);
+    saved_nodes.apply(&mut reader, &mut model, view);
 
     // All nodes are there now. Their final settings hint at their releases, and give them their names.
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
@@ -86,6 +101,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.left_out = std::mem::take(&mut reader.log.left_out);
     model.left_out.retain(|gap| places.insert(gap.span));
     unread::comments::add(&mut reader, &model);
+    saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);
     guesses::add(&reader, &mut model, &clusters);
 

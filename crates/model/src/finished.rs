@@ -1,5 +1,7 @@
 //! The finished files of running nodes, which the user has saved in place of what could not be read.
 
+use std::collections::BTreeMap;
+
 use crate::table::NodeRef;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
@@ -32,6 +34,32 @@ pub struct Finished {
     pub unpublished: HashMap<NodeRef, Span>,
     /// The places of the charts that they stand in for.
     pub charts: HashSet<Span>,
+    /// For each folder with a deployment that was not read, or only in part: a saved node that takes its place.
+    pub successors: HashMap<String, NodeRef>,
+    /// By the folder that they speak for. Only if two revisions are compared.
+    pub digests: HashMap<String, Digests>,
+    /// The saved files that are as in the earlier revision, each with the name of a source that is not.
+    pub outdated: HashMap<FileId, String>,
+}
+
+/// Whose values the nodes get.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum View {
+    /// The saved files fill in what the others leave open. The report is about this view.
+    Both,
+    /// The saved files are left out.
+    Source,
+    /// The saved files win.
+    Saved,
+}
+
+/// Hashes of the contents of files, by their names.
+#[derive(Debug, Default)]
+pub struct Digests {
+    /// The saved files.
+    pub saved: BTreeMap<String, u64>,
+    /// The files from which their nodes may be made.
+    pub sources: BTreeMap<String, u64>,
 }
 
 /// One of the [`FOUNDING_KEYS`] has another value in the saved file of a node.

@@ -11,7 +11,7 @@ use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
-use crate::finished::Finished;
+use crate::finished::{Finished, View};
 use crate::handling::Handling;
 use crate::inferred::Inferred;
 use crate::kubernetes::admission::Admission;
@@ -71,6 +71,8 @@ pub struct Model {
     inferred: Inferred,
     /// What the saved files of running nodes have added.
     finished: Finished,
+    /// With saved files: the same roots in the other views, until they are judged.
+    views: Vec<(View, Loaded)>,
     /// By the first node of the cluster.
     strimzi_details: HashMap<NodeRef, StrimziDetails>,
     /// What the API server makes of each deployment in Kubernetes.
@@ -190,7 +192,14 @@ impl Finished {
     }
 }
 
-/// Do the settings of this node come from the file that it runs with? Nothing changes them on the way, and there are no others.
+impl View {
+    /// The other views of the files of a model.
+    pub fn others(model: &mut Model) -> &mut Vec<(View, Loaded)> {
+        &mut model.views
+    }
+}
+
+/// Has the file that this node runs with filled in its settings? Then there are no others.
 pub fn is_finished(model: &Model, node: &Node) -> bool {
     model.finished.nodes.contains(&node.at)
 }

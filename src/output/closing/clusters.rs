@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::answers::style;
+use super::super::answers::{from_saved_files, style};
 use super::super::summary::list;
 use super::super::{BOLD, GOOD, capital, paint, plain};
 use super::lines::Lines;
@@ -84,6 +84,7 @@ fn checks(answers: &[Answer], lines: &Lines) -> String {
             sentences.push(format!("{} {which}.", word(status, lines)));
         }
     }
+    sentences.extend(from_saved_files(answers));
     sentences.join(" ")
 }
 

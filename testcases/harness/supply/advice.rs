@@ -6,7 +6,8 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use super::{
-    MACHINES, SERVICES, TERRAFORM, all, answers, edit, files, form, is_answered, private_image, report, save,
+    BOTH_REVISIONS, MACHINES, SERVICES, TERRAFORM, all, answers, edit, files, form, is_answered,
+    private_image, report, save, two_revisions,
 };
 use crate::harness::{Complaints, case, render, run, trial};
 
@@ -57,6 +58,8 @@ struct Way {
     advice: &'static str,
     files: fn() -> String,
     hidden: &'static [&'static str],
+    /// Adds to the files, and returns the arguments for the first run.
+    prepare: fn(&Path) -> &'static [&'static str],
     /// Does what it says, and returns the arguments for the next run.
     follow: fn(&Path) -> &'static [&'static str],
 }
@@ -66,7 +69,7 @@ const fn way(
     files: fn() -> String,
     follow: fn(&Path) -> &'static [&'static str],
 ) -> Way {
-    Way { advice, files, hidden: &[], follow }
+    Way { advice, files, hidden: &[], prepare: |_| &["--exclude", "more"], follow }
 }
 
 impl Way {
@@ -187,7 +190,21 @@ fn of_other_files() -> Vec<Way> {
         way("under [[release]] in kraftlint.toml", with_release, |at| {
             configured(at, "[[release]]\nchart = \"bus\"\nvalues = [\"live.yaml\"]\n", &["--render"])
         }),
+        Way {
+            prepare: edit_after_saving,
+            ..way("say so in a comment", two_revisions, |at| {
+                edit(at, "new/kraftlint-nodes/b7/server.properties", "node.id", "# Still current.\nnode.id");
+                BOTH_REVISIONS
+            })
+        },
     ]
+}
+
+fn edit_after_saving(folder: &Path) -> &'static [&'static str] {
+    save(&folder.join("old"), MACHINES);
+    save(&folder.join("new"), MACHINES);
+    edit(folder, "new/main.tf", "local.voters", "var.voters");
+    BOTH_REVISIONS
 }
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -205,7 +222,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
 fn follow(number: usize, way: &Way, c: &mut Complaints) {
     let folder = files(&format!("advice-{number}"), &(way.files)(), way.hidden);
-    let before = report(&folder, &["--exclude", "more"]);
+    let before = report(&folder, (way.prepare)(&folder));
     let helps = answers(&before).chain(all(&before, "unread")).filter_map(|one| one["help"].as_str());
     c.has(&Vec::from_iter(helps).join("\n"), &[way.advice]);
 

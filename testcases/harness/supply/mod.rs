@@ -18,6 +18,8 @@ const CLUSTER_ID: &str = "Mx4tG0nVQ7e2rWb9ZyHcuA";
 /// The forms have one broker, which is too few for the internal topics.
 const STRICT: &[&str] = &["--strict", "--ignore", "KL310"];
 
+const BOTH_REVISIONS: &[&str] = &["--before", "old", "new"];
+
 /// The hosts of the three controllers and the broker in the forms of `answers/`.
 type Hosts = [&'static str; 4];
 const SERVICES: Hosts = ["c0", "c1", "c2", "b7"];
@@ -42,6 +44,10 @@ pub(super) fn trials() -> Vec<Trial> {
 /// Writes files in the notation of the forms, with these slots hidden.
 fn files(name: &str, text: &str, hidden: &[&str]) -> PathBuf {
     write(&format!("supply-{}", name.replace(' ', "-")), text, "", hidden)
+}
+
+fn two_revisions() -> String {
+    ["=== old/", "=== new/"].map(|start| TERRAFORM.replace("=== ", start)).concat()
 }
 
 fn private_image(name: &str) -> String {

@@ -7,8 +7,8 @@ use libtest_mimic::Trial;
 use serde_json::Value;
 
 use super::{
-    CLUSTER_ID, Hosts, MACHINES, PODS, SERVICES, TERRAFORM, all, answers, edit, files, form, is_answered,
-    private_image, report, save, save_as,
+    BOTH_REVISIONS, CLUSTER_ID, Hosts, MACHINES, PODS, SERVICES, TERRAFORM, all, answers, edit, files, form,
+    is_answered, private_image, report, save, save_as, two_revisions,
 };
 use crate::harness::{Complaints, run, trial};
 
@@ -66,6 +66,7 @@ fn deployments() -> Vec<(&'static str, String, Hosts)> {
     let chart = "=== Chart.yaml\napiVersion: v2\nname: bus\nversion: 1.0.0\n";
     let operator = "\n=== bus.yaml\napiVersion: kafka.banzaicloud.io/v1beta1\nkind: KafkaCluster\nmetadata: {name: bus}\n";
     let unnamed_release = "\n=== kafka-values.yaml\ncontroller: {replicaCount: 3}\nlisteners:\n  client: {protocol: PLAINTEXT}\n".to_owned()
+        + "extraConfig: message.max.bytes=6000000\n"
         + &producer.replace("b7.example.net", "data-0.data");
     vec![
         ("variables", form("compose"), SERVICES),
@@ -87,6 +88,11 @@ fn deployments() -> Vec<(&'static str, String, Hosts)> {
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![
         trial("supply::an old saved file hides no edit", old_file),
+        trial("supply::a fault in a saved file is found beside a sound source", fault_in_saved),
+        trial("supply::a sound change only differs from the saved files", sound_change),
+        trial("supply::a replaced source keeps its faults", replaced_source),
+        trial("supply::an answer says that it rests on saved files", says_so),
+        trial("supply::an edit to an unread source outdates the saved files", outdated),
         trial("supply::saved files leave other deployments alone", other_deployments),
         trial("supply::saved files show no secret and are not fixed", secrets),
         trial("supply::a saved file that is not used is named", unused),
@@ -141,7 +147,83 @@ fn old_file(c: &mut Complaints) {
     edit(&folder, "kraftlint-nodes/b7/server.properties", "node.id=7", "node.id=7\nnum.io.threads=8");
 
     edit(&folder, "compose.yml", "ID: \"7\"", "ID: \"1\"\n      KAFKA_NUM_IO_THREADS: many");
-    c.has(&said(&folder, &[]), &["warning[KL903]", "node.id of b7 differs from its saved file", "many"]);
+    c.has(
+        &said(&folder, &[]),
+        &["warning[KL903]", "node.id of b7 differs from its saved file", "many", "KL115"],
+    );
+}
+
+fn fault_in_saved(c: &mut Complaints) {
+    for [file, old, new, check] in FAULTS {
+        let folder = files("fault in saved", &form("compose"), &[]);
+        save(&folder, SERVICES);
+        edit(&folder.join("kraftlint-nodes/b7"), file, old, new);
+        c.equal(check, &vec!["broken"], &statuses(&report(&folder, &[]), check));
+    }
+}
+
+fn sound_change(c: &mut Complaints) {
+    let folder = files("sound change", &form("compose"), &[]);
+    save(&folder, SERVICES);
+    edit(&folder, "compose.yml", "9093", "9193");
+    edit(&folder, "compose.yml", "DATA", "INNER");
+
+    let output = said(&folder, &["--ignore", "KL310"]);
+    c.has(&output, &["differs from its saved file"]);
+    c.lacks(&output, &["error[", "Broken"]);
+}
+
+fn replaced_source(c: &mut Complaints) {
+    let template = "
+=== server.properties.j2
+node.id={{ id }}
+process.roles=broker,controller
+controller.quorum.voters={{ voters }}
+listeners=DATA://:9092,QUORUM://:9093
+controller.listener.names=QUORUM
+ssl.key.password=Zq7hunter
+inter.broker.listener.name=QUORUM
+listener.security.protocol.map=QUORUM:PLAINTEXT,DATA:PLAINTEXT
+";
+    let folder = files("replaced source", template, &[]);
+    save(&folder, MACHINES);
+    c.equal("the answer", &vec!["broken"], &statuses(&report(&folder, &[]), "controller-listener"));
+    c.has(&said(&folder, &[]), &["[KL216]", "server.properties.j2:"]);
+    c.lacks(&said(&folder, &[]), &["Zq7"]);
+
+    edit(&folder, "server.properties.j2", "inter.", "# kraftlint: ignore[KL216] a test\ninter.");
+    c.lacks(&said(&folder, &[]), &["[KL216]"]);
+}
+
+fn says_so(c: &mut Complaints) {
+    let folder = files("says so", &form("compose"), &["limit"]);
+    save(&folder, SERVICES);
+    for answer in answers(&report(&folder, &[])) {
+        let says_so = answer["reason"].to_string().contains("saved files");
+        c.check(says_so == (answer["check"] == "message-sizes"), || answer.to_string());
+    }
+    c.has(&said(&folder, &[]), &["From saved files: message sizes."]);
+}
+
+fn outdated(c: &mut Complaints) {
+    let folder = files("outdated", &two_revisions(), &[]);
+    save(&folder.join("old"), MACHINES);
+    save(&folder.join("new"), MACHINES);
+    let mut expect = |what, status| {
+        c.equal(what, &vec![status], &statuses(&report(&folder, BOTH_REVISIONS), "voters"));
+    };
+
+    run::write(&folder, "new/README.md", "Our kafka cluster.\n");
+    edit(&folder, "new/main.tf", "resource", "# The nodes\nresource");
+    expect("prose", "holds");
+
+    run::write(&folder, "new/terraform.tfvars", "count = 5\n");
+    expect("a variable", "unknown");
+    let without_strict = said(&folder, BOTH_REVISIONS);
+
+    edit(&folder, "new/kraftlint-nodes/b7/server.properties", "node.id", "num.io.threads=9\nnode.id");
+    expect("saved again", "holds");
+    c.has(&without_strict, &["terraform.tfvars has changed"]);
 }
 
 fn other_deployments(c: &mut Complaints) {

@@ -16,7 +16,7 @@ pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Opt
     let index = Index::new(model, nodes);
     let (mut matches, mut taken) = (vec![None; saved.len()], HashSet::default());
 
-    for way in [Index::by_name, Index::by_address, Index::by_id] {
+    for way in [Index::by_name, Index::by_address, Index::by_id, Index::by_listener] {
         let mut claims = Groups::default();
         for (number, one) in
             saved.iter().enumerate().filter(|(number, _)| matches.get(*number) == Some(&None))
@@ -98,17 +98,22 @@ pub(super) fn quorum_hosts(node: &Node) -> Vec<Cow<'_, str>> {
     hosts.into_iter().filter(|host| !address::stays_on_machine(host)).map(address::lower).collect()
 }
 
+#[derive(Default)]
 struct Index<'m> {
     names: HashMap<String, Vec<&'m Node>>,
+    addresses: HashMap<Cow<'m, str>, Vec<&'m Node>>,
     ids: HashMap<i32, Vec<&'m Node>>,
 }
 
 impl<'m> Index<'m> {
     fn new(model: &'m Model, nodes: &[NodeRef]) -> Index<'m> {
-        let mut index = Index { names: HashMap::default(), ids: HashMap::default() };
+        let mut index = Index::default();
         for node in nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_one_node(model, node)) {
             for name in names(model, node) {
                 index.names.entry(name).or_default().push(node);
+            }
+            for host in distinct(likeness::hosts(node)) {
+                index.addresses.entry(host).or_default().push(node);
             }
             if let Some(id) = node.id() {
                 index.ids.entry(id).or_default().push(node);
@@ -128,6 +133,12 @@ impl<'m> Index<'m> {
         hosts.find_map(|host| {
             self.called(&host, saved).or_else(|| self.called(host.split('.').next()?, saved))
         })
+    }
+
+    /// Several nodes may share a machine, so this comes after the ids.
+    fn by_listener(&self, saved: &Saved) -> Option<NodeRef> {
+        let mut hosts = likeness::hosts(saved.server.as_ref()?);
+        hosts.find_map(|host| only(self.addresses.get(host.as_ref())?, |node| may_be(node, saved)))
     }
 
     /// Each cluster has a node 1, so a node that only looks for controllers on its own machine needs the same list.

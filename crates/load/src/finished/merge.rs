@@ -1,18 +1,18 @@
 //! Completes a node of the model with its saved `server.properties`.
 //!
-//! The saved file may be older than the other files, and must not hide an edit in them. So what they say for certain stays. Only the
-//! keys of the founding checks always have the value that runs, and a difference there is reported.
+//! The saved file may be older than the other files, and must not hide an edit in them. So what they say for certain stays. A
+//! difference in a key of the founding checks is reported, and the saved values are then judged in a view of their own.
 
 use crate::shared::prelude::*;
-use model::finished::{Difference, FOUNDING_KEYS, Finished};
+use model::finished::{Difference, FOUNDING_KEYS, Finished, View};
 
-/// `is_compared`: the other files also decide the founding keys, because their edits are the change to check.
-pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, is_compared: bool) {
+pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) {
     let Some(node) = model.nodes.get_mut(at) else { return };
     let mut differences = Vec::new();
     match node.member {
         Some(_) => fill_resource(node, &saved),
-        None => differences = fill_node(node, &saved, is_compared),
+        None if view == View::Saved => overwrite(node, &saved),
+        None => differences = fill_node(node, &saved),
     }
     node.files.extend(saved.files);
 
@@ -38,24 +38,37 @@ fn fill_resource(node: &mut Node, saved: &Node) {
     model::forget_answers(node);
 }
 
-fn fill_node(node: &mut Node, saved: &Node, is_compared: bool) -> Vec<Difference> {
+fn fill_node(node: &mut Node, saved: &Node) -> Vec<Difference> {
     let differences = Vec::from_iter(FOUNDING_KEYS.iter().filter_map(|key| difference(node, saved, key)));
-    let saved_wins = |key: &str| !is_compared && differences.iter().any(|one| one.key == key);
 
-    let kept = node.settings.iter().filter(|own| stays(node, own, saved) && !saved_wins(own.key()));
+    let kept = node.settings.iter().filter(|own| stays(node, own, saved));
     let mut settings: KafkaSettings = kept.cloned().collect();
     for setting in saved.settings.iter() {
         let key = setting.key();
-        let is_open = !node.is_complete() || node.settings.get(key).is_some() || saved_wins(key);
+        let is_open = !node.is_complete() || node.settings.get(key).is_some();
         if is_open && settings.get(key).is_none() {
             settings.set(setting.clone());
         }
     }
 
+    finish(node, settings);
+    differences
+}
+
+/// Only the options of the start command stay, because they are not in the file.
+fn overwrite(node: &mut Node, saved: &Node) {
+    let mut settings: KafkaSettings = saved.settings.iter().cloned().collect();
+    for option in node.settings.iter().filter(|own| own.origin == Origin::Override && is_certain(node, own)) {
+        settings.set(option.clone());
+    }
+    node.anchor = saved.anchor;
+    finish(node, settings);
+}
+
+fn finish(node: &mut Node, settings: KafkaSettings) {
     node.replace_settings(settings);
     (node.incomplete, node.never_added, node.is_written_by_script) = (None, &[], false);
     (node.unknown_image, node.image_known) = (None, true);
-    differences
 }
 
 fn stays(node: &Node, own: &Setting, saved: &Node) -> bool {

@@ -2,8 +2,9 @@
 //!
 //! Such a folder speaks for its *home*: the folder that contains it, with all that is below. A `saved` node that `matching` finds
 //! in the model completes that node (`merge`). The others become nodes of their own, and `replace` those that were only known in
-//! part. In the end, the `gaps` that they close are dropped.
+//! part. In the end, the `gaps` that they close are dropped. With two revisions, `edits` finds the saved files that are out of date.
 
+mod edits;
 mod gaps;
 mod matching;
 mod merge;
@@ -15,7 +16,7 @@ use std::collections::BTreeMap;
 use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use model::finished::{FOLDER, Finished};
+use model::finished::{FOLDER, Finished, View};
 use saved::Saved;
 
 /// The folders with saved nodes, by their homes.
@@ -24,7 +25,7 @@ pub(crate) struct Homes(BTreeMap<String, Home>);
 
 #[derive(Default)]
 struct Home {
-    /// Its files, until they are read.
+    /// Its saved files.
     files: Vec<FileId>,
     covers: Covers,
 }
@@ -42,7 +43,7 @@ enum Covers {
 
 impl Homes {
     /// Takes the saved files out of `found`, so that no other stage makes a node of them.
-    pub(crate) fn take(reader: &mut Reader<'_>, found: &mut Found) -> Homes {
+    pub(crate) fn take(reader: &mut Reader<'_>, found: &mut Found, view: View) -> Homes {
         let mut homes = Homes::default();
         found.files.retain(|(candidate, file)| {
             let Some(home) = home_of_saved(&candidate.path).filter(|_| candidate.role == Role::Properties)
@@ -50,7 +51,7 @@ impl Homes {
                 return true;
             };
             // They show what ran once, and a plan is about what the other files will make of it.
-            if reader.options.is_for_plan {
+            if reader.options.is_for_plan || view == View::Source {
                 reader.log.note(&candidate.path, false, "saved from a running node");
             } else {
                 homes.0.entry(home.to_owned()).or_default().files.push(*file);
@@ -61,7 +62,7 @@ impl Homes {
     }
 
     /// Gives the saved files to their nodes. It removes nodes, so nothing may have indexed them yet.
-    pub(crate) fn apply(&mut self, reader: &mut Reader<'_>, model: &mut Model) {
+    pub(crate) fn apply(&mut self, reader: &mut Reader<'_>, model: &mut Model, view: View) {
         if self.0.is_empty() {
             return;
         }
@@ -76,20 +77,23 @@ impl Homes {
         let (mut replaced, mut new) = (HashSet::default(), Vec::new());
         for (folder, home) in &mut self.0 {
             let mut others = residents.remove(folder).unwrap_or_default();
-            let strays = home.complete_nodes(reader, model, folder, &mut others);
+            let strays = home.complete_nodes(reader, model, folder, &mut others, view);
             if strays.is_empty() {
                 continue;
             }
             home.covers = Covers::Deployments;
             let gone = replace::stood_in_for(model, &others, &strays);
             replaced.extend(gone.iter().map(|node| node.at));
-            new.extend(strays.into_iter().map(|node| (replace::closed_container(model, &gone, &node), node)));
+            new.extend(
+                strays.into_iter().map(|node| (folder, replace::closed_container(model, &gone, &node), node)),
+            );
         }
 
         replace::remove(model, &replaced);
-        for (container, node) in new {
+        for (folder, container, node) in new {
             let at = model.add(node);
             Finished::of_mut(model).nodes.insert(at);
+            Finished::of_mut(model).successors.insert(folder.clone(), at);
             Finished::of_mut(model).unpublished.extend(container.map(|place| (at, place)));
         }
     }
@@ -108,6 +112,7 @@ impl Home {
         model: &mut Model,
         folder: &str,
         nodes: &mut Vec<NodeRef>,
+        view: View,
     ) -> Vec<Node> {
         let saved = saved::read(reader, &path::child(folder, FOLDER), &self.files);
         Finished::of_mut(model).files.extend(&self.files);
@@ -118,7 +123,7 @@ impl Home {
             let node = match (at, server) {
                 (Some(at), Some(server)) => {
                     self.covers = Covers::Settings;
-                    merge::complete(model, at, server, reader.options.is_compared);
+                    merge::complete(model, at, server, view);
                     model.nodes.get_mut(at)
                 }
                 (Some(at), None) => model.nodes.get_mut(at),

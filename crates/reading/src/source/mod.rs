@@ -313,6 +313,16 @@ pub struct Sources {
     by_name: crate::hash::HashMap<Arc<str>, FileId>,
 }
 
+/// Gives `sources` a file of `other` sources, with the marks of its secrets. Returns its new id.
+pub fn adopt(sources: &mut Sources, other: &Sources, id: FileId) -> FileId {
+    let file = other.file(id);
+    let own = sources.find(file.name()).unwrap_or_else(|| sources.share(file.name(), file.content.clone()));
+    for part in &file.hidden {
+        sources.hide(Span::new(own, part.clone()));
+    }
+    own
+}
+
 impl Sources {
     /// Adds a file, or returns the existing one with that name.
     pub fn add(&mut self, name: &str, bytes: impl Into<Vec<u8>>) -> FileId {

@@ -10,7 +10,7 @@ use super::health::Health;
 use super::passed_secrets::hide_passed_secrets;
 use super::revision::Revision;
 use super::table::CHECKS;
-use super::{check, consequences, filled_in, refusal, stakes, suppression, unfilled, weigh};
+use super::{check, consequences, filled_in, refusal, stakes, suppression, unfilled, views, weigh};
 use crate::diagnostic::deletion::real_name;
 use crate::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::finding::Sink;
@@ -62,11 +62,19 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     let suspected = Faults::among(&cx, &found);
     weigh::findings(&mut found, &cx, &loaded.clusters);
     let mut health = keep_causes(&mut found, &loaded);
+    let by_source = views::judge(&mut loaded, settings, &mut found);
+
+    let cx = Context::new(&loaded, settings);
     // A state may be old, so its findings hide no others.
     found.extend(check::search_states(&CHECKS, before, &cx, &loaded.clusters));
-    for (cluster, answers) in
-        clusters.iter_mut().zip(answers::of(&cx, &loaded.clusters, judgements, &found, &suspected))
-    {
+    for (cluster, answers) in clusters.iter_mut().zip(answers::of(
+        &cx,
+        &loaded.clusters,
+        judgements,
+        &found,
+        &suspected,
+        &by_source,
+    )) {
         cluster.doubts.retain(|doubt| !answers::settle(&answers.all, doubt));
         cluster.answers = answers.all;
         found.extend(answers.gaps);

@@ -17,4 +17,5 @@ mod stakes;
 pub(crate) mod suppression;
 pub(crate) mod table;
 mod unfilled;
+mod views;
 mod weigh;

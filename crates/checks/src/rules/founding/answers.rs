@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use super::outcome::{Founding, Judgement, Lack, Missing, Outcome, Subject};
+use super::saved::{self, ShownBySource};
 use super::{guard, loose_limits};
 use crate::report::{Answer, FoundingCheck, Status};
 use crate::rules::engine::{check::Check, table};
@@ -39,6 +40,13 @@ impl Judgements {
             Err(missing) => Err(missing),
         };
         self.0.push((founding.check, judgement));
+    }
+
+    /// The checks that hold, or do not apply.
+    pub(crate) fn passed(&self) -> Vec<FoundingCheck> {
+        let passed =
+            self.0.iter().filter(|(_, one)| matches!(one, Ok(Outcome::Holds(_) | Outcome::DoesNotApply(_))));
+        passed.map(|(check, _)| *check).collect()
     }
 }
 
@@ -90,9 +98,15 @@ pub(crate) fn of(
     judgements: Vec<Judgements>,
     found: &[Finding],
     suspected: &Faults,
+    shown: &ShownBySource,
 ) -> Vec<Answers> {
-    let judge =
-        Judge { cx, faults: Faults::among(cx, found), suspected, reported: Reported::among(cx, found) };
+    let judge = Judge {
+        cx,
+        faults: Faults::among(cx, found),
+        suspected,
+        shown,
+        reported: Reported::among(cx, found),
+    };
 
     clusters.entries().zip(judgements).map(|((at, cluster), own)| judge.cluster(at, cluster, own)).collect()
 }
@@ -107,6 +121,7 @@ struct Judge<'m> {
     cx: &'m Context<'m>,
     faults: Faults,
     suspected: &'m Faults,
+    shown: &'m ShownBySource,
     reported: Reported,
 }
 
@@ -123,10 +138,17 @@ impl Judge<'_> {
                 continue;
             }
 
-            let judgement = self.without_suspicion(at, check).and(judgement);
+            let mut judgement = self.without_suspicion(at, check).and(judgement);
+            let saved_file = self.shown.needed_file(self.cx, cluster, check);
+            if let Some(place) = saved_file {
+                judgement = judgement.and_then(|outcome| saved::qualify(self.cx, check, outcome, place));
+            }
+
+            // `show` only sees one revision, so it cannot give this reason.
+            let is_outdated = saved_file.is_some_and(|place| saved::edited_source(self.cx, place).is_some());
             if let Err(missing) = &judgement
                 && missing.lack == Lack::ToSupply
-                && self.cx.settings_for(&gap(missing).node(first)).strict
+                && (is_outdated || self.cx.settings_for(&gap(missing).node(first)).strict)
                 && !self.reported.has(self.cx, missing.place)
                 && own_gaps.add(self.cx, missing.place)
             {
@@ -135,7 +157,8 @@ impl Judge<'_> {
 
             let lacks_verdict = judgement.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
             let rules = if lacks_verdict { self.broken_rules(at) } else { Vec::new() };
-            answers.all.push(Answer { rules, ..self.answer(check, judgement) });
+            let answer = self.answer(check, judgement);
+            answers.all.push(Answer { rules, span: answer.span.or(saved_file), ..answer });
         }
         answers
     }

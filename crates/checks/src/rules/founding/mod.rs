@@ -14,4 +14,5 @@ pub(super) mod loose_limits;
 pub(super) mod message_sizes;
 pub(super) mod node_ids;
 pub(super) mod outcome;
+pub(super) mod saved;
 pub(super) mod voters;

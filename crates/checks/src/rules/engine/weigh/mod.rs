@@ -5,7 +5,7 @@ mod unset;
 use crate::rules::founding::answers::is_founding;
 use crate::rules::prelude::*;
 use model::Clusters;
-use model::guess::{Guess, Premise, Subject};
+use model::guess::{Guess, Premise, Program, Subject};
 use model::inferred::Inferred;
 
 pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
@@ -15,6 +15,15 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         let Some(guess) = beneath.chain(&doubt).min_by_key(|guess| ceiling(finding, guess)) else { continue };
         lower(finding, guess);
     }
+}
+
+/// Does it assume that there are no other settings or nodes? Saved files settle that.
+pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool {
+    let is_about_more = |guess: &&Guess| {
+        matches!(guess.premise, Premise::AllSettings(Program::Node(_)) | Premise::AllNodes { .. })
+    };
+    near(finding, cx.model).filter(is_about_more).any(|guess| rests_on(finding, guess, cx, clusters))
+        || unset::in_doubt(finding, cx).is_some()
 }
 
 /// The user's own rules are about what is written, KL903 is about the gaps themselves, and tidiness needs no proof.

@@ -1,0 +1,139 @@
+//! Notices that a change edits what saved nodes are made from, and leaves their files as they were.
+
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+
+use super::{Homes, home_of_saved};
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
+use model::finished::{Digests, FOLDER, Finished};
+
+/// The extensions of files that are only there to deploy something.
+const OF_DEPLOYERS: [&str; 18] = [
+    "bicep",
+    "cue",
+    "env",
+    "epp",
+    "erb",
+    "gotmpl",
+    "hcl",
+    "j2",
+    "jsonnet",
+    "libsonnet",
+    "nix",
+    "pp",
+    "sls",
+    "tf",
+    "tftpl",
+    "tfvars",
+    "tmpl",
+    "tpl",
+];
+
+/// Files with these extensions only count with one of the `PATH_SIGNS` or `TEXT_SIGNS`.
+const GENERAL: [&str; 10] = ["", "bash", "conf", "ini", "json", "properties", "service", "sh", "yaml", "yml"];
+const PATH_SIGNS: [&str; 12] = [
+    "defaults/",
+    "hiera",
+    "hosts",
+    "inventor",
+    "kafka",
+    "kustomization",
+    "overlays/",
+    "pulumi",
+    "roles/",
+    "templates/",
+    "values",
+    "vars",
+];
+const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
+
+impl Homes {
+    /// Runs before the gaps are closed.
+    pub(crate) fn notice_edits(&self, reader: &Reader<'_>, model: &mut Model) {
+        if self.0.is_empty() || !reader.options.is_compared {
+            return;
+        }
+        let mut digests = self.digests_of_sources(reader, model);
+        let finished = Finished::of_mut(model);
+
+        for (folder, home) in &self.0 {
+            let mut now = digests.remove(folder).unwrap_or_default();
+            for file in home.files.iter().map(|file| reader.sources.file(*file)) {
+                now.saved.insert(below(folder, file.name()).to_owned(), digest(lines(file.bytes())));
+            }
+
+            let key = reader.names.below_root(&path::child(folder, FOLDER)).to_owned();
+            let then =
+                reader.options.earlier.and_then(|earlier| Finished::of(earlier.model).digests.get(&key));
+            if let Some(source) = then.and_then(|then| edited_alone(then, &now)) {
+                finished.outdated.extend(home.files.iter().map(|file| (*file, source.clone())));
+            }
+            finished.digests.insert(key, now);
+        }
+    }
+
+    fn digests_of_sources(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, Digests> {
+        let name_of = |file| reader.sources.name(reader.sources.template_of(file));
+        let of_nodes = model.nodes.iter().flat_map(|node| &node.files).copied();
+        let certain: HashSet<&str> =
+            model.unread.iter().map(|one| one.span.file).chain(of_nodes).map(name_of).collect();
+        let on_hosts = model.clients.iter().filter(|client| client.process.is_none());
+        let of_clients: HashSet<&str> = on_hosts.map(|client| name_of(client.anchor.file)).collect();
+
+        let mut digests: HashMap<&String, Digests> = HashMap::default();
+        for file in reader.files.listed(&|_| true).iter().filter(|file| home_of_saved(file).is_none()) {
+            let Some((home, _)) = self.above(path::parent(file)) else { continue };
+            let name = below(home, file);
+            let is_only_client = of_clients.contains(file.as_str()) && !name.ends_with(".sh");
+            let is_source = certain.contains(file.as_str())
+                || !is_only_client && may_deploy(reader, file, &name.to_lowercase());
+
+            // What git ignores is in no revision.
+            if is_source && !reader.files.is_ignored(file) {
+                let bytes = reader.files.read(file).unwrap_or_default();
+                let code = lines(&bytes).filter(|line| !line.trim_ascii_start().starts_with(b"#"));
+                digests.entry(home).or_default().sources.insert(name.to_owned(), digest(code));
+            }
+        }
+        digests
+    }
+}
+
+/// `name` is the path of the file in its home, in lower case.
+fn may_deploy(reader: &Reader<'_>, file: &str, name: &str) -> bool {
+    let extension = path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension);
+    if OF_DEPLOYERS.contains(&extension) || path::file_name(name).starts_with(".env") {
+        return true;
+    }
+    if !GENERAL.contains(&extension) || name.starts_with('.') || name.contains("kraftlint") {
+        return false;
+    }
+    has_any(name.as_bytes(), &PATH_SIGNS)
+        || reader.files.read(file).is_ok_and(|text| has_any(&text.to_ascii_lowercase(), &TEXT_SIGNS))
+}
+
+/// A source that was edited, added or deleted, unless the saved files have changed, too.
+fn edited_alone<'d>(then: &'d Digests, now: &'d Digests) -> Option<&'d String> {
+    if then.saved != now.saved {
+        return None;
+    }
+    now.sources
+        .keys()
+        .chain(then.sources.keys())
+        .find(|name| then.sources.get(*name) != now.sources.get(*name))
+}
+
+fn below<'f>(home: &str, file: &'f str) -> &'f str {
+    file.strip_prefix(home).unwrap_or(file).trim_start_matches('/')
+}
+
+/// Empty lines and the kind of line ends do not count.
+fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+    bytes.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_end).filter(|line| !line.is_empty())
+}
+
+fn digest<'t>(lines: impl Iterator<Item = &'t [u8]>) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    lines.for_each(|line| line.hash(&mut hasher));
+    hasher.finish()
+}
