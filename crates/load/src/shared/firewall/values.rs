@@ -54,7 +54,9 @@ fn port_range(text: &str) -> Option<RangeInclusive<u16>> {
         return Some(0..=u16::MAX);
     }
     let (first, last) = text.split_once([':', '-']).unwrap_or((text, text));
-    Some(first.parse().ok()?..=last.parse().ok()?)
+    let (first, last): (u16, u16) = (first.parse().ok()?, last.parse().ok()?);
+    // firewalld also takes the higher port first.
+    Some(first.min(last)..=first.max(last))
 }
 
 /// Limits a rule to these addresses.
