@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::super::answers::style;
 use super::super::verdict::{kind, sentence};
+use super::super::answers::{from_saved_files, style};
 use super::super::{BOLD, GOOD, capital, paint, plain};
 use super::lines::Lines;
 use crate::names::ClusterNames;
@@ -61,6 +61,7 @@ fn checks(answers: &[Answer], lines: &Lines) -> String {
             sentences.push(format!("{} {which}.", word(status, lines)));
         }
     }
+    sentences.extend(from_saved_files(answers));
     sentences.join(" ")
 }
 

@@ -9,3 +9,4 @@ mod guard;
 pub(super) mod loose_limits;
 pub(super) mod message_sizes;
 pub(super) mod outcome;
+pub(super) mod saved;
