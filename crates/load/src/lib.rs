@@ -34,6 +34,8 @@ mod guesses;
 
 mod test_data;
 
+mod size_limits;
+
 mod handling;
 
 mod inputs;

@@ -7,7 +7,7 @@ use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
     application, container, discover, doubts, group, guesses, handling, host, inputs, paths, release, select,
-    setup_scripts, state, test_data, unread,
+    setup_scripts, size_limits, state, test_data, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -119,8 +119,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // What no stage has used may still change a founding answer.
     Inferred::of_mut(&mut model).loose_ends =
         unread::loose_ends::find(&mut reader, &model, &manifests.objects);
-    let limits = unread::size_limits::find(&mut reader, &model, &clusters);
-    (model.loose_limits, Inferred::of_mut(&mut model).loose_caps) = (limits.sent, limits.accepted);
+    size_limits::add(&mut reader, &mut model, &clusters);
 
     model.deletions = discover::deletions::read(files, &normalised);
 

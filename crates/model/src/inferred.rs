@@ -5,8 +5,9 @@ use crate::firewall::rules::Firewall;
 use crate::guess::Guesses;
 use crate::loose_end::LooseEnd;
 use crate::scripted::Scripted;
+use crate::size_limits::SizeLimits;
 use crate::table::{ClusterRef, NodeRef};
-use crate::unread::{Excerpt, LooseLimit};
+use crate::unread::Excerpt;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
 
@@ -27,8 +28,8 @@ pub struct Inferred {
     pub excerpts: Vec<Excerpt>,
     /// What was seen and not used, by the node that it may concern.
     pub loose_ends: HashMap<NodeRef, Vec<LooseEnd>>,
-    /// The size limits of topics and brokers that belong to no cluster.
-    pub loose_caps: Vec<LooseLimit>,
+    /// The size limits that were only found by their names.
+    pub size_limits: SizeLimits,
     /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
     pub tool_folders: HashMap<String, String>,
     /// The firewalls of the hosts of inventories, by machine.

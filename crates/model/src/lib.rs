@@ -52,6 +52,7 @@ mod saved;
 pub mod scripted;
 mod scripts;
 mod siblings;
+pub mod size_limits;
 pub mod slip;
 mod stack;
 pub mod state;

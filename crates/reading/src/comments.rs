@@ -49,7 +49,7 @@ impl Syntax {
     fn of(name: &str) -> &'static Syntax {
         match path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension) {
             "js" | "mjs" | "cjs" | "ts" | "go" | "mod" | "java" | "kt" | "kts" | "gradle" | "scala"
-            | "cs" | "rs" | "json" | "jaas" => &C,
+            | "groovy" | "c" | "cc" | "cpp" | "cs" | "rs" | "json" | "jaas" => &C,
             "php" | "hcl" | "tf" | "alloy" => &PHP,
             "py" | "rb" => &PYTHON,
             "sql" | "ksql" => &SQL,

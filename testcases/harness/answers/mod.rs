@@ -5,6 +5,7 @@
 
 mod guard;
 mod output;
+mod sizes;
 
 use std::path::PathBuf;
 use std::{env, fs};
@@ -60,6 +61,7 @@ const RENDERED: [(&str, &str); 2] = [
 pub(super) fn trials() -> Vec<Trial> {
     let mut all = output::trials();
     all.extend(guard::trials());
+    all.extend(sizes::trials());
     for name in FORMS {
         all.push(trial(format!("answers::{name}"), move |c| try_faults(name, &form(name), c)));
     }

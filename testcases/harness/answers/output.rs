@@ -91,7 +91,7 @@ fn loose_limit(c: &mut Complaints) {
     for (file, text) in files {
         let folder = write("loose", &form("compose"), "", &[]);
         run::write(&folder, file, text.replace("BYTES", "9000000"));
-        c.has(&said(&folder, &["show"]), &["not known a producer may send 9000000 bytes"]);
+        c.has(&said(&folder, &["show"]), &["message sizes broken"]);
 
         run::write(&folder, file, text.replace("BYTES", "3000000"));
         c.lacks(&said(&folder, &[]), &["Not known"]);
@@ -166,7 +166,7 @@ fn service_of_voters(c: &mut Complaints) {
 fn settled_doubt(c: &mut Complaints) {
     let folder = write("settled", &form("compose"), "", &[]);
     run::write(&folder, "bulk.sh", "./send --option max.request.size=9000000\n");
-    c.has(&said(&folder, &["show"]), &["may differ from the files", "message sizes not known"]);
+    c.has(&said(&folder, &["show"]), &["may differ from the files", "message sizes broken"]);
 
     run::write(&folder, "bulk.sh", "./send --option max.request.size=3000000\n");
     c.lacks(&said(&folder, &["show"]), &["may differ from the files", "not known"]);

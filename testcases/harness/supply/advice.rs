@@ -12,7 +12,7 @@ use super::{
 use crate::harness::{Complaints, case, render, run, trial};
 
 /// The files that give such advice, below `crates/checks/src/rules`.
-const GIVERS: [&str; 8] = [
+const GIVERS: &[&str] = &[
     "founding",
     "platform/wording/supply.rs",
     "platform/kubernetes/bitnami/unread.rs",
@@ -21,6 +21,7 @@ const GIVERS: [&str; 8] = [
     "files/partly_seen/values.rs",
     "files/partly_seen/saved_node.rs",
     "files/partly_seen/set_aside.rs",
+    "sizes/message_size_mismatch/gaps.rs",
 ];
 
 /// Sentences in those files that promise no answer.
@@ -234,7 +235,7 @@ fn follow(number: usize, way: &Way, c: &mut Complaints) {
 fn each_is_followed(c: &mut Complaints) {
     let known = Vec::from_iter(ways().iter().map(|way| way.advice).chain(NO_PROMISE));
     let mut sentences = Vec::new();
-    for giver in GIVERS.map(|giver| case::root().join("crates/checks/src/rules").join(giver)) {
+    for giver in GIVERS.iter().map(|giver| case::root().join("crates/checks/src/rules").join(giver)) {
         let inside = fs::read_dir(&giver).into_iter().flatten().map(|entry| entry.unwrap().path());
         for file in inside.chain([giver.clone()]).filter(|file| file.is_file()) {
             sentences.extend(sentences_in(&fs::read_to_string(file).unwrap()));
@@ -364,7 +365,7 @@ fn with_exported_id() -> String {
 
 fn with_other_producer() -> String {
     form("properties")
-        + "=== send.py\nfrom kafka import KafkaProducer\nKafkaProducer(max_request_size=9000000)\n"
+        + "=== send.py\nfrom kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='far.example.org:9092', max_request_size=9000000)\n"
 }
 
 fn with_other_topic() -> String {

@@ -1,6 +1,6 @@
 //! Which nodes form a cluster, and what belongs to it.
 
-mod assign;
+pub(crate) mod assign;
 pub(crate) mod grouping;
 mod members;
 mod migrations;

@@ -9,8 +9,7 @@ mod helm;
 mod inventories;
 mod kubernetes;
 pub(crate) mod loose_ends;
-mod other_tools;
-pub(crate) mod size_limits;
+pub(crate) mod other_tools;
 
 use std::cell::LazyCell;
 use std::ops::Range;
@@ -160,12 +159,12 @@ fn files_of_nodes(model: &Model) -> HashSet<FileId> {
     files
 }
 
-fn extension(name: &str) -> &str {
+pub(crate) fn extension(name: &str) -> &str {
     path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension)
 }
 
 /// Opens the files with a `wanted` path whose text `counts`. The others are not kept.
-fn open_where(
+pub(crate) fn open_where(
     reader: &mut Reader<'_>,
     wanted: impl Fn(&str) -> bool,
     mut counts: impl FnMut(&str, &[u8]) -> bool,

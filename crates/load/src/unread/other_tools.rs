@@ -40,12 +40,12 @@ const NAMES: [&str; 10] = [
 /// The code beside these files is for Pulumi, the AWS CDK or Chef.
 const PROJECTS: [&str; 4] = ["Pulumi.yaml", "cdk.json", "cdktf.json", "Berksfile"];
 
-pub(super) fn is_for_provisioning(name: &str) -> bool {
+pub(crate) fn is_for_provisioning(name: &str) -> bool {
     EXTENSIONS.contains(&extension(name)) || NAMES.contains(&path::file_name(name))
 }
 
 /// The same, or a template. JSON is mostly data, so its name has to suggest a deployment.
-pub(super) fn is_for_other_tool(name: &str) -> bool {
+pub(crate) fn is_for_other_tool(name: &str) -> bool {
     const WORDS: [&str; 11] = [
         "kafka",
         "kraft",

@@ -33,8 +33,6 @@ pub(crate) struct Context<'m> {
     all_clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
-    pub(crate) loose_limits:
-        std::sync::OnceLock<HashMap<ClusterRef, crate::rules::founding::outcome::LooseLimits>>,
 }
 
 impl<'m> Context<'m> {
@@ -48,7 +46,6 @@ impl<'m> Context<'m> {
             all_clusters: clusters,
             cluster_of,
             mirrors: HashMap::default(),
-            loose_limits: std::sync::OnceLock::new(),
         };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use super::guard;
 use super::outcome::{Founding, Judgement, Lack, Missing, Outcome, Subject};
 use super::saved::{self, ShownBySource};
-use super::{guard, loose_limits};
 use crate::report::{Answer, FoundingCheck, Status};
 use crate::rules::engine::{check::Check, table};
 use crate::rules::files::partly_seen::reported::Reported;
@@ -30,9 +30,7 @@ impl Judgements {
     pub(crate) fn add<'m>(&mut self, founding: &Founding, one: &'m OneCluster<'m>, out: &mut Sink) {
         let members = Vec::from_iter(one.members());
         let Some(&first) = members.first() else { return };
-        let loose_limits = one.loose_limits.get_or_init(|| loose_limits::by_cluster(one));
-        let loose_limits = loose_limits.get(&one.at).copied().unwrap_or_default();
-        let subject = Subject { one, members, first, loose_limits };
+        let subject = Subject { one, members, first };
 
         let judgement = match (founding.judge)(&subject, out) {
             Ok(Outcome::Broken) => Ok(Outcome::Broken),

@@ -3,7 +3,6 @@
 //! A proof compares what was read, and each check declares what it relies on. If something that was seen and
 //! not used touches that, the answer is "not known".
 
-use super::loose_limits;
 use super::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};
 use crate::rules::platform::wording::supply;
 use crate::rules::platform::{barriers, reserved_keys};
@@ -39,13 +38,15 @@ pub(super) fn pass(cx: &Subject<'_>, reliance: &Reliance) -> Result<(), Missing>
             return Err(Missing { lack: reliance.lack, ..missing });
         }
     }
-    reliance.sizes.map_or(Ok(()), |sizes| loose_limits::fit(cx, sizes))
+    Ok(())
 }
 
 /// Does the guard look at the value behind this doubt? If it passes then, the doubt is settled.
 pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
     match (doubt.about, doubt.subject.as_deref()) {
-        (Aspect::Settings, Some(key)) => reliance.sizes.is_some() && is_message_size_limit(key),
+        (Aspect::Settings, Some(key)) => {
+            reliance.keys.contains(&"message.max.bytes") && is_message_size_limit(key)
+        }
         (Aspect::Files, Some(META)) => reliance.keys.contains(&CLUSTER_ID),
         _ => false,
     }

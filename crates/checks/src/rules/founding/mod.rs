@@ -6,7 +6,5 @@
 
 pub(super) mod answers;
 mod guard;
-pub(super) mod loose_limits;
-pub(super) mod message_sizes;
 pub(super) mod outcome;
 pub(super) mod saved;

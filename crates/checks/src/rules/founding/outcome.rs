@@ -5,7 +5,6 @@ use std::ops::Deref;
 pub(crate) use crate::report::FoundingCheck;
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
-use model::LooseLimit;
 use model::links::asked;
 use model::quorum::is_meant_as_controller;
 
@@ -47,15 +46,13 @@ pub(crate) struct Reliance {
     pub(crate) members: Members,
     /// The port that must be open, if there is one.
     pub(crate) port: Option<fn(&Subject<'_>) -> Option<u16>>,
-    /// The sizes that every other limit must fit.
-    pub(crate) sizes: Option<fn(&Subject<'_>) -> Sizes>,
     /// What kind of gap it is if one of these is touched.
     pub(crate) lack: Lack,
 }
 
 impl Reliance {
     pub(crate) const fn on(keys: &'static [&'static str], members: Members) -> Reliance {
-        Reliance { keys, members, port: None, sizes: None, lack: Lack::ToSupply }
+        Reliance { keys, members, port: None, lack: Lack::ToSupply }
     }
 }
 
@@ -66,21 +63,6 @@ pub(crate) enum Members {
     Any,
     Controllers,
     All,
-}
-
-/// What is known about the sizes of a cluster's messages.
-pub(crate) struct Sizes {
-    /// The most that a producer sends, if there is one.
-    pub(crate) sent: Option<i64>,
-    /// The least that a broker or topic accepts, if there is a broker.
-    pub(crate) accepted: Option<Result<i64, Missing>>,
-}
-
-/// Of the limits that belong to no cluster: the largest of a producer, and the smallest of a topic or broker.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct LooseLimits {
-    pub(crate) sent: Option<LooseLimit>,
-    pub(crate) accepted: Option<LooseLimit>,
 }
 
 /// What keeps a check from an answer.
@@ -124,7 +106,6 @@ pub(crate) struct Subject<'m> {
     pub(crate) one: &'m OneCluster<'m>,
     pub(crate) members: Vec<&'m Node>,
     pub(crate) first: &'m Node,
-    pub(crate) loose_limits: LooseLimits,
 }
 
 impl<'m> Subject<'m> {

@@ -13,15 +13,15 @@ use model::{Topic, TopicFile};
 use reading::state::{self, State};
 
 /// Stands for a limit that is not known, which may be high enough for anything.
-pub(crate) const UNKNOWN: i64 = i64::MAX;
+pub(super) const UNKNOWN: i64 = i64::MAX;
 
 /// Stands for the name of the topic in a file such as `topic.properties`.
 const ANY_TOPIC: &str = "";
 
 /// A limit that a message meets.
 #[derive(Clone, Copy)]
-pub(crate) struct Cap<'m> {
-    pub(crate) bytes: i64,
+pub(super) struct Cap<'m> {
+    pub(super) bytes: i64,
     pub(super) holder: Holder<'m>,
     pub(super) source: Source<'m>,
 }
@@ -49,7 +49,7 @@ pub(super) enum Source<'m> {
 }
 
 impl Cap<'_> {
-    pub(crate) fn place(&self) -> Span {
+    pub(super) fn place(&self) -> Span {
         match self.source {
             Source::Written(value) => value.span(),
             Source::Default(place) | Source::State(place) => place,
@@ -64,7 +64,7 @@ impl Cap<'_> {
         matches!(self.holder, Holder::Topic(_) | Holder::TopicFile)
     }
 
-    pub(crate) fn is_of_topic_file(&self) -> bool {
+    pub(super) fn is_of_topic_file(&self) -> bool {
         matches!(self.holder, Holder::TopicFile)
     }
 
@@ -91,11 +91,11 @@ impl Cap<'_> {
 }
 
 /// The limits of one cluster.
-pub(crate) struct Accepted<'m> {
+pub(super) struct Accepted<'m> {
     /// Those of the brokers for which one is known.
-    pub(crate) brokers: Vec<(&'m Node, Cap<'m>)>,
+    pub(super) brokers: Vec<(&'m Node, Cap<'m>)>,
     /// The lowest of them, because each broker may be the leader.
-    pub(crate) inherited: Option<Cap<'m>>,
+    pub(super) inherited: Option<Cap<'m>>,
     /// The topics by name; `None` for one that has no limit of its own.
     topics: BTreeMap<&'m str, Option<Cap<'m>>>,
     /// The highest limit of a topic whose name is not known.
@@ -103,12 +103,12 @@ pub(crate) struct Accepted<'m> {
     /// The highest limit of any topic.
     pub(super) highest: Option<Cap<'m>>,
     /// There are topics, and each has a limit of its own.
-    pub(crate) all_override: bool,
+    pub(super) all_override: bool,
 }
 
 impl<'m> Accepted<'m> {
     /// By the files, and by `state` wherever that has an answer.
-    pub(crate) fn new(cx: &Context<'m>, cluster: &'m Cluster, state: Option<&'m State>) -> Accepted<'m> {
+    pub(super) fn new(cx: &Context<'m>, cluster: &'m Cluster, state: Option<&'m State>) -> Accepted<'m> {
         let brokers = of_brokers(cx, cluster, state);
         let inherited = brokers.iter().map(|(_, cap)| *cap).min_by_key(|cap| cap.bytes);
 
@@ -140,11 +140,11 @@ impl<'m> Accepted<'m> {
     }
 
     /// The own limit of each topic that is not internal.
-    pub(crate) fn of_users(&self) -> impl Iterator<Item = Option<Cap<'m>>> {
+    pub(super) fn of_users(&self) -> impl Iterator<Item = Option<Cap<'m>>> {
         self.topics.iter().filter(|(name, _)| !is_internal(name)).map(|(_, own)| *own)
     }
 
-    pub(crate) fn of_topic(&self, name: &str) -> Option<Cap<'m>> {
+    pub(super) fn of_topic(&self, name: &str) -> Option<Cap<'m>> {
         self.topics.get(name).or(self.topics.get(ANY_TOPIC)).copied().flatten().or(self.inherited)
     }
 
@@ -165,7 +165,7 @@ impl<'m> Accepted<'m> {
 }
 
 /// Kafka's own topics start with two underscores, and those of Confluent's programs with one.
-pub(crate) fn is_internal(topic: &str) -> bool {
+pub(super) fn is_internal(topic: &str) -> bool {
     topic.starts_with("__") || topic.starts_with("_confluent") || topic == "_schemas"
 }
 

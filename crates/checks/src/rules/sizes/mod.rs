@@ -1,6 +1,6 @@
 //! Message size limits of producers, brokers, topics and fetches.
 
-pub(super) mod accepted;
+mod accepted;
 mod batch_exceeds_request;
 pub(super) mod client_limits;
 mod fetch_below_message_size;
@@ -14,8 +14,7 @@ mod oversized_request_limit;
 use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
-    founding(&crate::rules::founding::message_sizes::CHECK, &[]),
-    cluster(message_size_mismatch::check, &[KL401]),
+    founding(&message_size_mismatch::CHECK, &[KL401]),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),
     cluster_or_clients(fragile_timeouts::check, &[KL405]),

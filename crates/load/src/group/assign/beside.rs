@@ -106,7 +106,7 @@ impl Beside<'_> {
 }
 
 /// What is assumed of such a file.
-pub(super) fn guess(file: &str) -> Guess {
+pub(crate) fn guess(file: &str) -> Guess {
     let text = format!(
         "This assumes that {} is for the only cluster beside it. If not, list it in the paths of another \
          [[cluster]] in kraftlint.toml.",

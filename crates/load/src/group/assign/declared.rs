@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use model::{ClusterRef, Clusters};
 
-pub(super) struct Declared<'r> {
+pub(crate) struct Declared<'r> {
     sources: &'r Sources,
     /// The cluster of `--one-cluster`.
     only: Option<ClusterRef>,
@@ -12,7 +12,7 @@ pub(super) struct Declared<'r> {
 }
 
 impl<'r> Declared<'r> {
-    pub(super) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> Declared<'r> {
+    pub(crate) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> Declared<'r> {
         let (sources, groups) = (&reader.sources, reader.options.clusters);
         let mut declared = clusters.entries().filter(|(_, cluster)| cluster.declared);
         if reader.options.one_cluster {
@@ -35,11 +35,11 @@ impl<'r> Declared<'r> {
         Declared { sources, only: None, paths }
     }
 
-    pub(super) fn covers(&self, file: FileId) -> bool {
+    pub(crate) fn covers(&self, file: FileId) -> bool {
         self.only.is_some() || self.longest_path(file).is_some()
     }
 
-    pub(super) fn cluster(&self, file: FileId) -> Option<ClusterRef> {
+    pub(crate) fn cluster(&self, file: FileId) -> Option<ClusterRef> {
         self.only.or_else(|| self.longest_path(file).and_then(|(_, cluster)| *cluster))
     }
 

@@ -1,11 +1,11 @@
 //! Which cluster a client, a topic or a format command belongs to: the one with the servers that it names,
 //! otherwise the nearest one.
 
-mod beside;
-mod declared;
+pub(crate) mod beside;
+pub(crate) mod declared;
 mod formats;
 mod operated;
-mod unproven;
+pub(crate) mod unproven;
 
 use std::cell::OnceCell;
 
@@ -286,7 +286,7 @@ fn means<'t>(
 }
 
 /// Is this the name of a Service that leads to the node's pod?
-fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
+pub(crate) fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
     let name = host.split('.').next().filter(|_| !host.contains('.') || host.contains(".svc"));
     let mut services = node.process.and_then(|at| model.pod_of(at)).into_iter().flat_map(|pod| &pod.services);
     services.any(|service| Some(service.name.as_str()) == name)

@@ -27,7 +27,7 @@ const EXAMPLES: [&str; 5] = ["example", "examples", "samples", "demos", "docs"];
 /// Profiles for a run on the developer's machine, which is what the brokers of a repository are usually for.
 const AT_HOME: [&str; 7] = ["default", "dev", "develop", "development", "kafka", "local", "localhost"];
 
-pub(super) struct Unproven<'m> {
+pub(crate) struct Unproven<'m> {
     model: &'m Model,
     sources: &'m Sources,
     files: &'m dyn Files,
@@ -36,12 +36,12 @@ pub(super) struct Unproven<'m> {
 }
 
 impl<'m> Unproven<'m> {
-    pub(super) fn new(model: &'m Model, sources: &'m Sources, files: &'m dyn Files) -> Self {
+    pub(crate) fn new(model: &'m Model, sources: &'m Sources, files: &'m dyn Files) -> Self {
         Unproven { model, sources, files, modules: HashMap::default() }
     }
 
     /// Is it only a guess that a file in `folder` means this cluster with its `servers`?
-    pub(super) fn is_one<'t>(
+    pub(crate) fn is_one<'t>(
         &mut self,
         cluster: &Cluster,
         folder: &str,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::producers::{self, Producer};
+use super::producers::Producer;
 use crate::rules::advice::key_spelling::spelled;
 use crate::rules::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
@@ -14,7 +14,7 @@ use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room
 pub(super) struct Written<'m> {
     node: &'m Node,
     setting: &'m Setting,
-    bytes: i64,
+    pub(super) bytes: i64,
 }
 
 impl fmt::Display for Written<'_> {
@@ -71,21 +71,29 @@ impl<'m> Misplaced<'m> {
         let right = spelled(first.node, MESSAGE_MAX_BYTES);
         finding.advise(format!("Remove {names} from the brokers: their limit is called {right}."))
     }
-}
 
-/// Compares the limits as they are written.
-pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node]) -> Option<Finding> {
-    let misplaced = Misplaced::on(brokers);
-    misplaced.all().next()?;
+    /// The most that producers are meant to send.
+    pub(super) fn request(&self) -> Option<&Written<'m>> {
+        self.of_producers.iter().min_by_key(|own| std::cmp::Reverse(own.bytes))
+    }
 
-    let (finding, bytes) = among_brokers(brokers, &misplaced).or_else(|| below_producer(cx, &misplaced))?;
-    let finding = misplaced.explain(finding).severity(Severity::Warning);
-    Some(finding.advise(what_to_set(brokers, bytes)).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))
+    /// Compares the limits as they are written.
+    pub(super) fn check(
+        &self,
+        brokers: &[&Node],
+        producers: &[Producer<'_>],
+        accepted: &Accepted<'_>,
+    ) -> Option<Finding> {
+        let (finding, bytes) =
+            among_brokers(brokers, self).or_else(|| below_producer(self, producers, accepted))?;
+        let finding = self.explain(finding).severity(Severity::Warning);
+        Some(finding.advise(what_to_set(brokers, bytes)).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))
+    }
 }
 
 /// The finding, and how much is meant to be sent.
 fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Finding, i64)> {
-    let sent = misplaced.of_producers.iter().min_by_key(|own| std::cmp::Reverse(own.bytes))?;
+    let sent = misplaced.request()?;
     let real = written(brokers, MESSAGE_MAX_BYTES);
     let accepted = real.iter().chain(&misplaced.of_topics).min_by_key(|own| own.bytes)?;
     if sent.bytes <= accepted.bytes {
@@ -101,21 +109,24 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
     Some((finding.node(sent.node), sent.bytes))
 }
 
-fn below_producer(cx: &OneCluster<'_>, misplaced: &Misplaced<'_>) -> Option<(Finding, i64)> {
+fn below_producer(
+    misplaced: &Misplaced<'_>,
+    producers: &[Producer<'_>],
+    accepted: &Accepted<'_>,
+) -> Option<(Finding, i64)> {
     let meant = misplaced.of_topics.iter().min_by_key(|own| own.bytes)?;
-    let accepted = Accepted::new(cx, cx.cluster, None);
-    let exceeds = |producer: &Producer<'_>| {
+    let exceeds = |producer: &&Producer<'_>| {
         let has_own_topic = accepted.most(&producer.topic_names()).is_some_and(|cap| cap.is_of_topic());
-        producer.setting.is_some() && producer.bytes > meant.bytes && !producer.compresses && !has_own_topic
+        producer.value.is_some() && producer.bytes > meant.bytes && !producer.compresses && !has_own_topic
     };
-    let producer = producers::all(cx).into_iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
+    let producer = producers.iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
 
     let (names, bytes) = (join_names(&producer.names), producer.bytes);
     let message = format!(
         "{names} may send requests of {bytes} bytes, but {} has {meant}, which a broker ignores",
         meant.node
     );
-    let finding = Finding::at(Code::KL401, producer.setting?.place(), message)
+    let finding = Finding::at(Code::KL401, producer.value?, message)
         .label("the higher limit")
         .help("If the lower limit took effect, the broker would reject messages between the two.");
     Some((finding.node(meant.node), bytes))

@@ -3,40 +3,135 @@
 use crate::rules::prelude::*;
 use crate::rules::sizes::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
 use crate::rules::sizes::limits::number;
+use model::inferred::Inferred;
+use model::size_limits::LikelyProducer;
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {
     pub(super) names: Vec<&'m str>,
     pub(super) bytes: i64,
+    pub(super) basis: Basis,
+    /// What it calls its limit.
+    pub(super) key: &'m str,
     /// `None` for Kafka's default.
-    pub(super) setting: Option<&'m Setting>,
-    pub(super) anchor: Span,
+    pub(super) value: Option<Slice<'m>>,
+    anchor: Span,
     /// Each of them compresses its records.
     pub(super) compresses: bool,
     /// Empty unless all are known.
     pub(super) topics: Vec<&'m Text>,
 }
 
-/// Those that keep the default only count with a state.
-pub(super) fn all<'m>(cx: &OneCluster<'m>) -> Vec<Producer<'m>> {
-    let consoles = console_topics(cx);
-    let mut all: Vec<Producer<'_>> = Vec::new();
-    let mut positions: HashMap<Span, usize> = HashMap::default();
+/// How the limit of a producer is known.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Basis {
+    /// It is a setting of one of the cluster's clients.
+    Setting,
+    /// Loading has found it by its name, and guesses that it is for this cluster.
+    Name,
+    Default,
+    /// Its file sets none, but something else may.
+    LikelyDefault,
+}
 
-    for client in cx.clients() {
-        for producer in of_client(cx, client, &consoles) {
-            let place = producer.setting.map_or(producer.anchor, |setting| setting.value.span());
-            let position = *positions.entry(place).or_insert(all.len());
-            match all.get_mut(position) {
-                Some(shared) => shared.join(producer),
-                None => all.push(producer),
+/// Why the limit of a producer is not known.
+pub(super) enum Unknown<'m> {
+    Value(&'m Text),
+    /// It may have more settings.
+    Settings(Span),
+}
+
+#[derive(Default)]
+pub(super) struct Producers<'m> {
+    pub(super) known: Vec<Producer<'m>>,
+    pub(super) unknown: Vec<(&'m str, Unknown<'m>)>,
+    /// The position in `known` of the limit at each place.
+    positions: HashMap<Span, usize>,
+}
+
+impl<'m> Producers<'m> {
+    pub(super) fn of(cx: &OneCluster<'m>) -> Producers<'m> {
+        let consoles = console_topics(cx);
+        let mut all = Producers::default();
+        for client in cx.clients() {
+            all.add_client(cx, client, &consoles);
+        }
+        for producer in likely(cx) {
+            all.add(Producer::likely(producer));
+        }
+        all
+    }
+
+    fn add(&mut self, producer: Producer<'m>) {
+        let position = *self.positions.entry(producer.place()).or_insert(self.known.len());
+        match self.known.get_mut(position) {
+            Some(shared) => shared.join(producer),
+            None => self.known.push(producer),
+        }
+    }
+
+    fn add_client(&mut self, cx: &OneCluster<'m>, client: &'m Client, consoles: &Consoles<'m>) {
+        let with_default = |basis, compresses| Producer {
+            names: vec![&client.name],
+            bytes: DEFAULT_REQUEST,
+            basis,
+            key: MAX_REQUEST_SIZE,
+            value: None,
+            anchor: client.anchor,
+            compresses,
+            topics: topics(cx, client, consoles),
+        };
+
+        let mut parts = model::producer_settings(client);
+        if cx.state().is_some() && keeps_default(cx, client) {
+            return self.add(with_default(Basis::Default, parts.any(compresses)));
+        }
+
+        let worked_out = &Inferred::of(cx.model).size_limits.worked_out;
+        for settings in parts {
+            match (settings.get(MAX_REQUEST_SIZE), &client.incomplete) {
+                (Some(setting), _) => match setting.value.known().and_then(number) {
+                    Some(bytes) => self.add(Producer {
+                        bytes,
+                        key: setting.name.as_str(),
+                        value: Some(setting.place()),
+                        ..with_default(Basis::Setting, compresses(settings))
+                    }),
+                    None if worked_out.contains(&setting.value.span()) => {}
+                    None => self.unknown.push((&client.name, Unknown::Value(&setting.value))),
+                },
+                // Its code may set a limit, or it may not produce at all.
+                (None, _) if client.kind != ClientKind::Producer => {}
+                (None, Some(gap)) => self.unknown.push((&client.name, Unknown::Settings(gap.span))),
+                (None, None) => self.add(with_default(Basis::LikelyDefault, compresses(settings))),
             }
         }
     }
-    all
+}
+
+/// Those whose limit was only found by its name.
+pub(super) fn likely<'m>(cx: &OneCluster<'m>) -> &'m [LikelyProducer] {
+    Inferred::of(cx.model).size_limits.producers.get(&cx.at).map_or(&[], Vec::as_slice)
 }
 
 impl<'m> Producer<'m> {
+    fn likely(found: &'m LikelyProducer) -> Producer<'m> {
+        Producer {
+            names: vec![&found.name],
+            bytes: found.bytes,
+            basis: Basis::Name,
+            key: &found.key,
+            value: Some(found.value.slice()),
+            anchor: found.value.span(),
+            compresses: found.compresses,
+            topics: if_all_known(Vec::from_iter(&found.topics)),
+        }
+    }
+
+    pub(super) fn place(&self) -> Span {
+        self.value.map_or(self.anchor, Slice::span)
+    }
+
     pub(super) fn topic_names(&self) -> Vec<&'m str> {
         self.topics.iter().map(|topic| topic.as_str()).collect()
     }
@@ -67,30 +162,6 @@ fn console_topics<'m>(cx: &OneCluster<'m>) -> Consoles<'m> {
     topics
 }
 
-fn of_client<'m>(cx: &OneCluster<'m>, client: &'m Client, consoles: &Consoles<'m>) -> Vec<Producer<'m>> {
-    let producer = |bytes, setting, compresses| Producer {
-        names: vec![&client.name],
-        bytes,
-        setting,
-        anchor: client.anchor,
-        compresses,
-        topics: topics(cx, client, consoles),
-    };
-
-    let mut parts = model::producer_settings(client);
-    if cx.state().is_some() && keeps_default(cx, client) {
-        return vec![producer(DEFAULT_REQUEST, None, parts.any(compresses))];
-    }
-
-    let mut all = Vec::new();
-    for settings in parts {
-        let Some(setting) = settings.get(MAX_REQUEST_SIZE) else { continue };
-        let Some(bytes) = setting.value.known().and_then(number) else { continue };
-        all.push(producer(bytes, Some(setting), compresses(settings)));
-    }
-    all
-}
-
 fn keeps_default(cx: &Context<'_>, client: &Client) -> bool {
     let is_producer = client.kind == ClientKind::Producer || client.output.has_java_producer;
     is_producer && client.incomplete.is_none() && !client.output.names_limit && !may_set_limit(cx, client)
@@ -105,6 +176,9 @@ fn topics<'m>(cx: &Context<'_>, client: &'m Client, consoles: &Consoles<'m>) -> 
     let of_console = consoles.get(path::file_name(cx.sources.name(client.anchor.file)));
     let mut topics = Vec::from_iter(&client.output.topics);
     topics.extend(of_console.into_iter().flatten().copied());
+    if_all_known(topics)
+}
 
+fn if_all_known(topics: Vec<&Text>) -> Vec<&Text> {
     if topics.iter().all(|topic| topic.known().is_some()) { topics } else { Vec::new() }
 }

@@ -3,6 +3,7 @@
 //! Sources: `max.request.size` in Kafka's `ProducerConfig`, `message.max.bytes` in librdkafka's
 //! `CONFIGURATION.md`.
 
+use super::producers;
 use crate::rules::prelude::*;
 use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::rules::sizes::limits::{BrokerLimit, MESSAGE_MAX_BYTES, number};
@@ -29,7 +30,7 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
     }
 
     let producer = clients.iter().find(|client| may_send_large_messages(cx, client))?;
-    if clients.iter().any(|client| may_set_limit(cx, client)) {
+    if !producers::likely(cx).is_empty() || clients.iter().any(|client| may_set_limit(cx, client)) {
         return None;
     }
 

@@ -1,40 +1,15 @@
-//! A producer that may send more than any of its topics accepts.
+//! The finding for a producer that may send more than any of its topics accepts.
 
+use super::comparison::{Fit, Limits};
 use super::misplaced::Misplaced;
-use super::producers::{self, Producer};
+use super::producers::{Basis, Producer};
 use super::raise;
 use crate::rules::prelude::*;
-use crate::rules::sizes::accepted::{Accepted, Cap, Holder, UNKNOWN};
+use crate::rules::sizes::accepted::{Cap, Holder};
 use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, clients, written};
-use crate::rules::sizes::limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits};
+use crate::rules::sizes::limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 
 const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
-
-pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimit<'_>]) -> Vec<Finding> {
-    let producers = producers::all(cx);
-    if producers.is_empty() {
-        return Vec::new();
-    }
-
-    let judge = Judge {
-        cx,
-        files: Accepted::new(cx, cx.cluster, None),
-        running: cx.state().map(|state| Accepted::new(cx, cx.cluster, Some(state))),
-        largest_fetch: largest_fetch(cx, brokers),
-        misplaced: Misplaced::on(brokers),
-    };
-    let lowest = limits.iter().min_by_key(|limit| limit.bytes);
-
-    let mut findings = Vec::new();
-    for producer in &producers {
-        let Some(finding) = judge.producer(producer) else { continue };
-        findings.push(match lowest {
-            Some(lowest) if judge.involves_brokers(producer) => finding.node(lowest.node),
-            _ => finding,
-        });
-    }
-    findings
-}
 
 /// The highest limit that someone has given a consumer or the replicas.
 fn largest_fetch(cx: &OneCluster<'_>, brokers: &[&Node]) -> i64 {
@@ -47,51 +22,58 @@ fn largest_fetch(cx: &OneCluster<'_>, brokers: &[&Node]) -> i64 {
     of_consumers.map(|(bytes, _)| bytes).chain(of_replicas.iter().map(|limit| limit.bytes)).fold(0, i64::max)
 }
 
-struct Judge<'m> {
+pub(super) struct Rejections<'m> {
     cx: &'m Context<'m>,
-    files: Accepted<'m>,
-    /// The same with the saved state.
-    running: Option<Accepted<'m>>,
+    limits: &'m Limits<'m>,
+    misplaced: &'m Misplaced<'m>,
     largest_fetch: i64,
-    misplaced: Misplaced<'m>,
+    /// The broker with the lowest limit.
+    strictest: Option<&'m Node>,
 }
 
-impl Judge<'_> {
-    fn producer(&self, producer: &Producer<'_>) -> Option<Finding> {
-        let topics = producer.topic_names();
-        let is_too_low = |cap: &Cap<'_>| cap.bytes < producer.bytes;
-        let in_files = producer.setting.and(self.files.most(&topics)).filter(is_too_low);
-        let severity = self.severity(producer, in_files);
+impl<'m> Rejections<'m> {
+    pub(super) fn new(
+        cx: &'m OneCluster<'_>,
+        brokers: &[&'m Node],
+        limits: &'m Limits<'m>,
+        misplaced: &'m Misplaced<'m>,
+    ) -> Rejections<'m> {
+        let strictest = smallest(brokers, MESSAGE_MAX_BYTES).map(|(node, _)| node);
+        Rejections { cx, limits, misplaced, largest_fetch: largest_fetch(cx, brokers), strictest }
+    }
 
-        let running = self.running.as_ref().unwrap_or(&self.files);
-        let Some(real) = running.most(&topics).filter(|cap| cap.bytes != UNKNOWN) else {
-            return Some(self.rejected(producer, &self.files, in_files?).severity(severity));
-        };
-        if !is_too_low(&real) {
-            return Some(only_in_files(producer, in_files?, real));
-        }
-
-        // Whoever lowers a limit in the files beside a producer knows what that one sends.
-        if producer.setting.is_none() && !real.is_from_state() {
-            return None;
-        }
-        let finding = self.rejected(producer, running, real).severity(severity);
-        match self.files.most(&topics) {
-            Some(promised) if !is_too_low(&promised) && !real.is_from_state() => {
-                Some(finding.related(promised.place(), "the saved state does not have this limit"))
+    pub(super) fn finding(&self, producer: &Producer<'_>, fit: &Fit<'_>) -> Option<Finding> {
+        let finding = match *fit {
+            Fit::Nowhere { cap, in_files } => {
+                let finding = self.rejected(producer, cap).severity(self.severity(producer, in_files));
+                match self.limits.files.most(&producer.topic_names()) {
+                    Some(promised) if in_files.is_none() && !cap.is_from_state() => {
+                        finding.related(promised.place(), "the saved state does not have this limit")
+                    }
+                    _ => finding,
+                }
             }
-            _ => Some(finding),
-        }
+            Fit::OnlyInState { own: Some((in_files, real)) } => only_in_files(producer, in_files, real),
+            _ => return None,
+        };
+
+        // The guess that a producer is for this cluster is only named in a finding about one of its nodes.
+        Some(match self.strictest {
+            Some(node) if producer.basis == Basis::Name || self.involves_brokers(producer) => {
+                finding.node(node)
+            }
+            _ => finding,
+        })
     }
 
     /// The node is a part of the fingerprint, so the state has no say in it.
     fn involves_brokers(&self, producer: &Producer<'_>) -> bool {
-        let cap = self.files.most(&producer.topic_names());
-        !self.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
+        let cap = self.limits.files.most(&producer.topic_names());
+        !self.limits.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
     }
 
     fn severity(&self, producer: &Producer<'_>, in_files: Option<Cap<'_>>) -> Severity {
-        if in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
+        if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
             Severity::Error
         } else if producer.compresses {
             // The broker measures the compressed batch, which may still fit.
@@ -103,7 +85,7 @@ impl Judge<'_> {
 
     fn is_proven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> bool {
         // Its code may send the large messages to another topic, and a command may never have run.
-        let fits_elsewhere = self.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes);
+        let fits_elsewhere = self.limits.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes);
         if fits_elsewhere || cap.is_dynamic() || cap.is_of_topic_file() {
             return false;
         }
@@ -111,7 +93,7 @@ impl Judge<'_> {
             return false;
         }
 
-        let of_brokers = self.files.inherited.map_or(0, |cap| cap.bytes);
+        let of_brokers = self.limits.files.inherited.map_or(0, |cap| cap.bytes);
         if producer.topics.is_empty() && !(cap.bytes..producer.bytes).contains(&of_brokers) {
             return false;
         }
@@ -122,10 +104,14 @@ impl Judge<'_> {
         accepted > DEFAULT_LIMIT || self.largest_fetch > accepted
     }
 
-    fn rejected(&self, producer: &Producer<'_>, all: &Accepted<'_>, cap: Cap<'_>) -> Finding {
-        let bytes = cap.bytes;
-        let lower = match producer.setting {
-            Some(setting) => format!("Lower the producer's {} to {bytes}.", setting.name),
+    fn rejected(&self, producer: &Producer<'_>, cap: Cap<'_>) -> Finding {
+        let (all, bytes) = (self.limits.running(), cap.bytes);
+        let lower = match producer.value {
+            // It may be written in another unit.
+            Some(_) if producer.basis == Basis::Name => {
+                format!("Lower {} to at most {bytes} bytes.", producer.key)
+            }
+            Some(_) => format!("Lower the producer's {} to {bytes}.", producer.key),
             None => format!("Set the producer's {MAX_REQUEST_SIZE} to {bytes}."),
         };
 
@@ -163,9 +149,9 @@ fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> F
 fn finding(producer: &Producer<'_>, but: &str) -> Finding {
     let names = join_names(&producer.names);
     let message = format!("{names} may send requests of {} bytes, but {but}", producer.bytes);
-    let finding = match producer.setting {
-        Some(setting) => Finding::at(Code::KL401, setting.place(), message).label("more than is accepted"),
-        None => Finding::new(Code::KL401, producer.anchor, message)
+    let finding = match producer.value {
+        Some(value) => Finding::at(Code::KL401, value, message).label("more than is accepted"),
+        None => Finding::new(Code::KL401, producer.place(), message)
             .label(format!("keeps the default of {MAX_REQUEST_SIZE}")),
     };
     finding.keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES])

@@ -1,0 +1,246 @@
+//! What the model already knows about the lines that name a limit.
+
+use std::rc::Rc;
+
+use super::clues::Clues;
+use super::files;
+use super::mentions::{Mention, Size};
+use super::names::{self, Name, has_limit};
+use super::owner::Owner;
+use crate::shared::prelude::*;
+use knowledge::neighbour::variables::bare;
+use model::finished::Finished;
+use model::inferred::Inferred;
+use model::{ClusterRef, Clusters, is_finished};
+
+pub(super) const KEY: &str = "max.request.size";
+
+type Line = (FileId, usize);
+
+/// A client, with its cluster if that has nodes.
+#[derive(Clone)]
+pub(super) struct Member<'m> {
+    pub(super) client: &'m Client,
+    pub(super) cluster: Option<ClusterRef>,
+    pub(super) clues: Rc<Clues>,
+}
+
+pub(super) struct Known<'m> {
+    model: &'m Model,
+    sources: &'m Sources,
+    pub(super) members: Vec<Member<'m>>,
+    /// The lines whose limits the model has.
+    lines: HashSet<Line>,
+    /// The names on those lines.
+    followed: HashSet<String>,
+    /// The limits of clients that are not plain numbers.
+    formulas: HashMap<Line, Vec<&'m Text>>,
+    /// The variables of containers that have a limit in their name or value.
+    variables: HashMap<Line, (ProcessRef, &'m Variable)>,
+    /// The limits on the command lines of tools, with the variables of their script filled in.
+    options: HashMap<Line, &'m Text>,
+    /// The key of a broker in the file of a Java client, which ignores it.
+    misplaced: HashSet<Line>,
+    files_of_clients: HashSet<FileId>,
+}
+
+impl<'m> Known<'m> {
+    pub(super) fn new(
+        sources: &'m Sources,
+        model: &'m Model,
+        clusters: &Clusters,
+        named: &[(FileId, Vec<Name>)],
+    ) -> Known<'m> {
+        let of_neighbours = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
+        let mut known = Known {
+            model,
+            sources,
+            members: members(model, clusters),
+            lines: places_in_clusters(model, clusters)
+                .into_iter()
+                .map(|place| line(sources, place))
+                .collect(),
+            followed: HashSet::default(),
+            formulas: HashMap::default(),
+            variables: HashMap::default(),
+            options: HashMap::default(),
+            misplaced: HashSet::default(),
+            files_of_clients: of_neighbours
+                .chain(model.clients.iter().map(|client| client.anchor.file))
+                .collect(),
+        };
+        known.add_clients();
+        known.add_variables();
+        for (key, value) in model.tools.iter().flat_map(|tool| &tool.call.properties) {
+            if has_limit(key.as_str().as_bytes()) {
+                known.options.insert(line(sources, key.span()), value);
+            }
+        }
+
+        for (file, names) in named {
+            for name in names {
+                if known.lines.contains(&line(sources, Span::new(*file, name.range.clone()))) {
+                    known.followed.insert(name.written.clone());
+                }
+            }
+        }
+        known
+    }
+
+    fn add_clients(&mut self) {
+        for setting in self.model.clients.iter().filter_map(|client| client.settings.get("message.max.bytes"))
+        {
+            self.misplaced.insert(line(self.sources, setting.name.span()));
+        }
+
+        let all = self.model.clients.iter().flat_map(Client::all_settings);
+        for setting in all.filter_map(|settings| settings.get(KEY)) {
+            let mut places = setting.overrides.clone();
+            if setting.value.number::<i64>().is_some() {
+                places.extend(written(&setting.name, &setting.value));
+            } else {
+                self.formulas
+                    .entry(line(self.sources, setting.value.span()))
+                    .or_default()
+                    .push(&setting.value);
+            }
+            self.lines.extend(places.into_iter().map(|place| line(self.sources, place)));
+        }
+    }
+
+    fn add_variables(&mut self) {
+        for (at, process) in self.model.processes() {
+            for variable in &process.environment {
+                let mut texts = variable.value.iter().chain([&variable.name]);
+                if let Some(text) = texts.rfind(|text| has_limit(text.as_str().as_bytes())) {
+                    self.variables.entry(line(self.sources, text.span())).or_insert((at, variable));
+                }
+            }
+        }
+    }
+
+    /// Does the model show what became of this limit?
+    pub(super) fn covers(&self, file: FileId, name: &Name) -> bool {
+        let place = Span::new(file, name.range.clone());
+        // Of the places that define one variable, the others are overridden or for another stage.
+        let is_replaced =
+            files::has_variables(self.sources.name(file)) && self.followed.contains(&name.written);
+        is_replaced || self.lines.contains(&line(self.sources, place)) || self.is_saved(place, name)
+    }
+
+    /// Is it the limit of a server, where the saved files of the nodes show what became of it?
+    fn is_saved(&self, place: Span, name: &Name) -> bool {
+        let file = self.sources.name(self.sources.origin(place).file);
+        !Finished::of(self.model).nodes.is_empty()
+            && name.stem == "messagemaxbytes"
+            && !files::is_source(file)
+            && !self.is_of_client(place.file)
+            && self.model.nodes_near(file).all(|node| is_finished(self.model, node))
+    }
+
+    pub(super) fn is_of_client(&self, file: FileId) -> bool {
+        self.files_of_clients.contains(&file)
+    }
+
+    /// The container that gets this limit in a variable.
+    pub(super) fn process(&self, mention: &Mention) -> Option<ProcessRef> {
+        self.variables.get(&line(self.sources, mention.place)).map(|(at, _)| *at)
+    }
+
+    /// The values of clients that this mention stands for.
+    pub(super) fn formulas(&self, mention: &Mention) -> impl Iterator<Item = Span> {
+        let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
+        let lines = [mention.place, place].map(|place| line(self.sources, place));
+        lines.into_iter().filter_map(|line| self.formulas.get(&line)).flatten().map(|value| value.span())
+    }
+
+    /// The model knows better than the text what a container or a tool gets.
+    pub(super) fn complete(&self, mention: &mut Mention) {
+        let line = line(self.sources, mention.place);
+        if self.misplaced.contains(&line) {
+            mention.owner = Owner::Unclear;
+        }
+
+        let variable = self.variables.get(&line);
+        let value = variable.and_then(|(_, own)| own.value.as_ref()).or(self.options.get(&line).copied());
+        if let Some(size) = value.and_then(|value| Size::of(&mention.name, value)) {
+            (mention.size, mention.default_of, mention.refers_to) = (Some(size), None, None);
+        }
+
+        let Some(process) = variable.and_then(|(at, _)| self.model.process(*at)) else { return };
+        let clues = Clues::of_process(process);
+        if clues.configures_server && !clues.names_brokers && mention.owner == Owner::Producer {
+            mention.owner = Owner::Unclear;
+        }
+        mention.clues.insert(0, Rc::new(clues));
+    }
+
+    /// The limits of the clients that belong to no cluster.
+    pub(super) fn strays(&self) -> Vec<(Mention, &Member<'m>)> {
+        let mut found = Vec::new();
+        for member in self.members.iter().filter(|member| member.cluster.is_none()) {
+            for setting in model::producer_settings(member.client).filter_map(|settings| settings.get(KEY)) {
+                found.extend(of_setting(setting).map(|mention| (mention, member)));
+            }
+        }
+        found
+    }
+}
+
+fn of_setting(setting: &Setting) -> Option<Mention> {
+    let name = Name {
+        written: setting.name.to_string(),
+        has_prefix: setting.name.as_str() != KEY,
+        ..names::all(KEY.as_bytes()).pop()?
+    };
+    Some(Mention {
+        place: setting.value.span(),
+        owner: Owner::Producer,
+        size: Size::of(&name, &setting.value),
+        default_of: None,
+        refers_to: None,
+        whole_key: bare(&name.written),
+        profile: name.written.strip_prefix('%').and_then(|key| key.split('.').next()).map(str::to_owned),
+        clues: Vec::new(),
+        name,
+    })
+}
+
+fn line(sources: &Sources, place: Span) -> Line {
+    sources.line(sources.origin(place))
+}
+
+fn members<'m>(model: &'m Model, clusters: &Clusters) -> Vec<Member<'m>> {
+    let mut all = Vec::new();
+    for (at, group) in clusters.entries() {
+        let cluster = if group.nodes.is_empty() { None } else { Some(at) };
+        for client in group.clients.iter().filter_map(|at| model.clients.get(*at)) {
+            all.push(Member { client, cluster, clues: Rc::new(Clues::of_client(client)) });
+        }
+    }
+    all
+}
+
+/// Where the limits of brokers and topics are.
+fn places_in_clusters(model: &Model, clusters: &Clusters) -> Vec<Span> {
+    let mut places = Vec::new();
+    let of_nodes = model.nodes.iter().flat_map(|node| node.settings.iter());
+    for setting in of_nodes.filter(|setting| has_limit(setting.key().as_bytes())) {
+        places.extend(written(&setting.name, &setting.value).chain(setting.overrides.iter().copied()));
+    }
+
+    let topics =
+        clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).flat_map(|cluster| &cluster.topics);
+    for (key, value) in topics.filter_map(|at| model.topics.get(*at)).flat_map(|topic| &topic.configs) {
+        places.extend(written(key, value));
+    }
+    let files = Inferred::of(model).topic_files.values().flatten();
+    places.extend(files.filter_map(|topic| topic.limit.as_ref()).map(Text::span));
+    places.extend(model.dynamic_settings().iter().map(|stored| stored.key.span()));
+    places
+}
+
+fn written(name: &Text, value: &Text) -> impl Iterator<Item = Span> {
+    let uses = value.slice().uses().map(|usage| usage.span);
+    [name.span(), value.place()].into_iter().chain(value.slice().spans()).chain(uses)
+}

@@ -1,0 +1,157 @@
+//! The places that name a limit which no check knows from the model.
+
+use std::cell::LazyCell;
+use std::rc::Rc;
+
+use super::clues::Clues;
+use super::files;
+use super::known::Known;
+use super::names::{self, Name};
+use super::outline::Outline;
+use super::owner::{self, Owner};
+use super::value::{self, Value};
+use crate::shared::prelude::*;
+use crate::shared::search::Search;
+use crate::shared::signs;
+use knowledge::neighbour::variables::bare;
+use model::inferred::Inferred;
+
+/// One such place.
+pub(super) struct Mention {
+    pub(super) name: Name,
+    pub(super) place: Span,
+    pub(super) owner: Owner,
+    pub(super) size: Option<Size>,
+    /// The variable for which `size` is only the default.
+    pub(super) default_of: Option<String>,
+    /// The limit whose value it only hands on.
+    pub(super) refers_to: Option<Name>,
+    /// Its key together with those above it, as [`bare`] gives them.
+    pub(super) whole_key: String,
+    /// The profile in its key, as in Quarkus's `%prod.`.
+    pub(super) profile: Option<String>,
+    /// Those of its own part of the file, then those that all parts share.
+    pub(super) clues: Vec<Rc<Clues>>,
+}
+
+#[derive(Clone)]
+pub(super) struct Size {
+    pub(super) bytes: i64,
+    pub(super) written: Text,
+}
+
+impl Size {
+    /// The value that the model has for a name.
+    pub(super) fn of(name: &Name, value: &Text) -> Option<Size> {
+        Some(Size { bytes: value.number::<i64>()?.checked_mul(name.unit?)?, written: value.clone() })
+    }
+}
+
+/// The names of limits in each file that has any, in the order of the paths.
+pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<Name>)> {
+    let set_aside: HashSet<FileId> = Inferred::of(model).set_aside.iter().map(|one| one.place.file).collect();
+    let mut found = Vec::new();
+    for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
+        let (path, names) = (reader.sources.name(file), names::all(reader.sources.file(file).bytes()));
+        if !names.is_empty() && (!files::is_source(path) || files::is_of_program(reader, model, path)) {
+            found.push((file, names));
+        }
+    }
+    found.order_by_key(|(file, _)| reader.sources.name(*file));
+    found
+}
+
+pub(super) fn in_file(
+    search: &Search<'_>,
+    known: &Known<'_>,
+    file: FileId,
+    mut names: Vec<Name>,
+) -> Vec<Mention> {
+    names.retain(|name| !known.covers(file, name));
+    if names.is_empty() {
+        return Vec::new();
+    }
+
+    let (path, code) = (search.reader.sources.name(file), search.reader.code(file));
+    names
+        .retain(|name| code.as_str().get(name.range.clone()).is_some_and(|own| own.ends_with(&name.written)));
+    let outline = Outline::of(&code);
+    // Rust keeps its tests in the file of the code.
+    names.retain(|name| !outline.headings(name.range.start).any(|heading| heading.contains("mod test")));
+    let keys = LazyCell::new(|| outline.all_keys());
+
+    let mut found = Vec::new();
+    for name in names {
+        let Some(mut mention) = read(name, &code, &outline, path) else { continue };
+        if !search.is_in_effect(mention.place) && !is_in_own_yaml(&mention, &outline, path) {
+            continue;
+        }
+
+        // The file may set the variable itself.
+        let variable = mention.default_of.as_deref().map(bare);
+        if !files::is_source(path)
+            && variable.is_some_and(|own| own != mention.whole_key && keys.contains(&own))
+        {
+            mention.size = None;
+        }
+        known.complete(&mut mention);
+        found.push(mention);
+    }
+    found
+}
+
+fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
+    let at = name.range.start;
+    let owner = owner::of(&name, outline, path);
+    if owner == Owner::Other {
+        return None;
+    }
+
+    let (mut size, mut default_of, mut refers_to) = (None, None, None);
+    match value::after(code.as_str(), &name, files::is_source(path)) {
+        Value::Number(number) => {
+            let bytes = number.amount.saturating_mul(name.unit?);
+            size = Some(Size { bytes, written: code.slice().range(number.range).to_text() });
+            default_of = number.variable;
+        }
+        _ if name.unit.is_none() || !files::may_compute_values(path) => return None,
+        _ if owner == Owner::Unclear && files::is_source(path) && !outline.clues(at).says_kafka => {
+            return None;
+        }
+        Value::Named(other) => refers_to = Some(other),
+        Value::Unknown => {}
+        Value::Absent if name.is_shared() => return None,
+        Value::Absent => refers_to = Some(name.clone()),
+    }
+
+    Some(Mention {
+        place: Span::new(code.file(), name.range.clone()),
+        whole_key: outline.path(at) + &bare(&name.written),
+        profile: profile(&name, outline),
+        clues: vec![outline.clues(at), outline.common_clues()],
+        name,
+        owner,
+        size,
+        default_of,
+        refers_to,
+    })
+}
+
+/// Quarkus has `%prod.key`, and other programs a block for each stage.
+fn profile(name: &Name, outline: &Outline<'_>) -> Option<String> {
+    if outline.before(name.range.start).trim() == "%" {
+        return name.written.split('.').next().map(str::to_owned);
+    }
+    let mut keys = outline
+        .headings(name.range.start)
+        .map(|heading| heading.trim_matches(|c: char| !c.is_alphanumeric()));
+    keys.find_map(|key| key.split('.').find(|word| signs::is_stage(word))).map(str::to_ascii_lowercase)
+}
+
+/// Programs, and tools such as topicctl and JulieOps, have YAML of their own.
+fn is_in_own_yaml(mention: &Mention, outline: &Outline<'_>, path: &str) -> bool {
+    let before = outline.before(mention.name.range.start).trim_end_matches([' ', '"', '\'', '-']);
+    let is_key = before.is_empty() || before.ends_with(['{', ',']);
+    let is_meant = mention.owner != Owner::Unclear || path.contains("topic");
+    is_key && is_meant && mention.size.is_some()
+}

@@ -1,0 +1,117 @@
+//! One limit often has several places: a variable, its default, and the code that hands it to the producer.
+//! They are matched by name within a setup, so that the limit counts once, where its number is.
+
+use super::files;
+use super::known::KEY;
+use super::mentions::{Mention, Size};
+use super::names::{Name, REQUEST};
+use super::owner::Owner;
+use crate::shared::prelude::*;
+use crate::shared::signs;
+use knowledge::neighbour::variables::bare;
+
+pub(super) struct References<'m> {
+    model: &'m Model,
+    sources: &'m Sources,
+    /// The variables of programs, by setup and bare name.
+    variables: HashMap<(&'m str, String), Text>,
+    /// The names that have a number, by setup.
+    defined: HashSet<(&'m str, String)>,
+    /// The names whose values producers take.
+    used: HashSet<(&'m str, String)>,
+}
+
+impl<'m> References<'m> {
+    pub(super) fn new(sources: &'m Sources, model: &'m Model, mentions: &[Mention]) -> References<'m> {
+        let mut all = References {
+            model,
+            sources,
+            variables: HashMap::default(),
+            defined: HashSet::default(),
+            used: HashSet::default(),
+        };
+        mentions.iter().for_each(|mention| all.add(mention));
+
+        // Code may read a key of its framework.
+        let parts = model.clients.iter().flat_map(|client| &client.parts);
+        for setting in parts.filter_map(|(_, settings)| settings.get(KEY)) {
+            let file = setting.name.file();
+            if setting.value.number::<i64>().is_some() && !files::is_source(sources.name(file)) {
+                let setup = all.setup(file);
+                all.defined.insert((setup, REQUEST.to_owned()));
+            }
+        }
+
+        let nodes: HashSet<ProcessRef> = model.nodes.iter().filter_map(|node| node.process).collect();
+        for (_, process) in model.processes().filter(|(at, _)| !nodes.contains(at)) {
+            let setup = all.setup(process.file);
+            for variable in &process.environment {
+                let Some(value) = &variable.value else { continue };
+                all.variables.insert((setup, bare(variable.name.as_str())), value.clone());
+            }
+        }
+        all
+    }
+
+    fn add(&mut self, mention: &Mention) {
+        let (file, setup) = (self.sources.name(mention.place.file), self.setup(mention.place.file));
+        if mention.owner == Owner::Producer
+            && let Some(other) = mention.refers_to.as_ref().filter(|other| other.range != mention.name.range)
+        {
+            self.used.insert((setup, other.identifier().to_owned()));
+        }
+
+        let Some(size) = &mention.size else { return };
+        self.defined.insert((setup, mention.name.identifier().to_owned()));
+
+        // Frameworks bind a key to a field whatever its spelling.
+        let is_setting = !files::is_source(file);
+        if mention.owner == Owner::Producer && (is_setting || mention.default_of.is_some()) {
+            self.defined.insert((setup, mention.name.stem.to_owned()));
+        }
+        let is_always_read = !files::is_spare(file)
+            && files::profile(file).is_none()
+            && files::stage(path::file_name(file)).is_none();
+        if is_setting && is_always_read && mention.default_of.is_none() {
+            let key = if signs::is_env_file(file) {
+                bare(&mention.name.written)
+            } else {
+                mention.whole_key.clone()
+            };
+            self.variables.entry((setup, key)).or_insert_with(|| size.written.clone());
+        }
+    }
+
+    /// A folder such as `deploy` also serves the programs beside it.
+    fn setup(&self, file: FileId) -> &'m str {
+        model::folders::home(self.model.setup(self.sources.name(self.sources.template_of(file))))
+    }
+
+    /// Gives a mention what the others say about it.
+    pub(super) fn complete(&self, mention: &mut Mention) {
+        let setup = self.setup(mention.place.file);
+        if mention.owner == Owner::Unclear
+            && self.used.contains(&(setup, mention.name.identifier().to_owned()))
+        {
+            mention.owner = Owner::Producer;
+        }
+        if let Some(value) =
+            mention.default_of.as_ref().and_then(|name| self.variables.get(&(setup, bare(name))))
+        {
+            // A default with arithmetic around it does not show what the variable's value becomes.
+            let is_plain = mention.size.as_ref().is_none_or(|size| !size.written.as_str().contains(')'));
+            mention.size = if is_plain { Size::of(&mention.name, value) } else { None };
+        }
+    }
+
+    /// Does it only hand on a limit whose number is written elsewhere?
+    pub(super) fn is_defined_elsewhere(&self, mention: &Mention) -> bool {
+        let setup = self.setup(mention.place.file);
+        let is_defined = |other: &Name| {
+            let is_variable = !other.identifier().contains(char::is_lowercase);
+            self.defined.contains(&(setup, other.identifier().to_owned()))
+                || (!is_variable && self.defined.contains(&(setup, other.stem.to_owned())))
+        };
+        mention.refers_to.as_ref().is_some_and(is_defined)
+    }
+}
