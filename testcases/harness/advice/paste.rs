@@ -83,7 +83,8 @@ impl<'d> Paste<'d> {
 
     /// The nodes that the help speaks of.
     fn nodes<'m>(&self, report: &Report, model: &'m Model) -> Vec<&'m Node> {
-        let Some(first) = self.finding.nodes.first() else { return Vec::new() };
+        let named = self.finding.nodes.iter().find(|name| self.lead.contains(&format!("for {name}, so")));
+        let Some(first) = named.or(self.finding.nodes.first()) else { return Vec::new() };
         let has = |cluster: &engine::report::Cluster, name: &String| {
             cluster.nodes.iter().any(|node| node.name == *name)
         };

@@ -13,7 +13,7 @@ use crate::rules::engine::consequences;
 use crate::rules::engine::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::rules::engine::health::Health;
 use crate::rules::engine::revision::Revision;
-use crate::rules::founding::answers::Judgements;
+use crate::rules::founding::judgements::Judgements;
 use crate::rules::founding::outcome::Founding;
 use crate::rules::lookups::brokers::Brokers;
 use crate::rules::state::catching_up;

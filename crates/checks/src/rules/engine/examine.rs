@@ -69,14 +69,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     let cx = Context::new(&loaded, settings);
     // A state may be old, so its findings hide no others.
     found.extend(check::search_states(&CHECKS, before, &cx, &loaded.clusters));
-    for (cluster, answers) in clusters.iter_mut().zip(answers::of(
-        &cx,
-        &loaded.clusters,
-        judgements,
-        &found,
-        &suspected,
-        &by_source,
-    )) {
+    let answers = answers::of(&cx, &loaded.clusters, judgements, &found, &suspected, &by_source);
+    for (cluster, answers) in clusters.iter_mut().zip(answers) {
         cluster.doubts.retain(|doubt| !answers::settle(&answers.all, doubt));
         cluster.answers = answers.all;
         found.extend(answers.gaps);

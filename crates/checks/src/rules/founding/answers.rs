@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use super::guard;
-use super::outcome::{Founding, Judgement, Lack, Missing, Outcome, Subject};
+use super::judgements::Judgements;
+use super::outcome::{Founding, Judgement, Lack, Missing, Outcome};
 use super::saved::{self, ShownBySource};
 use crate::report::{Answer, FoundingCheck, Status};
 use crate::rules::engine::{check::Check, table};
@@ -20,33 +21,6 @@ static CHECKS: LazyLock<Vec<&Founding>> = LazyLock::new(|| {
     all.order_by_key(|founding| founding.check);
     all
 });
-
-/// What the six checks have made of one cluster.
-#[derive(Default)]
-pub(crate) struct Judgements(Vec<(FoundingCheck, Judgement)>);
-
-impl Judgements {
-    /// Runs one check.
-    pub(crate) fn add<'m>(&mut self, founding: &Founding, one: &'m OneCluster<'m>, out: &mut Sink) {
-        let members = Vec::from_iter(one.members());
-        let Some(&first) = members.first() else { return };
-        let subject = Subject { one, members, first };
-
-        let judgement = match (founding.judge)(&subject, out) {
-            Ok(Outcome::Broken) => Ok(Outcome::Broken),
-            Ok(outcome) => guard::pass(&subject, &founding.relies_on).map(|()| outcome),
-            Err(missing) => Err(missing),
-        };
-        self.0.push((founding.check, judgement));
-    }
-
-    /// The checks that hold, or do not apply.
-    pub(crate) fn passed(&self) -> Vec<FoundingCheck> {
-        let passed =
-            self.0.iter().filter(|(_, one)| matches!(one, Ok(Outcome::Holds(_) | Outcome::DoesNotApply(_))));
-        passed.map(|(check, _)| *check).collect()
-    }
-}
 
 /// Does it report a fault that one of the six checks is about?
 pub(crate) fn is_founding(finding: &Finding) -> bool {

@@ -1,6 +1,6 @@
-//! The one step between a proof and "holds" or "does not apply".
+//! The one step between a comparison and "holds" or "does not apply".
 //!
-//! A proof compares what was read, and each check declares what it relies on. If something that was seen and
+//! A check compares what was read, and declares what it relies on. If something that was seen and
 //! not used touches that, the answer is "not known".
 
 use super::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};

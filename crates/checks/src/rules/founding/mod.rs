@@ -6,5 +6,6 @@
 
 pub(super) mod answers;
 mod guard;
+pub(super) mod judgements;
 pub(super) mod outcome;
 pub(super) mod saved;

@@ -25,7 +25,7 @@ pub(crate) fn comparable(id: &ClusterId, versions: VersionSet) -> Option<String>
 }
 
 /// What formatting with this id writes to the disk: releases up to 3.6 store the canonical form.
-pub(super) fn as_stored(id: &str, versions: VersionSet) -> String {
+pub(crate) fn as_stored(id: &str, versions: VersionSet) -> String {
     if versions.meets(cluster_id::checking_releases())
         && let Ok(canonical) = cluster_id::canonical(id)
     {

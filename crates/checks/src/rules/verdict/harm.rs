@@ -4,8 +4,9 @@ use super::roster::Roster;
 use super::start::{CLASHES, Refusals, stops_its_nodes};
 use super::wiring::State;
 use crate::rules::founding::answers::is_about_forming;
-use crate::rules::identity::cluster_ids::{comparable, effective};
+use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
 use crate::rules::lookups::calls::{Call, Side};
+use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use reading::words::contains_any;
@@ -210,7 +211,8 @@ fn camps(finding: &Finding, roster: &Roster<'_>) -> HashMap<NodeRef, Camp> {
         let id = effective(node);
         let is_unseen =
             id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.first_id().is_none();
-        let camp = match id.and_then(|id| comparable(id, node.versions)) {
+        let in_secret = || Some(as_stored(supply::secret_cluster_id(roster.cx, node)?.1, node.versions));
+        let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
             Some(value) => Camp::Written(value),
             None if !named.contains(&node.at) => continue,
             None if is_unseen => Camp::Unseen,

@@ -10,7 +10,8 @@ use super::context::Context;
 use super::passed_secrets::hide_passed_secrets;
 use super::table::CHECKS;
 use super::{consequences, filled_in, refusal, weigh};
-use crate::rules::founding::answers::{Judgements, is_founding};
+use crate::rules::founding::answers::is_founding;
+use crate::rules::founding::judgements::Judgements;
 use crate::rules::founding::saved::ShownBySource;
 use crate::rules::prelude::*;
 use crate::rules::report::{merge, odd_ones, print};
@@ -26,7 +27,7 @@ const AS_SAVED: &str = "The node had this fault when it was saved, but your othe
 pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) -> ShownBySource {
     let mut shown = ShownBySource::default();
     for (view, mut other) in std::mem::take(View::others(&mut loaded.model)) {
-        let Searched { found: mut faults, judgements } = check::search(&CHECKS, &other, settings);
+        let Searched { found: mut faults, judgements, .. } = check::search(&CHECKS, &other, settings);
         if view == View::Source {
             shown = passed(&other, &judgements);
         }
