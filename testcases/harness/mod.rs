@@ -24,6 +24,7 @@ mod hostile;
 mod images;
 mod invariants;
 mod kafka_steps;
+mod launch;
 mod layouts;
 mod library;
 mod limits;
@@ -89,6 +90,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
+    trials.extend(launch::trials());
     trials.extend(kafka_steps::trials());
     trials.extend(sample::of(applied_changes::trials()));
     trials.extend(sample::of(followed_plans::trials()));

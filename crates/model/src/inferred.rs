@@ -2,9 +2,10 @@
 
 use crate::client::TopicFile;
 use crate::guess::Guesses;
+use crate::launch::Launch;
 use crate::loose_end::LooseEnd;
 use crate::scripted::Scripted;
-use crate::table::{ClusterRef, NodeRef};
+use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use crate::unread::{Excerpt, LooseLimit};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
@@ -20,6 +21,8 @@ pub struct Inferred {
     pub copies: HashSet<NodeRef>,
     /// The files that tests only read: nothing starts or applies them.
     pub test_data: HashSet<FileId>,
+    /// How each Compose project is started.
+    pub launches: HashMap<DeploymentRef, Launch>,
     /// The property files of topics, by their cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The literal settings of templates and scripts, file by file.

@@ -34,6 +34,7 @@ pub mod inputs;
 mod instance;
 mod jaas_file;
 mod kubernetes;
+pub mod launch;
 mod login;
 pub mod loose_end;
 pub mod machine;

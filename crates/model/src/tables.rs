@@ -18,6 +18,7 @@ use crate::kubernetes::admission::Admission;
 use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
 use crate::kubernetes::topic::TopicResource;
+use crate::launch::Launch;
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::paths::Paths;
@@ -204,6 +205,13 @@ impl Applied {
     /// The same, to change it.
     pub fn of_mut(model: &mut Model) -> &mut Applied {
         &mut model.applied
+    }
+}
+
+impl Launch {
+    /// That of the Compose project of a node.
+    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Launch> {
+        model.inferred.launches.get(&node.process?.deployment)
     }
 }
 

@@ -4,6 +4,7 @@
 mod fixes;
 mod paste;
 mod prose;
+mod storage;
 mod words;
 
 use std::collections::BTreeMap;
@@ -32,6 +33,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     };
     let mut trials = sample::of(subjects.iter().map(one));
     trials.push(trial("advice::fixes are where the pages promise them", fixes::promised(subjects)));
+    trials.extend(storage::trials(subjects));
     trials
 }
 

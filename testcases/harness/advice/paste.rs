@@ -23,7 +23,7 @@ const ANSWERS: [(&str, &str); 7] = [
 /// The lines of a help, and the text that leads to them.
 pub(super) struct Paste<'d> {
     finding: &'d Diagnostic,
-    lead: String,
+    pub(super) lead: String,
     pub(super) lines: Vec<String>,
 }
 
@@ -34,6 +34,12 @@ impl<'d> Paste<'d> {
         let HelpPart::Lines(lines) = parts[at].clone() else { return None };
         let text = HelpPart::join(&parts[..at]);
         Some(Paste { finding, lead: text.rsplit(". ").next()?.to_owned(), lines })
+    }
+
+    /// The line in one of several numbered steps.
+    pub(super) fn in_steps(finding: &'d Diagnostic) -> Option<Paste<'d>> {
+        let line = finding.help.split_once("this line: `")?.1.split('`').next()?;
+        Some(Paste { finding, lead: String::new(), lines: vec![line.to_owned()] })
     }
 
     /// The files with the lines in them. `None` if they are for a file inside an image, or for a rendered

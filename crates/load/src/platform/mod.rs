@@ -8,6 +8,7 @@ mod env_files;
 mod gitlab;
 mod job;
 pub(crate) mod kubernetes;
+mod launch;
 mod lone_dockerfiles;
 mod machines;
 mod workflows;
@@ -57,6 +58,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     model.deployments =
         projects.into_iter().map(|project| docker::deployment(Platform::Compose, project)).collect();
     machines.add_to(reader, &mut model);
+    launch::read(reader, &mut model, &rest);
 
     let mut used = model.files_of_deployments();
     used.extend(&templates);

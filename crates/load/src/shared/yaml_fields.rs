@@ -25,7 +25,11 @@ pub(crate) fn words(tree: &Tree, from: NodeId, keys: &[&str]) -> Option<Words> {
 
 /// Every key and value in a file, at any depth. What an alias refers to is among them anyway.
 pub(crate) fn nodes(tree: &Tree) -> impl Iterator<Item = NodeId> {
-    let mut rest: Vec<NodeId> = tree.documents().to_vec();
+    nodes_below(tree, tree.documents().to_vec())
+}
+
+/// The same for a part of the file.
+pub(crate) fn nodes_below(tree: &Tree, mut rest: Vec<NodeId>) -> impl Iterator<Item = NodeId> {
     std::iter::from_fn(move || {
         let node = rest.pop()?;
         match tree.kind(node) {

@@ -108,12 +108,12 @@ pub(crate) fn effective(tree: &Tree, name: &str, is_read: bool) -> Vec<Span> {
     places
 }
 
-fn pairs(tree: &Tree, node: NodeId) -> &[(NodeId, NodeId)] {
+pub(crate) fn pairs(tree: &Tree, node: NodeId) -> &[(NodeId, NodeId)] {
     if let Kind::Mapping(pairs) = tree.kind(node) { pairs } else { &[] }
 }
 
 /// Also `ansible.builtin.shell`, and `start.sh` in a ConfigMap.
-fn is_command(key: &str) -> bool {
+pub(crate) fn is_command(key: &str) -> bool {
     COMMANDS.contains(&key.trim_start_matches("ansible.builtin.")) || key.ends_with(".sh")
 }
 

@@ -135,18 +135,11 @@ impl Model {
         let metadata = own.as_ref().or(all.first()).map(|dir| dir.path).filter(|_| node.is_kraft());
         let partitions = all.len();
         all.extend(own.filter(|own| all.iter().all(|dir| dir.path != own.path)));
-        let located = all.into_iter().enumerate().map(|(at, dir)| {
-            let mut found = DataDir {
-                path: dir.path,
-                disk: Disk::Unknown,
-                inside: String::new(),
-                mount: self.process_of(node).and_then(|process| process.mount_at(dir.path)),
-                set: dir.set,
-                has_partitions: at < partitions,
-                has_metadata: metadata == Some(dir.path),
-            };
-            (found.disk, found.inside) = self.locate(node, &found);
-            found
+        let located = all.into_iter().enumerate().map(|(at, dir)| DataDir {
+            set: dir.set,
+            has_partitions: at < partitions,
+            has_metadata: metadata == Some(dir.path),
+            ..dir_at(self, node, dir.path)
         });
         located.collect()
     }
@@ -187,6 +180,34 @@ impl Model {
             }
             _ => nowhere(Disk::Temporary),
         }
+    }
+}
+
+/// The directory that a node would have at `path`.
+pub fn dir_at<'m>(model: &'m Model, node: &Node, path: &'m str) -> DataDir<'m> {
+    let mut dir = DataDir {
+        path,
+        disk: Disk::Unknown,
+        inside: String::new(),
+        mount: model.process_of(node).and_then(|process| process.mount_at(path)),
+        set: None,
+        has_partitions: false,
+        has_metadata: false,
+    };
+    (dir.disk, dir.inside) = model.locate(node, &dir);
+    dir
+}
+
+/// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
+pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
+    let (disk, folder) = match &mount.source {
+        MountSource::Volume(key) if key.known().is_some() => in_volume(deployment, key, ""),
+        MountSource::Bind(written, found) => on_machine(found.as_deref().unwrap_or(written.known()?)),
+        _ => return None,
+    };
+    match disk {
+        Disk::Volume(name) => Some(format!("the volume {name}")),
+        _ => Some(format!("{folder} {ON_THE_HOST}")),
     }
 }
 

@@ -145,6 +145,10 @@ fn project_name(
     variables: &mut Variables,
     problems: &mut Problems,
 ) {
+    if let (Some(name), Some(first)) = (&spec.name, spec.files.first()) {
+        variables.set(NAME, Text::decoded(name.clone(), Span::new(*first, 0..0)));
+        return;
+    }
     match variables.lookup(NAME) {
         Value::Unset => {}
         Value::Set(name) if name.as_str().is_empty() => {}

@@ -22,6 +22,7 @@ mod load;
 mod loading;
 mod parsed;
 mod project_env_files;
+mod started;
 mod store;
 mod variables;
 
@@ -77,6 +78,7 @@ pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
 pub use projects::{Projects, Resolved, project, projects, projects_with_guesses, resolve};
 pub use recognise::is_default_file;
+pub use started::Started;
 pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.

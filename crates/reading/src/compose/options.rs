@@ -69,5 +69,7 @@ pub(super) struct Spec {
     pub(super) env_files: Vec<String>,
     /// The last of these is that of one host.
     pub(super) is_for_host: bool,
+    /// `-p`, which wins over every other name.
+    pub(super) name: Option<String>,
     pub(super) profiles: Vec<String>,
 }

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from change import Change, Files, Step
+from login import INITIAL
 
-from changes.states import DATA, NEW, OLD, formats, reassign, single
+from changes.states import DATA, NEW, OLD, cluster, dynamic, formats, reassign, single
+from changes.voters import JOINING, VOTERS
 
 OTHER = "/var/lib/kafka/other"
 METADATA = "/var/lib/kafka/metadata"
@@ -13,6 +15,30 @@ LOG = "__cluster_metadata-0"
 
 def dirs(*log_dirs: str, metadata: str | None = None) -> Files:
     return single({"log.dirs": ",".join(log_dirs), "metadata.log.dir": metadata})
+
+
+def pages_followed(name: str, release: str, is_dynamic: bool) -> Change:
+    """The procedures on the pages of KL952, KL954 and KL953, one after the other."""
+    quorum = dynamic(1, 2, 3) if is_dynamic else {}
+
+    def nodes(log_dirs: str, metadata: str | None = None) -> Files:
+        return cluster(quorum, {"log.dirs": log_dirs, "metadata.log.dir": metadata}, both=(1,), controllers=(2, 3))
+
+    second = "/var/lib/kafka/second"
+    both = nodes(f"{OTHER},{second}")
+    copy = "for node in kafka-a kafka-b kafka-c; do (cd ../$node/data && cp -a data/. other); done"
+    return Change(
+        name,
+        "Three voters copy their directory, get a second one, and leave the first to the metadata log.",
+        release,
+        formats(nodes(DATA), INITIAL.strip()) if is_dynamic else nodes(DATA),
+        [
+            Step(nodes(OTHER), "all", (copy,)),
+            Step(formats(both, JOINING) if is_dynamic else formats(both), "all"),
+            Step(both, "none", reassign([1], second)),
+            Step(nodes(second, metadata=OTHER), "all", show=VOTERS),
+        ],
+    )
 
 
 # Apache's image ignores the error about storage that is formatted already.
@@ -124,4 +150,6 @@ CASES = [
         formats(dirs(DATA)),
         [Step(formats(dirs(DATA, OTHER)), "all")],
     ),
+    pages_followed("directories-of-static-voters", NEW, is_dynamic=False),
+    pages_followed("directories-of-dynamic-voters", OLD, is_dynamic=True),
 ]

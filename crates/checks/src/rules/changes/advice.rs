@@ -7,6 +7,9 @@ use crate::rules::prelude::*;
 pub(crate) const NEW_CLUSTER: &str =
     "create a new cluster beside it, and copy the topics with MirrorMaker 2.";
 
+/// No help puts steps together that move data: only a fixed procedure can be tried on real Kafka.
+pub(crate) const TO_MOVE: &str = "If you want to move the data, see `kraftlint explain KL952`.";
+
 /// For a node that had the directory of another one. Moving or emptying it would take that node's data.
 pub(super) const LEAVE_SHARED_DIR: &str = "Another node had the same directory. Leave it to the one whose id is \
     in its meta.properties, and format an empty directory for the other.";
@@ -24,22 +27,9 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
     Tools::of(cx, cx.later().find(|node| has_partitions(node)).unwrap_or(new))
 }
 
-/// Stop the node, do the `work` on its disk, and start it with the change.
-pub(super) fn while_stopped(new: &Node, work: impl IntoIterator<Item = Advice>) -> Vec<Advice> {
-    let mut steps = vec![Advice::Apply(new.at, Apply::StopNode)];
-    steps.extend(work);
-    steps.push(Advice::Apply(new.at, Apply::StartNode));
-    steps
-}
-
 /// Stop all nodes, and start them with the change.
 pub(super) fn full_stop(new: &Node) -> Advice {
     Advice::Apply(new.at, Apply::AllAtOnce)
-}
-
-/// Formats the directories that a node gains, and leaves its others alone.
-pub(super) fn format_new_dirs(cx: &OneChange<'_>, new: &Node) -> Advice {
-    Tools::of(cx, new).run(Task::Format { option: "--ignore-formatted" })
 }
 
 /// Lets the cluster forget the brokers that were removed.

@@ -16,6 +16,12 @@ struct Removal<'m> {
     apply: Apply,
 }
 
+/// What the same change does to other brokers.
+struct Others<'m> {
+    lose_role: Vec<&'m Node>,
+    has_new_broker: bool,
+}
+
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(survivor) = cx.later().find(|node| node.serves_clients()).or(cx.later().next()) else { return };
     let successors: HashMap<NodeRef, &Node> = cx.pairs().map(|pair| (pair.old.at, pair.new)).collect();
@@ -23,6 +29,15 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     // KL970 reports a workload that is scaled to zero.
     let stopped = cx.later().filter(|new| cx.model.replicas(new) == Some(0));
     let stopped = HashSet::from_iter(stopped.filter_map(|new| Some(cx.process_of(new)?.name.as_str())));
+
+    let loses_role = |pair: &Pair<'_>| pair.old.serves_clients() && !pair.new.serves_clients();
+    let others = Others {
+        lose_role: cx.pairs().filter(loses_role).map(|pair| pair.old).collect(),
+        has_new_broker: cx
+            .nodes
+            .iter()
+            .any(|node| node.before.is_none() && node.after.is_some_and(Node::serves_clients)),
+    };
 
     for old in cx.earlier().filter(|old| old.serves_clients() && cx.has_data(old)) {
         let removal = match successors.get(&old.at) {
@@ -41,7 +56,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         let Some(removal) = removal else { continue };
 
         let brokers = removal.brokers.clone();
-        out.push(what_is_left::weigh(with_help(cx, removal, old, survivor), cx, &brokers, survivor));
+        out.push(what_is_left::weigh(with_help(cx, removal, old, survivor, &others), cx, &brokers, survivor));
     }
 }
 
@@ -119,13 +134,23 @@ fn at_replicas(cx: &OneChange<'_>, new: &Node, was: u32, is: u32) -> Option<Find
     Some(Finding::new(Code::KL958, place, message).label(format!("was {was}")).node(new).key("replicas"))
 }
 
-fn with_help(cx: &OneChange<'_>, removal: Removal<'_>, old: &Node, survivor: &Node) -> Finding {
+fn with_help(
+    cx: &OneChange<'_>,
+    removal: Removal<'_>,
+    old: &Node,
+    survivor: &Node,
+    others: &Others<'_>,
+) -> Finding {
     let Removal { finding, brokers, apply } = removal;
-    let plan = format!("without {}", names(&brokers));
+    // Applying takes the role from all of them at once.
+    let plan =
+        format!("without {}", names(if apply == Apply::Rolling { &others.lose_role } else { &brokers }));
 
     let mut steps = Vec::new();
     if !survivor.serves_clients() {
         steps.push("Make sure that other brokers run: these files have none left.".into());
+    } else if others.has_new_broker {
+        steps.push("Add the new brokers in a change of their own, and wait until they run.".into());
     }
     steps.push(tools_before(cx, old).run(Task::Reassign { plan }));
     steps.push(Advice::Apply(survivor.at, apply));

@@ -1,6 +1,6 @@
 //! KL975: the change repairs the ids or the voters of a node, but its disk may still have the wrong ones.
 
-use super::advice::{LEAVE_SHARED_DIR, format_new_dirs, full_stop, tools_after, tools_before, while_stopped};
+use super::advice::{LEAVE_SHARED_DIR, full_stop, tools_after, tools_before};
 use super::cluster_ids::format_id;
 use super::quorum::{VOTERS, bootstrap_servers};
 use super::repairs::{Repairs, stores_voters};
@@ -81,8 +81,9 @@ fn wrong_disk(cx: &OneChange<'_>, pair: Pair<'_>, values: &[Repaired]) -> Option
         return Some(finding.effect(Effect::DataAtRisk, None).help(help).advise(when_safe(old)));
     }
 
-    let mut steps = vec![when_safe(old).into()];
-    steps.extend(while_stopped(new, format_again(cx, new)));
+    let mut steps = vec![when_safe(old).into(), Advice::Apply(new.at, Apply::StopNode)];
+    steps.extend(format_again(cx, new));
+    steps.push(Advice::Apply(new.at, Apply::StartNode));
     if is_dynamic_voter(new) {
         steps.extend(vote_again(&tools_after(cx, new)));
     }
@@ -139,7 +140,7 @@ fn format_again(cx: &OneChange<'_>, new: &Node) -> Vec<Advice> {
         let format = Tools::of(cx, new).run_after("If the quorum has a leader,", format);
         steps.push(format.then("If it never had one, format the node like the other voters."));
     } else if !formats_itself {
-        steps.push(format_new_dirs(cx, new));
+        steps.push(Tools::of(cx, new).run(Task::Format { option: "--ignore-formatted" }));
     }
     steps
 }

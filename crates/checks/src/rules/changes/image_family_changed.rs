@@ -1,6 +1,5 @@
 //! KL955: an image of another family gets the disk, but has another user or expects the data elsewhere.
 
-use super::advice::while_stopped;
 use super::view::Pair;
 use crate::rules::prelude::*;
 use model::storage::dirs::log_dirs_setting;
@@ -23,17 +22,17 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let dirs = cx.model.data_dirs(new);
     let (to, data_path) = dirs.iter().find_map(|to| Some((to, path_in_new_container(&from, to)?)))?;
 
-    let (mut faults, mut work) = (Vec::new(), Vec::new());
+    let (mut faults, mut edits) = (Vec::new(), Vec::new());
     if data_path != to.path {
         faults.push(format!("the old data is in its subfolder {data_path}, not in {}", to.path));
-        work.push(format!("Set {} to {data_path}.", log_dirs_setting(new)).into());
+        edits.push(format!("Set {} to {data_path}.", log_dirs_setting(new)));
     }
     if let (Some(was), Some(is)) = (user(&cx.before.model, old), user(cx.model, new))
         && was != is
         && is != ROOT
     {
         faults.push(format!("the files belong to the old user {was}, not to {is}"));
-        work.push(format!("As root, run `chown -R {is}` on {from}.").into());
+        edits.push(format!("While the node is stopped, run `chown -R {is}` as root on {from}."));
     }
     if faults.is_empty() {
         return None;
@@ -49,15 +48,15 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .node(new)
         .key("image");
 
-    // The steps would lead a KRaft node to partitions that it does not know, and may delete.
+    // These edits would lead a KRaft node to partitions that it does not know, and may delete.
     if pair.changes_mode() {
         return Some(finding.help(
             "Kafka does not start, or starts without its data. Keep the old image while you change between \
              ZooKeeper and KRaft, and replace it afterwards. If you do not need the data, use a new volume.",
         ));
     }
-    let help = "Kafka does not start, or starts without its data. Keep the node id and the cluster id, and:";
-    Some(finding.help(help).advise(Advice::Steps(while_stopped(pair.new, work))))
+    let help = "Kafka does not start, or starts without its data. Keep the node id and the cluster id.";
+    Some(finding.help(help).advise(edits.join(" ")))
 }
 
 /// Where the new container sees the `old` directory, if the mount of the `new` one includes it.

@@ -1,7 +1,7 @@
 //! KL953: Kafka looks for the metadata log in another directory, and still reads the one that has it.
 
-use super::advice::{format_new_dirs, while_stopped};
 use super::view::Pair;
+use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
 
 const METADATA_DIR: &str = "metadata.log.dir";
@@ -17,20 +17,15 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let from = dirs.iter().find(|dir| old_dir.is_same(dir) == Some(true))?.path;
     let to = dirs.iter().find(|dir| dir.has_metadata && old_dir.is_same(dir) == Some(false))?;
 
-    let mut work = vec![format!("Move the folder __cluster_metadata-0 from {from} to {}.", to.path).into()];
-    if cx.changed_dirs(pair).added.iter().any(|dir| dir.has_metadata) {
-        work.push(format_new_dirs(cx, new));
-    }
-
     let has_own_dir = new.settings.get(METADATA_DIR).is_some();
     let reason = if has_own_dir { "" } else { ", which is now the first of log.dirs" };
-    let undo = if has_own_dir { "Leave the log where it is" } else { "Keep the first entry first" };
 
     let message = format!("the metadata log of {new} changes from {from} to {}{reason}", to.path);
     let finding = Finding::new(Code::KL953, to.set.unwrap_or(new.anchor), message)
         .label(format!("the log was in {from}"))
-        .help(format!("Kafka finds the log in the old directory, and does not start. {undo}, or move it:"))
-        .advise(Advice::Steps(while_stopped(pair.new, work)))
+        .help("Kafka finds the log in the old directory, and does not start.")
+        .advise(Assignments::one(new, METADATA_DIR, from).advice_after("To keep the log where it is,"))
+        .advise("If you want a disk for the log alone, see `kraftlint explain KL953`.")
         .node(new)
         .key(if has_own_dir { METADATA_DIR } else { "log.dirs" });
     Some(finding)

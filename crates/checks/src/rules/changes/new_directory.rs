@@ -1,6 +1,5 @@
 //! KL954: a node gets one more log directory, which nothing formats.
 
-use super::advice::{format_new_dirs, while_stopped};
 use super::view::{ChangedDirs, Pair};
 use crate::rules::prelude::*;
 use knowledge::image::Formatting;
@@ -38,7 +37,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .label("has a new directory")
         .severity(severity)
         .help("Kafka does not start until each directory has a meta.properties.")
-        .advise(Advice::Steps(while_stopped(pair.new, [format_new_dirs(cx, new)])))
+        .advise("Format the new one first, as `kraftlint explain KL954` shows.")
         .node(new)
         .key("log.dirs");
     Some(finding)

@@ -3,19 +3,24 @@
 //! A step that stops nodes gets what must come first. If one loses data all the same, or applies files with
 //! which a node does not start, none of its procedure is printed: an earlier step may be final.
 
-use super::erases_data::restart::{erased, is_at_stake};
+use super::erases_data::restart::erased_by_restart;
 use super::view::Pair;
-use crate::rules::platform::containers::stops_alone;
 use crate::rules::platform::rolling::compose_name;
 use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::prelude::*;
+use model::storage::disks::DataDir;
+
+const LEAVES_DISK: &str = "This change also leaves a data directory behind, so first keep or move that.";
 
 /// What the user must do before a procedure is safe.
 struct Blocker(String);
 
 struct Safeguard<'s, 'm> {
     cx: &'s OneChange<'m>,
-    has_data_at_stake: bool,
+    /// The nodes that a restart leaves empty.
+    erased: Vec<Pair<'m>>,
+    /// A node no longer finds a directory that it had.
+    leaves_disk: bool,
     /// The nodes that run, but do not start with the later files.
     broken: Vec<&'m str>,
     pairs: HashMap<NodeRef, Pair<'m>>,
@@ -28,7 +33,8 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
     let breaks = |pair: &Pair<'_>| cx.health.fails(&pair.new.name) && !cx.before.health.fails(&pair.old.name);
     let safeguard = Safeguard {
         cx,
-        has_data_at_stake: is_at_stake(cx.before, cx.old_cluster),
+        erased: erased_by_restart(cx),
+        leaves_disk: cx.pairs().any(|pair| cx.changed_dirs(pair).lost.iter().any(DataDir::lasts)),
         broken: cx.pairs().filter(breaks).map(|pair| pair.new.name.as_str()).collect(),
         pairs: cx.pairs().map(|pair| (pair.new.at, pair)).collect(),
     };
@@ -40,15 +46,10 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
 
 /// What must be done before a step that deletes all pods at once, if that would lose data.
 pub(crate) fn before_deleting_pods(cx: &OneChange<'_>) -> Option<String> {
-    if !is_at_stake(cx.before, cx.old_cluster) {
-        return None;
-    }
-    save_data(cx, cx.pairs().collect(), true)
+    save_data(&erased_by_restart(cx))
 }
 
-/// `None` if the data survives when these nodes go down.
-fn save_data<'m>(cx: &OneChange<'m>, down: Vec<Pair<'m>>, is_at_once: bool) -> Option<String> {
-    let lost = erased(cx, down, is_at_once);
+fn save_data(lost: &[Pair<'_>]) -> Option<String> {
     if lost.is_empty() {
         return None;
     }
@@ -56,7 +57,7 @@ fn save_data<'m>(cx: &OneChange<'m>, down: Vec<Pair<'m>>, is_at_once: bool) -> O
     Some(format!("First put the data of {names} on a lasting disk, in a change of its own, or it is lost."))
 }
 
-impl<'m> Safeguard<'_, 'm> {
+impl Safeguard<'_, '_> {
     /// The help ends at the first procedure that is not safe.
     fn help(&self, parts: &[Advice]) -> Vec<Advice> {
         let mut help = Vec::new();
@@ -83,7 +84,10 @@ impl<'m> Safeguard<'_, 'm> {
             Advice::Steps(steps) => Ok(vec![Advice::Steps(self.each_tried(steps)?)]),
             Advice::All(parts) => Ok(vec![Advice::All(self.each_tried(parts)?)]),
             Advice::Apply(node, step) => {
-                let first = self.preconditions(*node, *step)?;
+                let mut first = self.preconditions(*node, *step)?;
+                if self.leaves_disk && matches!(step, Apply::Rolling | Apply::AllAtOnce) {
+                    first.insert(0, LEAVES_DISK.to_owned());
+                }
                 Ok(first.into_iter().map(Advice::from).chain([advice.clone()]).collect())
             }
             _ => Ok(vec![advice.clone()]),
@@ -104,44 +108,28 @@ impl<'m> Safeguard<'_, 'm> {
             return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
         }
 
-        let (down, is_at_once) = match step {
-            Apply::Rolling if self.has_data_at_stake => (Vec::from_iter(self.cx.pairs()), false),
-            Apply::AllAtOnce => (Vec::from_iter(self.cx.pairs()), true),
-            Apply::StopNode => (self.stopped_with(node), true),
-            Apply::Rolling | Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode => {
-                return Ok(Vec::new());
-            }
-        };
-
-        if self.has_data_at_stake
-            && let Some(first) = save_data(self.cx, down.clone(), is_at_once)
-        {
+        if matches!(step, Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode) {
+            return Ok(Vec::new());
+        }
+        if let Some(first) = save_data(&self.erased) {
             return Err(Blocker(first));
         }
 
         let before = &self.cx.before.model;
-        let is_renamed = |pair: &Pair<'_>| {
+        let is_renamed = |pair: Pair<'_>| {
             compose_name(before, pair.old)
                 .is_some_and(|old| Some(old) != compose_name(self.cx.model, pair.new))
         };
         let stop = match step {
-            Apply::AllAtOnce if down.iter().any(is_renamed) => {
-                Some("The containers get other names, so use the old files to stop them.".to_owned())
-            }
+            Apply::AllAtOnce if self.cx.pairs().any(is_renamed) => Some(
+                "The containers get other names, so use the old files to stop them, and remove them with \
+                 `docker rm` before the new ones start."
+                    .to_owned(),
+            ),
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
-            Apply::StopNode => retain_claims(before, down.iter().map(|pair| pair.old)),
+            Apply::StopNode => retain_claims(before, self.pairs.get(&node).map(|pair| pair.old)),
             _ => return Ok(Vec::new()),
         };
         Ok(stop.into_iter().chain(lift_partition(self.cx.model, self.cx.later())).collect())
-    }
-
-    fn stopped_with(&self, at: NodeRef) -> Vec<Pair<'m>> {
-        let Some(pair) = self.pairs.get(&at) else { return Vec::new() };
-        if !self.has_data_at_stake || stops_alone(self.cx.model, pair.new) {
-            return vec![*pair];
-        }
-        let pods = self.cx.model.siblings(pair.new);
-        let others = pods.iter().filter(|pod| pod.at != at).filter_map(|pod| self.pairs.get(&pod.at));
-        others.chain([pair]).copied().collect()
     }
 }

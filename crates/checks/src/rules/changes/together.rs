@@ -37,3 +37,15 @@ pub(super) fn once<'m>(
 ) -> Vec<Finding> {
     once_per_value(pairs, |pair| Some(Found { was: (), finding: judge(pair)? }))
 }
+
+/// One finding for each command, with all the nodes that it concerns.
+pub(super) fn once_per_place(found: impl IntoIterator<Item = Finding>) -> Vec<Finding> {
+    let mut places: BTreeMap<_, Finding> = BTreeMap::new();
+    for finding in found {
+        match places.get_mut(&finding.primary.span) {
+            Some(first) => first.nodes.extend(finding.nodes),
+            None => _ = places.insert(finding.primary.span, finding),
+        }
+    }
+    places.into_values().collect()
+}

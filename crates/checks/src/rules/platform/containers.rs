@@ -12,11 +12,6 @@ pub(crate) fn restarts_same_container(model: &Model, node: &Node) -> bool {
     !model.is_pod(node) && model.process_of(node).is_some_and(|process| process.workload().swarm.is_none())
 }
 
-/// A pod only stays down if its whole workload does.
-pub(crate) fn stops_alone(model: &Model, node: &Node) -> bool {
-    !model.is_pod(node)
-}
-
 /// Kubernetes refuses a number as the value of a variable.
 pub(crate) fn only_takes_strings(model: &Model, node: &Node) -> bool {
     model.is_pod(node)

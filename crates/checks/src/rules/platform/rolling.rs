@@ -19,28 +19,49 @@ pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {
 
 /// Does the node certainly lose a directory when it gets a change?
 pub(crate) fn is_erased_by_restart(model: &Model, node: &Node) -> bool {
-    restart_erases(model, node, |_| true)
-}
-
-/// The same for the `chosen` directories.
-pub(crate) fn restart_erases(model: &Model, node: &Node, chosen: fn(&DataDir<'_>) -> bool) -> bool {
     if let Some(member) = &node.member {
         let mut pools = model.strimzi_cluster(node).into_iter().flat_map(|cluster| &cluster.pools);
         let own = pools.find(|pool| pool.name.as_str() == member.pool);
         return own.is_some_and(|pool| pool.ephemeral.is_some() && !pool.has_claims && !pool.is_patched);
     }
-    model.data_dirs(node).iter().any(|dir| chosen(dir) && goes_with_container(model, node, dir))
+    dirs_in_container(model, node).iter().any(|dir| goes_with_container(model, node, dir))
+}
+
+/// Does `new` look elsewhere for data that `old` has in its container or in an unnamed volume?
+///
+/// Compose only passes an unnamed volume on to the same service, and only if no mount takes its place.
+pub(crate) fn leaves_container_data(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
+    let dirs = after.data_dirs(new);
+    if old.member.is_some() || dirs.is_empty() {
+        return false;
+    }
+
+    let is_renamed = compose_name(before, old) != compose_name(after, new);
+    let may_stay = |was: &DataDir<'_>| dirs.iter().any(|is| is.path == was.path && !is.may_last());
+    dirs_in_container(before, old).iter().any(|was| is_renamed || !may_stay(was))
+}
+
+/// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
+fn dirs_in_container<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
+    if image_facts(node).log_dirs == LogDirs::ChosenAtStart
+        || Form::in_revision(model, node) == Form::Workflow
+    {
+        return Vec::new();
+    }
+
+    let mut dirs = model.data_dirs(node);
+    dirs.retain(|dir| dir.disk == Disk::Temporary && !dir.may_last());
+    dirs.retain(
+        |dir| if node.is_controller() { dir.has_metadata || node.is_broker() } else { dir.has_partitions },
+    );
+    dirs
 }
 
 fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     let Some(process) = model.process_of(node) else { return false };
-    if dir.disk != Disk::Temporary || dir.may_last() || image_facts(node).log_dirs == LogDirs::ChosenAtStart {
-        return false;
-    }
 
     // `docker compose up` passes unnamed volumes on to the new container.
     let loses_unnamed_volumes = match Form::in_revision(model, node) {
-        Form::Workflow => return false,
         _ if model.is_pod(node) => return true,
         Form::DockerRun => true,
         _ => process.workload().swarm.is_some(),

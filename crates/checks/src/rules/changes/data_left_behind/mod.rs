@@ -4,6 +4,7 @@
 
 mod successors;
 
+use super::advice::{NEW_CLUSTER, TO_MOVE};
 use super::view::{Pair, may_have_data};
 use super::whole::WholeChange;
 use crate::rules::platform::wording::old_disks;
@@ -13,8 +14,7 @@ use successors::{Successors, own_folder};
 
 const EMPTY_MAJORITY: &str =
     "Empty controllers in their place can elect a leader without the metadata, and all topics are gone.";
-const KEEP_CONTROLLERS: &str = "Keep the controllers. To move one, stop it, and copy its directories to the \
-                                new disk before it starts there.";
+const KEEP_CONTROLLERS: &str = "Keep the controllers. To move one, see `kraftlint explain KL952`.";
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     let successors = std::cell::LazyCell::new(|| Successors::new(cx));
@@ -59,14 +59,7 @@ fn whole_cluster(
     let advice = if has_new_cluster && lost.iter().all(|old| old.is_controller() && !old.is_broker()) {
         Advice::from(EMPTY_MAJORITY).then(KEEP_CONTROLLERS)
     } else if has_new_cluster {
-        Advice::from("The new nodes start empty. If they are to replace the old ones:").then(Advice::Steps(
-            vec![
-                "Keep the old nodes in the files, and add the new ones as a cluster with its own names."
-                    .into(),
-                "Copy the topics with MirrorMaker 2, and move the clients.".into(),
-                "Remove the old cluster.".into(),
-            ],
-        ))
+        format!("The new nodes start empty, so keep the old cluster. To replace it, {NEW_CLUSTER}").into()
     } else {
         Advice::from("Keep the files until no client needs these topics.")
     };
@@ -149,9 +142,9 @@ fn other_machine(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Fi
     }
 
     let message = format!("{new} moves from {was} to {is}, but its data is on the old machine");
-    let advice = "Unless that is a new address of the same machine, the node starts empty. Stop it, and copy \
-                  its directories before it starts there.";
-    Some(removed(cx, &[old], message)?.help(advice))
+    let help =
+        format!("Unless that is a new address of the same machine, the node starts empty. Keep {was}.");
+    Some(removed(cx, &[old], message)?.help(help).advise(TO_MOVE))
 }
 
 fn names(nodes: &[&Node]) -> String {

@@ -13,6 +13,7 @@
 use super::applier::Applier;
 use super::form::Form;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
+use super::target::AS_STARTED;
 use crate::english::capitalized;
 use crate::rules::prelude::*;
 use model::handling::Handling;
@@ -33,7 +34,7 @@ pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: A
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
         Form::Compose if is_in_swarm(model, node) => with_swarm(step).to_owned(),
-        Form::Compose => with_compose(step, node),
+        Form::Compose => with_compose(step),
         Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
         Form::Host => on_hosts(step).to_owned(),
         Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode | Apply::RemoveNode) => {
@@ -55,21 +56,18 @@ pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
 }
 
 /// `docker compose restart` would keep the old settings.
-fn with_compose(step: Apply, node: &Node) -> String {
-    let up = match node.host {
-        Some(_) => "`docker compose up -d --no-deps SERVICE` and the node's env file",
-        None => "`docker compose up -d --no-deps SERVICE`",
-    };
+fn with_compose(step: Apply) -> String {
+    let up = format!("run `docker compose up -d --no-deps SERVICE` {AS_STARTED}");
     match step {
-        Apply::Rolling => format!("Apply this change with {up}, one node at a time."),
-        Apply::AllAtOnce => {
-            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`."
-                .to_owned()
-        }
-        Apply::WithoutRestart => format!("Apply this change with {up}."),
+        Apply::Rolling => format!("Apply this change to one node at a time: {up}."),
+        Apply::AllAtOnce => format!(
+            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`, both \
+             {AS_STARTED}."
+        ),
+        Apply::WithoutRestart => format!("Apply this change: {up}."),
         // Compose no longer finds the container if the change renames the project or the service.
         Apply::StopNode => STOP_CONTAINER.to_owned(),
-        Apply::StartNode => format!("Start it from the new files, with {up}."),
+        Apply::StartNode => format!("Start it from the new files: {up}."),
         Apply::RemoveNode => REMOVE_CONTAINER.to_owned(),
     }
 }

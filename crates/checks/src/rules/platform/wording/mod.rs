@@ -13,6 +13,7 @@ mod kafka_steps;
 pub(crate) mod keep_disk;
 mod manuals;
 pub(crate) mod old_disks;
+pub(crate) mod old_place;
 mod open_port;
 pub(crate) mod probe;
 mod run_tool;

@@ -5,7 +5,7 @@
 use std::cmp::Ordering;
 
 use super::differences::{Difference, growth, in_fields, kubectl, report};
-use crate::rules::changes::advice::{NEW_CLUSTER, tools_before};
+use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::changes::safeguard::before_deleting_pods;
 use crate::rules::changes::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
@@ -57,7 +57,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     if all.iter().any(|one| one.key == DATA) {
         let help = "Do not delete the StatefulSet to get around that: its pods would start with empty \
                     disks, and the data would stay behind in the old claims.";
-        let advice = keep_or_move(cx, pair, "Keep the claim template and its name.");
+        let advice = keep_claims(cx, pair, "Keep the claim template and its name.");
         return Some(finding.effect(Effect::DataAtRisk, None).help(help).advise(advice));
     }
     if sizes > grown.len() || all.iter().any(|one| one.key == "claim") {
@@ -66,7 +66,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         if !changes_data_claim && !dirs.is_empty() {
             return Some(finding.help(help).advise("Keep the old value."));
         }
-        return Some(finding.help(help).advise(keep_or_move(cx, pair, "Keep the old value.")));
+        return Some(finding.help(help).advise(keep_claims(cx, pair, "Keep the old value.")));
     }
 
     let keeps_data = cx.before.model.keeps_data(old_node);
@@ -95,21 +95,12 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// `keep` says how to undo the change in a StatefulSet that the user writes.
-fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, keep: &str) -> Advice {
-    if let Some(input) = input_of(cx, pair.new, Part::Disk) {
-        return format!("Leave {input} unchanged. If the cluster needs other disks, {NEW_CLUSTER}").into();
-    }
-
-    let mut steps = vec!["Add a second StatefulSet with the new claim template and new node ids.".into()];
-    if pair.old.is_broker() || !pair.old.is_controller() {
-        let plan = "with the new brokers in place of the old".to_owned();
-        steps.push(tools_before(cx, pair.old).run(Task::Reassign { plan }));
-    }
-    if pair.old.roles().is_none_or(|roles| roles.controller) {
-        steps.push("Replace the controllers one at a time, which needs a dynamic quorum.".into());
-    }
-    steps.push("Remove the old StatefulSet.".into());
-    Advice::from(format!("{keep} To move to other disks:")).then(Advice::Steps(steps))
+fn keep_claims(cx: &OneChange<'_>, pair: Pair<'_>, keep: &str) -> Advice {
+    let keep = match input_of(cx, pair.new, Part::Disk) {
+        Some(input) => format!("Leave {input} unchanged."),
+        None => keep.to_owned(),
+    };
+    format!("{keep} If the cluster needs other disks, {NEW_CLUSTER}").into()
 }
 
 /// Marks the changes that an existing claim cannot follow.

@@ -6,6 +6,7 @@
 use super::differences::{kubectl, report};
 use super::pools::{self, Pools};
 use super::storage_ignored::forbidden;
+use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::prelude::*;
 use model::{Pool, PoolStorage, PoolVolume};
 
@@ -43,18 +44,13 @@ fn replaced_cluster(pools: &Pools<'_>) -> Option<Finding> {
     let is_deleted = pools.old_cluster.known_pools()?.into_iter().any(Pool::deletes_claims);
     let help = format!(
         "The claims are named after the cluster, and belong to its namespace. When the old resources are \
-         deleted, {}. Keep the {}. To get another one:",
+         deleted, {}. Keep the {}. If the cluster needs another one, {NEW_CLUSTER}",
         fate(is_deleted),
         difference.key
     );
-    let steps = Advice::Steps(vec![
-        "Add the new cluster beside the old one.".into(),
-        "Copy the topics with MirrorMaker 2, and move the clients.".into(),
-        "Remove the old cluster.".into(),
-    ]);
 
     let outcome = format!("Strimzi creates an empty cluster in place of {}", pools.old_cluster.name);
-    Some(report(Code::KL968, &outcome, &[difference])?.severity(Severity::Error).help(help).advise(steps))
+    Some(report(Code::KL968, &outcome, &[difference])?.severity(Severity::Error).help(help))
 }
 
 fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {

@@ -8,9 +8,10 @@ use crate::rules::platform::rolling::compose_name;
 use crate::rules::platform::wording::apply::{is_in_swarm, with_cp_ansible};
 use crate::rules::platform::wording::form::Form;
 use crate::rules::platform::wording::kafka_steps::has_format_step;
-use crate::rules::platform::wording::target::compose_options;
+use crate::rules::platform::wording::target::{AS_STARTED, compose_options};
 use crate::rules::prelude::*;
 use model::change::NodeChange;
+use model::launch::Launch;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -100,7 +101,7 @@ impl Instructions<'_> {
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{files}", words.join(" ")))
+        Some(format!(": run `{}`{files}{}", words.join(" "), missing_options(model, first)))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -131,7 +132,7 @@ impl Instructions<'_> {
             Action::Start if self.is_renamed(first) => "remove the old containers with `docker rm`, then ",
             _ => "",
         };
-        Some(format!("{before}run `{}`", words.join(" ")))
+        Some(format!("{before}run `{}`{}", words.join(" "), missing_options(model, new)))
     }
 
     fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
@@ -160,14 +161,21 @@ fn titles(nodes: &[&Node]) -> String {
     Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
 }
 
-/// `docker compose`, with the files that it does not find by itself in the folder of the project.
+/// `docker compose`, with what it does not find by itself in the folder of the project.
 fn compose_command(revision: &Revision, node: &Node) -> Option<Vec<String>> {
     let project = revision.model.deployment_of(node.process)?;
     let mut words = vec!["docker compose".to_owned()];
-    for (option, file) in compose_options(&revision.report.sources, project, node, Some(&project.folder)) {
+    for (option, file) in
+        compose_options(&revision.model, &revision.report.sources, project, node, Some(&project.folder))
+    {
         words.push(format!("{option} {}", argument(&file)));
     }
     Some(words)
+}
+
+fn missing_options(model: &Model, node: &Node) -> String {
+    let is_certain = Launch::of(model, node).is_some_and(|launch| launch.is_certain);
+    if is_certain { String::new() } else { format!(", {AS_STARTED}") }
 }
 
 fn with_ansible(action: Action, nodes: &[&Node]) -> String {

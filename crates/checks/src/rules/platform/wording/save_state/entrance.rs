@@ -105,7 +105,7 @@ impl Entrance<'_> {
         }
 
         let mut words = vec!["docker compose".to_owned()];
-        for (option, file) in compose_options(self.sources, project, self.node, None) {
+        for (option, file) in compose_options(self.model, self.sources, project, self.node, None) {
             words.push(format!("{option} {}", quoted(&file)));
         }
         Some(format!("{} {action} {}", words.join(" "), quoted(service)))

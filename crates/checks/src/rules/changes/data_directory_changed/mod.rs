@@ -1,0 +1,107 @@
+//! KL952: a node no longer finds a directory in which it has data.
+
+mod options;
+
+use super::advice::{LEAVE_SHARED_DIR, TO_MOVE};
+use super::image_family_changed;
+use super::repairs::Repairs;
+use super::together::once_per_place;
+use super::view::{ChangedDirs, Pair};
+use crate::rules::platform::wording::old_place;
+use crate::rules::prelude::*;
+use model::storage::disks::{DataDir, Disk};
+use model::storage::mounts::is_at_or_below;
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    // A directory with wrong ids must not be kept or copied.
+    let repairs = Repairs::of(cx);
+
+    let mut of_commands = Vec::new();
+    for pair in cx.pairs_with_data().filter(|pair| !repairs.has_wrong_disk(pair.new)) {
+        match options::judge(cx, pair) {
+            Some(finding) => of_commands.push(finding),
+            None => out.extend(judge(cx, pair)),
+        }
+    }
+    out.extend(once_per_place(of_commands));
+}
+
+fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+    // KL959 and KL955 report these.
+    if pair.changes_mode() || image_family_changed::judge(cx, pair).is_some() {
+        return None;
+    }
+
+    let ChangedDirs { lost, added } = cx.changed_dirs(pair);
+    let dirs = cx.model.data_dirs(pair.new);
+    let from = &lost.into_iter().find(DataDir::may_last).or_else(|| left_to_metadata(cx, pair, &dirs))?;
+    let successor = match dirs.iter().find(|dir| dir.has_metadata) {
+        Some(metadata_dir) if !from.has_partitions => Some(metadata_dir),
+        _ => added.iter().find(|dir| dir.has_partitions),
+    };
+
+    let finding = match successor {
+        Some(to) => moved(pair.new, from, to),
+        None => dropped(pair.new, from, dirs.first()?),
+    };
+    let advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
+        true => LEAVE_SHARED_DIR.into(),
+        false => old_place::keep(cx, pair, from).then(TO_MOVE),
+    };
+    Some(finding.advise(advice).node(pair.new).key(if from.has_partitions {
+        "log.dirs"
+    } else {
+        "metadata.log.dir"
+    }))
+}
+
+/// Another directory takes the place of `from`.
+fn moved(new: &Node, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
+    let content = if from.has_partitions { "data" } else { "metadata log" };
+    let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
+    let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}");
+
+    // If the path is the same, it is the mount that has changed.
+    let finding = match to.mount.map(|mount| &mount.source) {
+        Some(MountSource::Volume(name) | MountSource::Bind(name, _)) if to.path == from.path => {
+            Finding::at(Code::KL952, name.slice(), message)
+        }
+        _ => Finding::new(Code::KL952, to.set.unwrap_or(new.anchor), message),
+    };
+
+    let outcome = if to.disk == Disk::Temporary {
+        format!("The node starts without its {content}.")
+    } else if contains(to, from) {
+        "Kafka takes the old directory in there for a partition, and does not start.".to_owned()
+    } else {
+        format!("Nothing moves the files, so the node starts without its {content}, or not at all.")
+    };
+    finding.label(format!("was {from}")).help(outcome)
+}
+
+fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
+    outer.disk == inner.disk && (outer.inside.is_empty() || is_at_or_below(&inner.inside, &outer.inside))
+}
+
+/// The node has one directory less for its partitions.
+fn dropped(new: &Node, dir: &DataDir<'_>, kept: &DataDir<'_>) -> Finding {
+    let outcome = match dir.has_metadata {
+        true => "The node starts without the partitions and the metadata log in it.",
+        false => "Its partitions are created again, empty, and those without another replica are lost.",
+    };
+    let message = format!("{dir} is no longer a data directory of {new}");
+    Finding::new(Code::KL952, kept.set.unwrap_or(new.anchor), message)
+        .label(format!("had {} too", dir.path))
+        .help(outcome)
+}
+
+/// A directory with partitions that only stays for the metadata log.
+fn left_to_metadata<'m>(cx: &OneChange<'m>, pair: Pair<'m>, dirs: &[DataDir<'_>]) -> Option<DataDir<'m>> {
+    if !pair.new.is_broker() {
+        return None;
+    }
+    let own = dirs.iter().find(|dir| !dir.has_partitions)?;
+    let mut earlier = cx.before.model.data_dirs(pair.old).into_iter();
+    let was = earlier.find(|was| was.has_partitions && was.is_same(own) == Some(true))?;
+    Some(DataDir { has_metadata: false, ..was })
+}

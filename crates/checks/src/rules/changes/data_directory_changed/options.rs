@@ -1,0 +1,62 @@
+//! KL952: the command that starts a Compose project gets a `-p` or an `--env-file` that selects other disks.
+
+use crate::rules::changes::advice::TO_MOVE;
+use crate::rules::changes::view::Pair;
+use crate::rules::prelude::*;
+use model::launch::{Launch, Start};
+
+pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+    let before = &cx.before.model;
+    let service = before.process_of(old)?.name.to_string();
+
+    for (was, is) in replaced(&Launch::of(before, old)?.starts, &Launch::of(cx.model, new)?.starts) {
+        for mount in before.data_dirs(old).iter().filter(|dir| dir.may_last()).filter_map(|dir| dir.mount) {
+            let key = (service.clone(), mount.path().to_owned());
+            if let (Some(from), Some(to)) = (was.disks.get(&key), is.disks.get(&key))
+                && from != to
+            {
+                let message =
+                    format!("with these options, the data directory of {new} changes from {from} to {to}");
+                return Some(finding(was, is, message).node(new).key("log.dirs"));
+            }
+        }
+    }
+    None
+}
+
+/// Each earlier start that is gone, with the one that takes its place.
+fn replaced<'m>(before: &'m [Start], after: &'m [Start]) -> Vec<(&'m Start, &'m Start)> {
+    let only_in = |own: &'m [Start], other: &'m [Start]| {
+        let known: HashSet<_> = other.iter().map(|start| (&start.routine, &start.options)).collect();
+        Vec::from_iter(own.iter().filter(|start| !known.contains(&(&start.routine, &start.options))))
+    };
+    let (gone, added) = (only_in(before, after), only_in(after, before));
+    if let ([was], [is]) = (before, added.as_slice()) {
+        // The only command may also have moved to another file.
+        return Vec::from_iter((!gone.is_empty() && are_comparable(was, is)).then_some((was, *is)));
+    }
+
+    let mut by_routine: HashMap<&str, Vec<&Start>> = HashMap::default();
+    for start in added.into_iter().rev() {
+        by_routine.entry(&start.routine).or_default().push(start);
+    }
+    let pairs =
+        gone.into_iter().filter_map(|was| Some((was, by_routine.get_mut(was.routine.as_str())?.pop()?)));
+    pairs.filter(|(was, is)| are_comparable(was, is)).collect()
+}
+
+fn are_comparable(was: &Start, is: &Start) -> bool {
+    was.is_own && was.options != is.options && was.unread == is.unread
+}
+
+fn finding(was: &Start, is: &Start, message: String) -> Finding {
+    let (label, keep) = match was.written.as_str() {
+        "" => ("had no such options".to_owned(), format!("without `{}`", is.written)),
+        old => (format!("had {old}"), format!("with just `{old}`")),
+    };
+    Finding::new(Code::KL952, is.place, message)
+        .label(label)
+        .help("Nothing moves the files, so the nodes start without their data.")
+        .advise(format!("To keep the old disks, start the project {keep}."))
+        .advise(TO_MOVE)
+}

@@ -1,0 +1,251 @@
+//! Finds `docker compose up` and `down` in a routine, and the project that each is for.
+
+use super::routines::{PROJECT_NAME, Routine, Shell};
+use crate::shared::prelude::*;
+use model::launch::StartOptions;
+use reading::compose::{self, CommandLine};
+use reading::text::{HOLE, Holes as _};
+
+/// A project is known by its first file.
+#[derive(Default)]
+pub(super) struct Projects {
+    by_file: HashMap<String, FileId>,
+    /// Those that Compose finds by itself.
+    by_folder: HashMap<String, FileId>,
+}
+
+/// One call of Compose.
+pub(super) struct Call {
+    pub(super) project: FileId,
+    pub(super) verb: Verb,
+    /// The word to point at.
+    pub(super) place: Span,
+    /// The paths that `-f` leads to.
+    pub(super) files: Vec<String>,
+    pub(super) options: StartOptions,
+    /// These options, as the command has them.
+    pub(super) written: String,
+    /// More may decide what it starts: `--project-directory`, or a file that the shell has read.
+    pub(super) has_more: bool,
+    pub(super) is_conditional: bool,
+}
+
+#[derive(PartialEq, Eq)]
+pub(super) enum Verb {
+    Up,
+    Down,
+    /// `down -v`, for these services or else for all.
+    RemoveVolumes(Vec<String>),
+}
+
+/// What a routine does.
+pub(super) enum Action {
+    Call(Call),
+    /// It runs the target of make with this name.
+    Make(String),
+    /// It runs the script with this path.
+    Script(String),
+}
+
+impl Projects {
+    pub(super) fn add(&mut self, sources: &Sources, project: &Deployment, first: FileId) {
+        let name = sources.name(first);
+        self.by_file.insert(name.to_owned(), first);
+
+        if let (Some(home), None) = (&project.home, &project.host) {
+            self.by_folder.insert(home.clone(), first);
+        } else if compose::is_default_file(path::file_name(name)) {
+            self.by_folder.entry(project.folder.clone()).or_insert(first);
+        }
+    }
+
+    /// The project of a command that runs in `folder`.
+    fn find(&self, folder: &str, line: &CommandLine<'_>) -> Option<FileId> {
+        if line.files().next().is_none() {
+            return self.by_folder.get(folder).copied();
+        }
+        line.files().find_map(|file| self.by_file.get(&self.file_in(folder, file))).copied()
+    }
+
+    /// The path that `-f` leads to. A file on a server is a copy of the one whose path ends in the same way.
+    fn file_in(&self, folder: &str, written: &str) -> String {
+        let ends = written.match_indices('/').filter_map(|(at, _)| written.get(at + 1..));
+        if written.starts_with('/')
+            && let Some(known) =
+                ends.map(|end| path::join(folder, end)).find(|file| self.by_file.contains_key(file))
+        {
+            return known;
+        }
+        path_in(folder, written)
+    }
+}
+
+pub(super) fn actions(sources: &Sources, projects: &Projects, routine: &Routine) -> Vec<Action> {
+    let mut actions = Vec::from_iter(routine.needs.iter().cloned().map(Action::Make));
+    for Shell { folder, project_name, commands } in &routine.shells {
+        let mut state = State {
+            sources,
+            projects,
+            file: sources.name(routine.file),
+            folder: path_in("", folder),
+            project_name: project_name.clone(),
+            has_read_file: false,
+        };
+        for command in commands {
+            state.follow(command);
+            match state.call(command) {
+                Some(call) => actions.push(Action::Call(call)),
+                None if command.is_conditional => {}
+                None => actions.extend(state.other_routines(command)),
+            }
+        }
+    }
+    actions
+}
+
+/// A shell while it runs.
+struct State<'s> {
+    sources: &'s Sources,
+    projects: &'s Projects,
+    file: &'s str,
+    /// Where it has gone from the folder in which it began.
+    folder: String,
+    project_name: Option<String>,
+    has_read_file: bool,
+}
+
+impl State<'_> {
+    fn follow(&mut self, command: &Command) {
+        match (command.program(), command.texts().last()) {
+            ("cd" | "pushd", Some(folder)) if folder.starts_with(HOLE) => self.folder = path_in("", folder),
+            ("cd" | "pushd", Some(folder)) => self.folder = path::join(&self.folder, folder),
+            ("." | "source", _) => self.has_read_file = true,
+            _ if command.is_export => self.project_name = assigned_name(command).or(self.project_name.take()),
+            _ => {}
+        }
+    }
+
+    /// Where it may be, the likeliest first. People run a script from its folder, or from one above it.
+    fn folders(&self) -> Vec<String> {
+        // A folder on a server is a copy of one in the repository, or of the whole.
+        let is_on_server = self.folder.starts_with(['/', '~']);
+        let ways =
+            if is_on_server { vec![path::file_name(&self.folder), ""] } else { vec![self.folder.as_str()] };
+
+        let mut folders = Vec::new();
+        for way in ways {
+            folders.extend(path::folders_above(self.file).map(|start| path::join(start, way)));
+        }
+        folders
+    }
+
+    fn call(&self, command: &Command) -> Option<Call> {
+        let start = match command.program() {
+            "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => {
+                command.texts().position(|word| word.ends_with("compose"))?
+            }
+            _ => 0,
+        };
+        let mut words = Vec::from_iter(command.texts().skip(start));
+
+        // `$(COMPOSE) up`: the variable may have options, too.
+        let is_variable = self.runs_variable(command, "COMPOSE");
+        if is_variable {
+            *words.first_mut()? = "compose";
+        }
+        // The command inside `sh -c` or `ssh` is in the list by itself.
+        if command.delegates {
+            return None;
+        }
+
+        let line = CommandLine::of(&words)?;
+        let (verb, place) = verb(&words, line.verb)?;
+        let (project, folder) = self
+            .folders()
+            .into_iter()
+            .find_map(|folder| Some((self.projects.find(&folder, &line)?, folder)))?;
+
+        let option = line.values("-p").chain(line.values("--project-name")).last();
+        let name = match option {
+            Some(name) => Some(name.to_owned()),
+            None if is_variable => Some(HOLE.to_string()),
+            None => assigned_name(command).or_else(|| self.project_name.clone()),
+        };
+        let mut written = Vec::from_iter(name.iter().map(|name| format!("-p {name}")));
+        written.extend(line.values("--env-file").map(|file| format!("--env-file {file}")));
+        let env_files = line.values("--env-file").map(|file| path_in(&folder, file)).collect();
+
+        Some(Call {
+            project,
+            verb,
+            place: command.words.get(start + place)?.span,
+            files: line.files().map(|file| self.projects.file_in(&folder, file)).collect(),
+            options: StartOptions { name, env_files },
+            written: written.join(" "),
+            has_more: is_variable
+                || self.has_read_file
+                || line.values("--project-directory").next().is_some(),
+            is_conditional: command.is_conditional,
+        })
+    }
+
+    fn other_routines(&self, command: &Command) -> Vec<Action> {
+        if command.program() == "make" || self.runs_variable(command, "MAKE") {
+            // That would be another makefile.
+            if command.has_word("-C") || command.has_word("-f") || !self.folder.is_empty() {
+                return Vec::new();
+            }
+            return command.texts().skip(1).map(|target| Action::Make(target.to_owned())).collect();
+        }
+
+        let is_shell = matches!(command.program(), "bash" | "sh");
+        let Some(script) = command.texts().nth(usize::from(is_shell)).filter(|word| word.ends_with(".sh"))
+        else {
+            return Vec::new();
+        };
+        let mut paths = self.folders().into_iter().map(|folder| path_in(&folder, script));
+        Vec::from_iter(paths.find(|path| self.sources.find(path).is_some()).map(Action::Script))
+    }
+
+    /// Is the program an unknown variable whose name has this `part`?
+    fn runs_variable(&self, command: &Command, part: &str) -> bool {
+        let Some(first) = command.words.first() else { return false };
+        first.text.slice().is_all_hole() && self.sources.text(first.span).to_ascii_uppercase().contains(part)
+    }
+}
+
+/// What the word at `at` and those after it do, and the position of the word that says so.
+fn verb(words: &[&str], at: usize) -> Option<(Verb, usize)> {
+    let rest = match words.get(at..)? {
+        ["up", ..] => return Some((Verb::Up, at)),
+        ["down", rest @ ..] => rest,
+        _ => return None,
+    };
+
+    let (mut option, mut services) = (None, Vec::new());
+    let mut rest = rest.iter().zip(at + 1..);
+    while let Some((word, position)) = rest.next() {
+        match *word {
+            "-v" | "--volumes" | "--volumes=true" => option = Some(position),
+            "-t" | "--timeout" | "--rmi" => _ = rest.next(),
+            word if word.starts_with('-') || word.has_hole() => {}
+            service => services.push(service.to_owned()),
+        }
+    }
+    Some(option.map_or((Verb::Down, at), |position| (Verb::RemoveVolumes(services), position)))
+}
+
+fn assigned_name(command: &Command) -> Option<String> {
+    let (_, value) = command.assignments.iter().find(|(name, _)| name.as_str() == PROJECT_NAME)?;
+    Some(value.to_string())
+}
+
+/// An unknown start of a path is usually the folder of the script or of the repository.
+fn path_in(folder: &str, written: &str) -> String {
+    match written.strip_prefix(HOLE) {
+        Some(rest) if rest.is_empty() || rest.starts_with('/') => {
+            path::join(folder, rest.trim_start_matches('/'))
+        }
+        _ => path::join(folder, written),
+    }
+}

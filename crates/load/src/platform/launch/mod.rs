@@ -1,0 +1,231 @@
+//! Reads each Compose project with the `-p` and `--env-file` of the commands that start it. They choose its disks.
+
+mod calls;
+mod deploys;
+mod reread;
+mod routines;
+
+use std::sync::Arc;
+
+use crate::shared::prelude::*;
+use calls::{Action, Call, Projects, Verb};
+use deploys::{Read, leave_running};
+use model::inferred::Inferred;
+use model::launch::{Disks, Launch, Start, StartOptions};
+use model::{DeploymentRef, Platform};
+use reading::budget::{Budget, beyond};
+use reading::compose;
+use reading::text::Holes as _;
+use routines::{PROJECT_NAME, Purpose, Routine};
+
+/// A `docker compose up` that leaves its project running.
+type Up<'r> = (&'r Routine, &'r Call);
+
+pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+    let (mut projects, mut all) = (Projects::default(), Vec::new());
+    for (at, project) in model.deployments.entries() {
+        if let (Platform::Compose, Some(first)) = (&project.platform, project.files.first()) {
+            projects.add(&reader.sources, project, *first);
+            all.push((at, *first));
+        }
+    }
+    let Some((_, any_file)) = all.first() else { return };
+
+    let routines = routines_of(reader, model, &projects, candidates);
+    if routines.is_empty() && !reader.options.is_compared {
+        return;
+    }
+
+    let budget = Budget::default();
+    if let Err(limit) = budget.part(|| add_launches(reader, model, &all, &routines, &budget)) {
+        let what = "not all commands that start Compose were followed";
+        reader.log.left_out.push(beyond(limit, Span::new(*any_file, 0..0), what));
+    }
+}
+
+fn routines_of(
+    reader: &Reader<'_>,
+    model: &Model,
+    projects: &Projects,
+    candidates: &[(Candidate, FileId)],
+) -> Vec<Read> {
+    // Only a comparison follows one routine into another.
+    let words: &[&str] = if reader.options.is_compared {
+        &["compose", "COMPOSE", "make ", ".sh"]
+    } else {
+        &["compose", "COMPOSE"]
+    };
+    let of_projects = model.files_of_deployments();
+
+    let mut all = Vec::new();
+    for (candidate, file) in candidates {
+        if of_projects.contains(file) || !reader.mentions(*file, words) {
+            continue;
+        }
+        for routine in routines::in_file(reader, candidate, *file) {
+            let actions = calls::actions(&reader.sources, projects, &routine);
+            all.push((routine, actions));
+        }
+    }
+    all
+}
+
+fn add_launches(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    all: &[(DeploymentRef, FileId)],
+    routines: &[Read],
+    budget: &Budget,
+) {
+    let is_compared = reader.options.is_compared;
+    let ups = ups_by_project(routines);
+    let deploys =
+        if is_compared { deploys::find(&reader.sources, routines, budget) } else { HashMap::default() };
+    let of_hosts: HashSet<String> =
+        model.deployments.iter().filter_map(|one| env_file_of_host(reader, one)).collect();
+    let earlier =
+        reader.options.earlier.into_iter().flat_map(|side| Inferred::of(side.model).launches.values());
+    let earlier: HashMap<&str, &Launch> = earlier.map(|launch| (launch.key.as_str(), launch)).collect();
+    let mut disks = KnownDisks { known: HashMap::default(), budget };
+
+    for (at, first) in all {
+        let Some(project) = model.deployments.get_mut(*at) else { continue };
+        let ups = ups.get(first).map_or(&[][..], Vec::as_slice);
+        if !budget.keep(ups.len() * size_of::<Start>()) {
+            return;
+        }
+
+        let own_file = env_file_of_host(reader, project);
+        let is_own = |call: &Call| match &own_file {
+            Some(file) => call.options.env_files.contains(file),
+            None => !call.options.env_files.iter().any(|file| of_hosts.contains(file)),
+        };
+        let own = Vec::from_iter(ups.iter().copied().filter(|(_, call)| is_own(call)));
+
+        let key = format!("{} {}", reader.sources.name(*first), own_file.as_deref().unwrap_or_default());
+        let options = options_to_follow(reader, &own, earlier.get(key.as_str()).copied());
+        reread::follow(reader, project, &options);
+
+        let mut launch = Launch { key, options, ..Launch::default() };
+        if is_compared {
+            launch.is_certain = is_certain(reader, project, &own, &launch.options);
+            launch.deploys = deploys.get(first).cloned().unwrap_or_default();
+            launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();
+        }
+        Inferred::of_mut(model).launches.insert(*at, launch);
+    }
+}
+
+fn env_file_of_host(reader: &Reader<'_>, project: &Deployment) -> Option<String> {
+    project.host.as_ref()?;
+    Some(reader.sources.name(*project.env_files.last()?).to_owned())
+}
+
+fn ups_by_project(routines: &[Read]) -> HashMap<FileId, Vec<Up<'_>>> {
+    let mut ups: HashMap<FileId, Vec<Up<'_>>> = HashMap::default();
+    for (routine, actions) in routines.iter().filter(|(routine, _)| routine.purpose != Purpose::Test) {
+        let mut copies = Groups::default();
+        for action in actions {
+            if let Action::Call(call) = action {
+                copies.add((call.project, &call.options.name), call);
+            }
+        }
+
+        let lasting = copies.into_values().filter(|calls| leave_running(calls)).flatten();
+        for call in lasting.filter(|call| call.verb == Verb::Up) {
+            ups.entry(call.project).or_default().push((routine, call));
+        }
+    }
+    ups
+}
+
+/// Those on which all commands agree. A command that is only added or removed does not move a cluster that
+/// runs, so the earlier options stay unless the commands agree in both revisions.
+fn options_to_follow(reader: &Reader<'_>, own: &[Up<'_>], earlier: Option<&Launch>) -> StartOptions {
+    let mut chosen = agreed(own.iter().map(|(_, call)| &call.options));
+    if let Some(earlier) = earlier {
+        let before = agreed(earlier.starts.iter().filter(|start| start.is_own).map(|start| &start.options));
+        let is_readable = chosen.is_some_and(|options| reread::unread(reader, options).is_empty());
+        if before != Some(&earlier.options) || !is_readable {
+            chosen = Some(&earlier.options);
+        }
+    }
+
+    let mut options = chosen.cloned().unwrap_or_default();
+    if !reread::unread(reader, &options).is_empty() {
+        options.env_files.clear();
+    }
+    options
+}
+
+fn agreed<'o>(mut all: impl Iterator<Item = &'o StartOptions>) -> Option<&'o StartOptions> {
+    let first = all.next()?;
+    let is_known = !first.name.as_ref().is_some_and(|name| name.has_hole());
+    (is_known && all.all(|other| other == first)).then_some(first)
+}
+
+/// Does a step with these `options` start the same as each command does?
+fn is_certain(reader: &Reader<'_>, project: &Deployment, own: &[Up<'_>], options: &StartOptions) -> bool {
+    let files = Vec::from_iter(project.files.iter().map(|file| reader.sources.name(*file)));
+    let are_found = files.iter().all(|name| compose::is_default_file(path::file_name(name)));
+    let is_same = |call: &Call| {
+        let has_files = if call.files.is_empty() { are_found } else { call.files == files };
+        has_files && !call.has_more && call.options == *options
+    };
+    if own.is_empty()
+        || !own.iter().all(|(_, call)| is_same(call))
+        || !reread::has_env_files(reader, project, options)
+    {
+        return false;
+    }
+
+    // The caller may set a variable that Compose reads.
+    let codes = Vec::from_iter(project.files.iter().map(|file| reader.code(*file)));
+    let uses = codes.iter().flat_map(|code| code.as_str().split('$').skip(1));
+    let mut variables: HashSet<&str> = uses.filter_map(|rest| names_in(rest).next()).collect();
+    variables.extend(["COMPOSE_FILE", "COMPOSE_ENV_FILES"]);
+    if options.name.is_none() {
+        variables.insert(PROJECT_NAME);
+    }
+    let callers = distinct(own.iter().map(|(routine, _)| routine.file));
+    !callers.iter().any(|file| names_in(reader.code(*file).as_str()).any(|name| variables.contains(name)))
+}
+
+fn names_in(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').filter(|name| !name.is_empty())
+}
+
+/// Reads a project once for each set of options.
+struct KnownDisks<'r> {
+    known: HashMap<(FileId, &'r StartOptions), Arc<Disks>>,
+    budget: &'r Budget,
+}
+
+impl<'r> KnownDisks<'r> {
+    fn start(
+        &mut self,
+        reader: &Reader<'_>,
+        project: &Deployment,
+        (routine, call): Up<'r>,
+        is_own: bool,
+    ) -> Start {
+        let disks = self.known.entry((call.project, &call.options)).or_insert_with(|| {
+            let bytes = project.files.iter().map(|file| reader.sources.file(*file).bytes().len()).sum();
+            if self.budget.spend(bytes) {
+                reread::disks(reader, project, &call.options)
+            } else {
+                Arc::default()
+            }
+        });
+
+        Start {
+            routine: routine.key(&reader.sources),
+            place: call.place,
+            options: call.options.clone(),
+            written: call.written.clone(),
+            is_own,
+            unread: reread::unread(reader, &call.options),
+            disks: Arc::clone(disks),
+        }
+    }
+}

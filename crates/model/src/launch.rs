@@ -1,0 +1,76 @@
+//! How the scripts, units and pipelines of a repository start a Compose project.
+
+use std::sync::Arc;
+
+use reading::hash::HashMap;
+use reading::source::Span;
+
+/// What is known about the start of one project.
+#[derive(Debug, Default)]
+pub struct Launch {
+    /// Its first file and its host, by which another revision finds it.
+    pub key: String,
+    /// The options with which the project was read.
+    pub options: StartOptions,
+    /// Every command starts it with these options, and with nothing else that matters.
+    pub is_certain: bool,
+    /// Each `docker compose up` of its files. Only collected when two revisions are compared.
+    pub starts: Vec<Start>,
+    /// The routines that deploy it. Only collected then, too.
+    pub deploys: Vec<Deploy>,
+}
+
+/// The options that choose the disks of a project. They may have holes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct StartOptions {
+    /// `-p`, or `COMPOSE_PROJECT_NAME`.
+    pub name: Option<String>,
+    /// The paths that `--env-file` leads to.
+    pub env_files: Vec<String>,
+}
+
+/// The volume or host folder behind each mount, by its service and its target.
+pub type Disks = HashMap<(String, String), String>;
+
+/// One `docker compose up`.
+#[derive(Debug)]
+pub struct Start {
+    /// The script, unit, job or target of make that has it.
+    pub routine: String,
+    /// The word `up`.
+    pub place: Span,
+    /// Its options.
+    pub options: StartOptions,
+    /// The same, as the command has them: `-p prod`.
+    pub written: String,
+    /// False if it starts the same files for another host or stage.
+    pub is_own: bool,
+    /// Its env files that are not in the repository. `disks` does not show what they change.
+    pub unread: Vec<String>,
+    /// What it mounts.
+    pub disks: Arc<Disks>,
+}
+
+/// A routine that leaves the project running, and is neither a test nor a reset.
+#[derive(Debug, Clone)]
+pub struct Deploy {
+    /// Its file, and its name in there.
+    pub routine: String,
+    /// It is a unit, or its name says that it deploys.
+    pub is_evident: bool,
+    /// How often it has `up`.
+    pub starts: usize,
+    /// A `down -v` before one of those.
+    pub removal: Option<Removal>,
+}
+
+/// A `docker compose down -v`.
+#[derive(Debug, Clone)]
+pub struct Removal {
+    /// The option.
+    pub place: Span,
+    /// The services that it names; none for all.
+    pub services: Vec<String>,
+    /// It is in a branch or a function, together with its `up`.
+    pub is_conditional: bool,
+}

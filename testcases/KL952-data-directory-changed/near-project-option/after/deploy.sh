@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose -p green up -d

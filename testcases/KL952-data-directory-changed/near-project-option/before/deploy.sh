@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose -p blue up -d
