@@ -3,10 +3,11 @@
 use crate::client::TopicFile;
 use crate::firewall::rules::Firewall;
 use crate::guess::Guesses;
+use crate::launch::Launch;
 use crate::loose_end::LooseEnd;
 use crate::scripted::Scripted;
 use crate::size_limits::SizeLimits;
-use crate::table::{ClusterRef, NodeRef};
+use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use crate::unread::Excerpt;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
@@ -22,6 +23,8 @@ pub struct Inferred {
     pub copies: HashSet<NodeRef>,
     /// The files that tests only read: nothing starts or applies them.
     pub test_data: HashSet<FileId>,
+    /// How each Compose project is started.
+    pub launches: HashMap<DeploymentRef, Launch>,
     /// The property files of topics, by their cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The literal settings of templates and scripts, file by file.
