@@ -28,11 +28,13 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     let tail = inline(&summary(report).chars().take(LONGEST_SUMMARY).collect::<String>());
     let verdicts = verdicts(report);
     if counts.is_empty() {
-        return write!(out, "**kraftlint**: {tail}\n{verdicts}");
+        let verdicts: String = verdicts.iter().flat_map(|verdict| ["<br>", verdict]).collect();
+        return writeln!(out, "**kraftlint**: {tail}{verdicts}");
     }
     let accept = how_to_accept(&report.diagnostics).map(|how| format!("{}\n\n", inline(&how)));
     let tail = accept.unwrap_or_default() + &tail;
-    let mut text = format!("### kraftlint: {}\n{verdicts}", counts.join(", "));
+    let mut text = format!("### kraftlint: {}\n", counts.join(", "));
+    text.extend(verdicts.iter().flat_map(|verdict| ["\n", verdict, "\n"]));
     let mut left_out = 0;
     for (severity, n) in sections {
         if n == 0 {
@@ -64,25 +66,25 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     writeln!(out, "{text}\n{tail}")
 }
 
-/// A paragraph for each of the clusters that fare worst.
-fn verdicts(report: &Report) -> String {
+/// A line for each of the clusters that fare worst.
+fn verdicts(report: &Report) -> Vec<String> {
     const MOST_CLUSTERS: usize = 8;
     const LONGEST_SENTENCE: usize = 500;
     let names = ClusterNames::new(report);
     let mut clusters = Vec::from_iter(report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()));
     clusters.order_by_key(|cluster| verdict::kind(cluster));
 
-    let mut text = String::new();
+    let mut lines = Vec::new();
     for cluster in clusters.iter().take(MOST_CLUSTERS) {
         let sentence = verdict::sentence(cluster, names.get(&cluster.name));
         let sentence: String = plain(&sentence).chars().take(LONGEST_SENTENCE).collect();
-        text.push_str(&format!("\n**{}**: {}\n", verdict::kind(cluster).name(), inline(&sentence)));
+        lines.push(format!("**{}**: {}", verdict::kind(cluster).name(), inline(&sentence)));
     }
     if clusters.len() > MOST_CLUSTERS {
         let rest = count(clusters.len() - MOST_CLUSTERS, "more cluster");
-        text.push_str(&format!("\n`kraftlint show` has the verdict on {rest}.\n"));
+        lines.push(format!("`kraftlint show` has the verdict on {rest}."));
     }
-    text
+    lines
 }
 
 /// One finding as a list item. It has no blank line, which would space out all items.

@@ -3,7 +3,7 @@
 pub use crate::answer::{Answer, FoundingCheck, Status};
 use crate::diagnostic::deletion::EARLIER;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::verdict::ClusterVerdict;
+pub use crate::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
 use model::{ClusterRef, Doubt, Model, Table};
@@ -134,55 +134,6 @@ pub struct Tool {
     pub name: String,
     /// Its connections, each of them once.
     pub connections: Vec<Connection>,
-}
-
-/// Whether the nodes of a cluster start and find each other, and what keeps them from it.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Formation {
-    /// The answer.
-    pub forms: Forms,
-    /// The same in one sentence, with the reason.
-    pub summary: String,
-    /// The number of voters, if it is known.
-    pub voters: Option<usize>,
-    /// Errors first. They include those that the user ignores.
-    pub obstacles: Vec<Obstacle>,
-}
-
-/// Does a cluster form?
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Forms {
-    /// All nodes join. If there are obstacles, writes or consumer groups fail.
-    Yes,
-    /// At least one node stays out. The others may form a cluster.
-    NotFully,
-    /// It gets no quorum, or no broker.
-    No,
-    /// It depends on who leads or on a warning, or the files do not show enough.
-    Unknown,
-}
-
-impl Forms {
-    /// The name used in JSON.
-    pub fn name(self) -> &'static str {
-        match self {
-            Forms::Yes => "yes",
-            Forms::NotFully => "not-fully",
-            Forms::No => "no",
-            Forms::Unknown => "unknown",
-        }
-    }
-}
-
-/// The findings of one rule that keep nodes from starting, from joining or from serving clients.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Obstacle {
-    /// The rule.
-    pub code: Code,
-    /// An error is certain, a warning is not.
-    pub severity: Severity,
-    /// The nodes that are at fault.
-    pub nodes: Vec<String>,
 }
 
 /// How many nodes of a cluster may fail before something stops.

@@ -61,7 +61,7 @@ fn many(c: &mut Complaints) {
     write_in(&root, "e", &compose(2, "1@localhost:9093"));
 
     let ran = run::run(&root, &["."]);
-    c.has(&ran.err, &["Do the 5 clusters form, as far as the files show? No: 1. Yes: 4.\n"]);
+    c.has(&ran.err, &["Do the 5 clusters form, as far as the files show? No: 1. Not usable: 4.\n"]);
     c.lacks(&ran.err, &["Cluster a"]);
 }
 

@@ -161,7 +161,7 @@ fn of_unused_things() -> Vec<Way> {
             edited(at, "c0/server.properties", "admin.example.net", "")
         }),
         way("Write its address into the voter list", with_moved_host, |at| {
-            edited(at, "c2/server.properties", "QUORUM://c9.", "QUORUM://c2.")
+            edited(at, "c2/server.properties", "c9.example.org", "c2.example.net")
         }),
     ]
 }
@@ -377,9 +377,10 @@ fn with_other_interface() -> String {
     form("properties").replacen("QUORUM://:", "QUORUM://admin.example.net:", 1)
 }
 
+/// In the same domain, the other name would be a finding.
 fn with_moved_host() -> String {
-    let at = |text: String, host| text.replacen("QUORUM://:", &format!("QUORUM://{host}.example.net:"), 1);
-    ["c0", "c1", "c9"].into_iter().fold(form("properties"), at)
+    let at = |text: String, host| text.replacen("QUORUM://:", &format!("QUORUM://{host}:"), 1);
+    ["c0.example.net", "c1.example.net", "c9.example.org"].into_iter().fold(form("properties"), at)
 }
 
 fn with_overlay() -> String {

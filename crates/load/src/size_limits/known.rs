@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::clues::Clues;
 use super::files;
-use super::mentions::{Mention, Size};
+use super::mention::{Mention, Size};
 use super::names::{self, Name, has_limit};
 use super::owner::Owner;
 use crate::shared::prelude::*;

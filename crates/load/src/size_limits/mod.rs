@@ -6,6 +6,7 @@
 mod clues;
 mod files;
 mod known;
+mod mention;
 mod mentions;
 mod names;
 mod outline;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::clues::Clues;
 use super::files;
 use super::known::{Known, Member};
-use super::mentions::Mention;
+use super::mention::Mention;
 use super::outline::Outline;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;

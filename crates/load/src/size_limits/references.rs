@@ -3,7 +3,7 @@
 
 use super::files;
 use super::known::KEY;
-use super::mentions::{Mention, Size};
+use super::mention::{Mention, Size};
 use super::names::{Name, REQUEST};
 use super::owner::Owner;
 use crate::shared::prelude::*;

@@ -2,7 +2,8 @@
 
 use super::files;
 use super::known::{Known, Member};
-use super::mentions::{self, Mention, Size};
+use super::mention::{Mention, Size};
+use super::mentions;
 use super::owner::Owner;
 use super::programs::{Program, Programs};
 use super::references::References;

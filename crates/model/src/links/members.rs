@@ -88,7 +88,11 @@ impl<'m> Members<'m> {
         let mut bound = node.controller_listeners().unwrap_or_default();
         bound.retain(names_host);
         if bound.is_empty() && self.model.claims(node, host) {
-            return None;
+            // A node that advertises nothing claims whatever its own voter says.
+            return match node.advertised() {
+                Some(_) => None,
+                None => self.has_address_of_peer(node, host, &named_listeners(node)),
+            };
         }
         let mut own = if bound.is_empty() { named_listeners(node) } else { bound };
         if own.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host)) {

@@ -229,15 +229,19 @@ impl<'e, 'm> Election<'e, 'm> {
             self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.together(leader, node));
         let (joined, out): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| self.follows(node, leader));
 
-        let lost = out.iter().filter(|node| **node != leader && self.has_vote(node, leader)).count();
-        if lost * 2 >= self.size(leader) && lost > 0 {
-            return Ending::Fails("the other voters cannot reach the leader".to_owned());
+        let voters = joined.iter().copied().filter(|node| *node != leader && self.has_vote(node, leader));
+        let (following, size) = (self.roster.count(voters.chain([leader])), self.size(leader));
+        if following <= size / 2 && !out.is_empty() {
+            return Ending::Fails(match self.votes(leader).len() < size {
+                true => too_few(following, size),
+                false => "the other voters cannot reach the leader".to_owned(),
+            });
         }
         if out.iter().any(|node| may_be_broker(node)) && !joined.iter().any(|node| may_be_broker(node)) {
             return Ending::Fails("no broker can join it".to_owned());
         }
         // A broker that cannot register takes the controller in its process down with it.
-        if out.contains(&leader) && self.size(leader) < 3 {
+        if out.contains(&leader) && size < 3 {
             return Ending::Fails("its leader cannot reach its own controller listener".to_owned());
         }
         Ending::without(out)
@@ -246,7 +250,7 @@ impl<'e, 'm> Election<'e, 'm> {
     /// Does `leader` count on this node?
     fn has_vote(&self, node: &Node, leader: &Node) -> bool {
         match self.lists.get(&leader.at).zip(node.id()) {
-            Some((list, id)) => list.get(&id).is_some_and(|wire| wire.to == Some(node.at)),
+            Some((list, id)) => list.contains_key(&id),
             None => self.founders.contains(&node),
         }
     }
