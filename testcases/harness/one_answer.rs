@@ -17,6 +17,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let mut trials = invariant("one_answer", forms_only_without_faults, subjects);
     trials.push(trial("one_answer::each step", each_step));
     trials.push(trial("one_answer::formats", formats));
+    trials.push(trial("one_answer::an operator connects its nodes", operator));
     trials
 }
 
@@ -111,6 +112,32 @@ fn each_step(complaints: &mut Complaints) {
         complaints.equal(&format!("{slips:?}"), verdict, &ClusterVerdict::of(formation).name());
         complaints.has(&formation.summary, &[reason]);
     }
+}
+
+/// With two pools, the ids and so the names of the pods are not known.
+fn operator(complaints: &mut Complaints) {
+    let mut text = "apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka: {version: 4.1.0, listeners: [{name: plain, port: 9092, type: internal, tls: false}]}
+"
+    .to_owned();
+    for role in ["broker", "controller"] {
+        text += &format!(
+            "---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata: {{name: {role}, labels: {{strimzi.io/cluster: bus}}}}
+spec: {{replicas: 3, roles: [{role}], storage: {{type: persistent-claim, size: 9Gi}}}}
+"
+        );
+    }
+
+    let mut files = MemoryFiles::default();
+    files.insert("kafka.yaml", text);
+    let report = kraftlint::lint(&files, &[".".to_owned()], &Settings::new());
+    complaints.has(&report.clusters[0].formation.as_ref().unwrap().summary, &["This cluster forms"]);
 }
 
 fn formats(complaints: &mut Complaints) {

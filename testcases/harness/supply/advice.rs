@@ -21,6 +21,9 @@ const GIVERS: &[&str] = &[
     "files/partly_seen/values.rs",
     "files/partly_seen/saved_node.rs",
     "files/partly_seen/set_aside.rs",
+    "address/controller_port_not_exposed/mod.rs",
+    "quorum/duplicate_node_id/mod.rs",
+    "quorum/voters_differ/agreed.rs",
     "sizes/message_size_mismatch/gaps.rs",
 ];
 

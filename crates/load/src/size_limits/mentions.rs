@@ -1,9 +1,7 @@
 //! The places that name a limit which no check knows from the model.
 
 use std::cell::LazyCell;
-use std::rc::Rc;
 
-use super::clues::Clues;
 use super::files;
 use super::known::Known;
 use super::mention::{Mention, Size};

@@ -52,19 +52,15 @@ impl<'m> Links<'m> {
 
 fn listed<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
     let mut links = Vec::new();
-    // Trying all controllers takes long, and gives the same one for every node.
-    let mut tried: HashMap<&str, Option<&Node>> = HashMap::default();
+    let mut searches = Searches::default();
 
     for &from in members.nodes.iter().filter(|node| node.is_kraft()) {
         let list = asked::readable(from);
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
-            let identified = entry.by_id().or_else(|| entry.by_address());
-            let to =
-                identified.or_else(|| *tried.entry(asked.entry.as_str()).or_insert_with(|| entry.by_port()));
-
+            let Meant { to, is_identified } = entry.meant(&mut searches);
             let way = to.map_or(Way::Unknown(Gap::Node), |to| entry.way(to));
-            links.push(Link { from, asked: *asked, to, is_identified: identified.is_some(), way });
+            links.push(Link { from, asked: *asked, to, is_identified, way });
         }
     }
     links
@@ -127,6 +123,16 @@ fn from_peer<'m>(members: &Members<'m>, peers: &Peers<'m>, to: &'m Node, asked: 
     Link { from, asked, to: Some(to), is_identified: true, way: Trip::follow(members, from, &asked, to) }
 }
 
+/// The node that an entry means; see [`Link`].
+#[derive(Clone, Copy)]
+struct Meant<'m> {
+    to: Option<&'m Node>,
+    is_identified: bool,
+}
+
+/// A search among many nodes gives the same for all that list an entry, so it is kept by the entry's text.
+type Searches<'m> = HashMap<&'m str, Meant<'m>>;
+
 /// An entry in the list of one node.
 struct Entry<'e, 'm> {
     members: &'e Members<'m>,
@@ -140,36 +146,62 @@ impl<'m> Entry<'_, 'm> {
         Trip::follow(self.members, self.from, self.asked, to)
     }
 
-    fn by_id(&self) -> Option<&'m Node> {
-        match self.members.with_id(Some(self.asked.id?)) {
-            [] => None,
+    fn meant(&self, searches: &mut Searches<'m>) -> Meant<'m> {
+        let with_id = self.asked.id.map_or(&[][..], |id| self.members.with_id(Some(id)));
+        let near = match with_id {
+            [] => self.by_name(),
             [only] => Some(*only),
             // They are alternatives, or one of them has a wrong id.
-            several => {
-                let there = self.by_address().filter(|node| node.id() == self.asked.id);
-                there.or_else(|| self.best(several.iter().copied()))
-            }
+            _ => self.by_name().filter(|node| node.id() == self.asked.id),
+        };
+        if near.is_some() {
+            return Meant { to: near, is_identified: true };
+        }
+
+        let known = *searches.entry(self.asked.entry.as_str()).or_insert_with(|| self.search(with_id));
+        match known.to {
+            Some(to) if !self.members.model.together(self.from, to) => self.search(with_id),
+            _ => known,
         }
     }
 
-    fn by_address(&self) -> Option<&'m Node> {
+    fn search(&self, with_id: &[&'m Node]) -> Meant<'m> {
+        let there = self.by_machine().filter(|node| with_id.is_empty() || node.id() == self.asked.id);
+        match there.or_else(|| self.best(with_id.iter().copied())) {
+            Some(node) => Meant { to: Some(node), is_identified: true },
+            None => Meant { to: self.by_port(), is_identified: false },
+        }
+    }
+
+    /// For a host that depends on who asks: the name of a container, or `localhost`.
+    fn by_name(&self) -> Option<&'m Node> {
         let Entry { members, from, asked, .. } = *self;
-        let (model, host) = (members.model, asked.host()?);
+        let host = asked.host()?;
 
-        let found = match model.resolve(from, host) {
-            Resolved::Node(node) => return Some(node),
-            Resolved::Own if !address::is_loopback(host) => return Some(from),
+        match members.model.resolve(from, host) {
+            Resolved::Node(node) => Some(node),
+            Resolved::Own if !address::is_loopback(host) => Some(from),
             Resolved::Own => {
-                let all = members.controllers.iter().chain(&members.nodes).copied();
-                self.best(all.filter(|node| model.may_share_host(from, node)))?
+                let all = [from].into_iter().chain(members.at_port(asked.port()?).iter().copied());
+                self.on_machine(all.filter(|node| members.model.may_share_host(from, node)))
             }
-            Resolved::Outside(host) => self.best(
-                model.claimed_by(members.cluster, &host).into_iter().filter(|node| members.has(node)),
-            )?,
-            Resolved::OtherService | Resolved::Unknown => return None,
-        };
+            Resolved::Outside(_) | Resolved::OtherService | Resolved::Unknown => None,
+        }
+    }
 
-        // Several nodes may share a machine, and not each of them names it.
+    fn by_machine(&self) -> Option<&'m Node> {
+        let members = self.members;
+        let Resolved::Outside(host) = members.model.resolve(self.from, self.asked.host()?) else {
+            return None;
+        };
+        self.on_machine(
+            members.model.claimed_by(members.cluster, &host).into_iter().filter(|node| members.has(node)),
+        )
+    }
+
+    /// Which of the nodes on one machine is meant. Perhaps none, because a node need not name its machine.
+    fn on_machine(&self, nodes: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
+        let found = self.best(nodes)?;
         let is_meant = match self.way(found) {
             Way::Reaches(_) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
             _ => may_be_controller(found) && (!self.is_on_shared_machine() || !self.has_other_entry(found)),

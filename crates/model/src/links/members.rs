@@ -22,6 +22,7 @@ pub(super) struct Members<'m> {
     pub(super) is_one_deployment: bool,
     /// They list controllers on other machines, whose files are not here.
     pub(super) has_unseen_machines: bool,
+    by_port: OnceCell<HashMap<u16, Vec<&'m Node>>>,
     /// By host in lower case.
     voters_by_host: OnceCell<HashMap<Cow<'m, str>, Voter<'m>>>,
     voters_at_own_address: OnceCell<usize>,
@@ -47,6 +48,7 @@ impl<'m> Members<'m> {
             nodes,
             controllers,
             by_id,
+            by_port: OnceCell::new(),
             voters_by_host: OnceCell::new(),
             voters_at_own_address: OnceCell::new(),
         };
@@ -57,6 +59,26 @@ impl<'m> Members<'m> {
     /// The controllers with this id; with `None`, those whose id is unknown.
     pub(super) fn with_id(&self, id: Option<i32>) -> &[&'m Node] {
         self.by_id.get(&id).map_or(&[], Vec::as_slice)
+    }
+
+    /// The controllers that serve the quorum on this port; if there are none, one node with another listener there.
+    pub(super) fn at_port(&self, port: u16) -> &[&'m Node] {
+        self.by_port.get_or_init(|| self.index_ports()).get(&port).map_or(&[], Vec::as_slice)
+    }
+
+    fn index_ports(&self) -> HashMap<u16, Vec<&'m Node>> {
+        let mut by_port: HashMap<_, Vec<_>> = HashMap::default();
+        for &node in &self.controllers {
+            for port in node.controller_listeners().iter().flatten().filter_map(Listener::port) {
+                by_port.entry(port).or_default().push(node);
+            }
+        }
+        for &node in &self.nodes {
+            for port in machine::ports(node) {
+                by_port.entry(port).or_insert_with(|| vec![node]);
+            }
+        }
+        by_port
     }
 
     pub(super) fn has(&self, node: &Node) -> bool {

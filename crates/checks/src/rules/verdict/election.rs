@@ -111,8 +111,15 @@ impl<'e, 'm> Election<'e, 'm> {
             return vec![trial(None, ending)];
         }
 
-        let candidates =
+        let mut candidates =
             Vec::from_iter(self.roster.controllers().filter(|node| self.runs(node) && self.is_voter(node)));
+        // Without lists or rifts, all voters that can be reached fare the same.
+        if self.lists.is_empty()
+            && self.rifts.is_empty()
+            && candidates.iter().all(|node| has_static_voters(node) == Some(false))
+        {
+            candidates.dedup_by_key(|node| self.advertises_well(node));
+        }
         let leaders = Vec::from_iter(
             candidates.iter().copied().filter(|node| self.is_majority(node, &self.votes(node))),
         );
@@ -157,10 +164,14 @@ impl<'e, 'm> Election<'e, 'm> {
         !self.stopped.contains(&node.at)
     }
 
+    fn is_founder(&self, node: &Node) -> bool {
+        self.founders.binary_search_by_key(&node.at, |founder| founder.at).is_ok()
+    }
+
     fn is_voter(&self, node: &Node) -> bool {
         match self.lists.get(&node.at).zip(node.id()) {
             Some((list, id)) => list.contains_key(&id),
-            None => self.founders.contains(&node),
+            None => self.is_founder(node),
         }
     }
 
@@ -251,7 +262,7 @@ impl<'e, 'm> Election<'e, 'm> {
     fn has_vote(&self, node: &Node, leader: &Node) -> bool {
         match self.lists.get(&leader.at).zip(node.id()) {
             Some((list, id)) => list.contains_key(&id),
-            None => self.founders.contains(&node),
+            None => self.is_founder(node),
         }
     }
 

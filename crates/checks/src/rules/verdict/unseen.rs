@@ -40,7 +40,10 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
     let unclear =
         roster.wiring.listed.iter().filter(|wire| !matches!(wire.state, State::Open | State::Likely));
     let blocked = roster.wiring.to_controllers.iter().filter(|wire| is_blocked(wire));
-    if let Some(wire) = unclear.chain(blocked).next() {
+    let is_by_operator = |wire: &Wire| {
+        roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
+    };
+    if let Some(wire) = unclear.chain(blocked).find(|wire| !is_by_operator(wire)) {
         let to = wire.to.and_then(|at| roster.get(at)).map_or("each controller", |node| node.name.as_str());
         return Some(format!("the files do not show a way to the controller listener of {to}"));
     }

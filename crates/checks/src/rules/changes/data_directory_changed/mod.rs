@@ -7,7 +7,7 @@ use super::image_family_changed;
 use super::repairs::Repairs;
 use super::together::once_per_place;
 use super::view::{ChangedDirs, Pair};
-use crate::rules::platform::wording::old_place;
+use crate::rules::platform::wording::{old_disks, old_place};
 use crate::rules::prelude::*;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
@@ -44,10 +44,14 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         Some(to) => moved(pair.new, from, to),
         None => dropped(pair.new, from, dirs.first()?),
     };
-    let advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
+    let mut advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
         true => LEAVE_SHARED_DIR.into(),
         false => old_place::keep(cx, pair, from).then(TO_MOVE),
     };
+    // Whoever moves the data stops the node first.
+    if let Some(precaution) = old_disks::retain_claims(&cx.before.model, [pair.old]) {
+        advice = advice.then(precaution);
+    }
     Some(finding.advise(advice).node(pair.new).key(if from.has_partitions {
         "log.dirs"
     } else {
