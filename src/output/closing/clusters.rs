@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::super::verdict::{kind, sentence};
 use super::super::answers::{from_saved_files, style};
+use super::super::verdict::{kind, sentence};
 use super::super::{BOLD, GOOD, capital, paint, plain};
 use super::lines::Lines;
 use crate::names::ClusterNames;
@@ -38,7 +38,8 @@ pub(super) fn write(report: &Report, lines: &mut Lines) {
 /// Nothing is missing for a check that only waits for a fault to be fixed.
 fn has_open_question(cluster: &Cluster) -> bool {
     let is_open = |answer: &Answer| answer.status == Status::Unknown && answer.rules.is_empty();
-    kind(cluster) == ClusterVerdict::Unknown || cluster.answers.iter().any(is_open)
+    let verdict = cluster.formation.as_ref().map(ClusterVerdict::of);
+    verdict == Some(ClusterVerdict::Unknown) || cluster.answers.iter().any(is_open)
 }
 
 fn style_of(verdict: ClusterVerdict) -> &'static str {

@@ -297,7 +297,7 @@ mod tests {
             r#""releases_from":[{"kind":"option","text":"--kafka-version","file":null,"start":null,"end":null,"versions":["3.4.0"]}],"image":null,"#,
             r#""files":["host1/compose.yml"],"cluster_id":null,"listeners":[],"voters":null,"starts":null,"#,
             r#""config":"accepted","verdicts":[{"version":"3.4.0","starts":null,"config":"accepted"}]}],"#,
-            r#""clients":[{"name":"app","kind":"service","files":[],"versions":[],"starts":true,"verdicts":[]}],"answers":[]}],"#,
+            r#""clients":[{"name":"app","kind":"service","files":[],"versions":[],"starts":true,"verdicts":[]}],"verdict":null,"answers":[]}],"#,
             r#""diagnostics":[{"code":"KL101","name":"duplicate-node-id","severity":"error","effect":"cannot-join","#,
             r#""refused_by":null,"message":"kafka-1 and kafka-2 both have node.id 1","#,
             r#""help":"Give each node an id of its own.","#,

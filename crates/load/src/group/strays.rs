@@ -56,7 +56,10 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
 
 /// A voter with the address of a broker makes that broker look complete.
 fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
-    let is_voter = |node: &Node| quorum::may_be_controller(node) || node.voters().zip(node.id()).is_none_or(|((_, voters), id)| voters.get(id).is_some());
+    let is_voter = |node: &Node| {
+        quorum::may_be_controller(node)
+            || node.voters().zip(node.id()).is_none_or(|((_, voters), id)| voters.get(id).is_some())
+    };
     cluster.complete && nodes(model, cluster).any(is_voter)
 }
 

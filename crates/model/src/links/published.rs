@@ -79,32 +79,35 @@ fn contains(subnet: &str, ip: Ipv4Addr) -> Option<bool> {
     Some(common >= bits.parse().ok()?)
 }
 
-/// The entry that publishes `port` at `host`, and the port of the container. Otherwise, where the connection ends.
+/// Follows `port` at `host` into the container. `inside` goes on from there, with the entry and the port of the container.
 pub(super) fn enter<'m>(
     model: &'m Model,
     to: &Node,
     host: Option<&str>,
     port: u16,
-) -> Result<(&'m Port, u16), Way<'m>> {
+    inside: impl FnOnce(&'m Port, u16) -> Way<'m>,
+) -> Way<'m> {
     let barrier = match model.through(to, port) {
         Through::To(first, _) => {
             let entry = tcp_ports(model, to).find(|entry| entry.publishes(port) && is_open_at(entry, host));
             if let Some(entry) = entry {
-                return Ok((entry, entry.target_of(port).ok_or(Way::Unknown(Gap::Ports))?));
+                return entry
+                    .target_of(port)
+                    .map_or(Way::Unknown(Gap::Ports), |target| inside(entry, target));
             }
             Barrier::PublishedElsewhere(first)
         }
         Through::No => Barrier::Unpublished,
-        Through::Direct | Through::Unknown => return Err(Way::Unknown(Gap::Ports)),
+        Through::Direct | Through::Unknown => return Way::Unknown(Gap::Ports),
     };
 
     if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
-        return Err(Way::Unknown(Gap::Ports));
+        return Way::Unknown(Gap::Ports);
     }
     if is_forwarded(model, to, port) {
-        return Err(Way::Unknown(Gap::Forwarded));
+        return Way::Unknown(Gap::Forwarded);
     }
-    Err(Way::Blocked(barrier))
+    Way::Blocked(barrier)
 }
 
 fn is_open_at(entry: &Port, host: Option<&str>) -> bool {

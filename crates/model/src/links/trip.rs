@@ -123,10 +123,8 @@ impl<'t, 'm> Trip<'t, 'm> {
             return Way::Unknown(Gap::Forwarded);
         }
         if self.is_behind_published_ports() {
-            return match published::enter(self.model, self.to, host, self.port) {
-                Ok(through) => self.inside(Some(through)),
-                Err(way) => way,
-            };
+            let inside = |entry, target| self.inside(Some((entry, target)));
+            return published::enter(self.model, self.to, host, self.port, inside);
         }
         if self.to.stack == Stack::Container && host.is_some() {
             return self.perhaps_forwarded();

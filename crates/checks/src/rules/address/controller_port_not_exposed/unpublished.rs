@@ -41,7 +41,9 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
 
     let mapping = match link.barrier()? {
-        Barrier::PublishedElsewhere(entry) if !is_local(entry) => return controller.on_other_address(entry, link),
+        Barrier::PublishedElsewhere(entry) if !is_local(entry) => {
+            return controller.on_other_address(entry, link);
+        }
         Barrier::PublishedElsewhere(entry) => Some(entry),
         _ => process
             .instance
@@ -141,7 +143,10 @@ impl Controller<'_> {
     fn on_other_address(&self, entry: &Port, link: &Link<'_>) -> Option<Finding> {
         let &Controller { node, container_port, host, host_port, .. } = self;
         let bound = entry.host_ip.as_ref()?;
-        let message = format!("{} publishes its controller port {container_port} on {bound} only, but its peers connect to {host}", node.title());
+        let message = format!(
+            "{} publishes its controller port {container_port} on {bound} only, but its peers connect to {host}",
+            node.title()
+        );
 
         let finding = Finding::at(Code::KL240, entry.text.slice(), message)
             .severity(Severity::Warning)
