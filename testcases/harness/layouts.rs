@@ -27,6 +27,10 @@ const COMPARED: [(&str, &[&str]); 6] = [
 /// The cases that need their names, and why.
 const NEED_NAMES: &[(&str, &str)] = &[
     (
+        "KL116-voters-differ/list-of-other-series",
+        "only its name says to which of two clusters a file belongs",
+    ),
+    (
         "KL130-cluster-id-mismatch/only-cluster-ids",
         "many programs have a cluster.id, so only the name says Kafka",
     ),
@@ -48,6 +52,10 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL401-message-size-mismatch/limit-in-a-mounted-file", NO_ADDRESS),
     ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
     ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
+    (
+        "KL130-cluster-id-mismatch/line-against-variable",
+        "without a quorum, nothing joins a property file to containers in other folders",
+    ),
     (
         "KL101-duplicate-node-id/dynamic-broker-has-controller-id",
         "without a quorum, two folders with one node each and the same id may be two projects",

@@ -23,12 +23,21 @@ pub(super) fn decide<'s>(
 ) -> Vec<(&'s Server, Verdict)> {
     let projects = Projects::of(model, sources);
 
+    let unread = files.iter().filter(|file| !projects.may_read(file));
+    let unread = Vec::from_iter(unread.filter_map(|file| Some((file, projects.around(file)?))));
+
+    // One such file shows how the hosts in a folder are laid out, so a slip in another makes no further node.
+    let mut with_all_files = HashSet::default();
+    for (file, project) in &unread {
+        if is_mounted_on_other_host(&projects, project, file) {
+            with_all_files.insert(path::parent(project.folder));
+        }
+    }
+
     let mut verdicts = Vec::new();
     let (mut spares, mut twins) = (Groups::default(), Groups::default());
-    for file in files.iter().filter(|file| !projects.may_read(file)) {
-        let Some(project) = projects.around(file) else { continue };
-
-        if is_mounted_on_other_host(&projects, project, file) {
+    for (file, project) in unread {
+        if with_all_files.contains(path::parent(project.folder)) && may_be_for_other_host(project, file) {
             verdicts.push((file, spare()));
         } else if is_spare(project, file) {
             spares.add(project.at, file);
@@ -53,13 +62,15 @@ fn spare() -> Verdict {
 
 /// Each host has the files of all hosts, and mounts its own.
 fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
-    if file.is_known_to_run() || !project.mounts_files_beside(file) {
+    if !may_be_for_other_host(project, file) {
         return false;
     }
     let Some(container) = projects.with_id_beside(project, &file.node) else { return false };
-    container.folder != project.folder
-        && !project.has_all_controllers(&file.node)
-        && !likeness::have_own_hosts(&file.node, container)
+    container.folder != project.folder && !likeness::have_own_hosts(&file.node, container)
+}
+
+fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
+    !file.is_known_to_run() && project.mounts_files_beside(file) && !project.has_all_controllers(&file.node)
 }
 
 fn is_spare(project: &Project<'_>, file: &Server) -> bool {

@@ -51,7 +51,7 @@ pub(super) fn in_file(
     let mut found = Vec::new();
     for name in names {
         let Some(mut mention) = read(name, &code, &outline, path) else { continue };
-        if !search.is_in_effect(mention.place) && !is_in_own_yaml(&mention, &outline, path) {
+        if !search.is_in_effect(mention.place) && !is_in_own_yaml(&mention, &code, &outline, path) {
             continue;
         }
 
@@ -117,9 +117,12 @@ fn profile(name: &Name, outline: &Outline<'_>) -> Option<String> {
 }
 
 /// Programs, and tools such as topicctl and JulieOps, have YAML of their own.
-fn is_in_own_yaml(mention: &Mention, outline: &Outline<'_>, path: &str) -> bool {
+fn is_in_own_yaml(mention: &Mention, code: &Text, outline: &Outline<'_>, path: &str) -> bool {
     let before = outline.before(mention.name.range.start).trim_end_matches([' ', '"', '\'', '-']);
-    let is_key = before.is_empty() || before.ends_with(['{', ',']);
+    let after =
+        code.as_str().get(mention.name.range.end..).unwrap_or_default().trim_start_matches([' ', '"', '\'']);
+    let is_item = outline.before(mention.name.range.start).trim_start().starts_with('-');
+    let is_key = (before.is_empty() || before.ends_with(['{', ','])) && (after.starts_with(':') || is_item);
     let is_meant = mention.owner != Owner::Unclear || path.contains("topic");
     is_key && is_meant && mention.size.is_some()
 }

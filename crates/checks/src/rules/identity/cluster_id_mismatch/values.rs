@@ -21,7 +21,14 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let expected = groups.remove(position);
     let deviating = groups.concat();
 
-    let finding = finding(&by_id, expected, &deviating)?;
+    let mut finding = finding(&by_id, expected, &deviating)?;
+    let proven = by_id.values().filter(|group| !group.iter().all(Occurrence::is_assumed));
+    if proven.count() < 2 {
+        finding = finding
+            .severity(Severity::Warning)
+            .advise("This assumes that the unknown image sets no id of its own.");
+    }
+
     Some(match id_of_quorum(cx, expected, &deviating) {
         Some(id) => finding.advise(advice(id, &deviating)).fix_if(fix(id, &deviating)),
         None => finding.advise("Give every node the same id."),
@@ -40,6 +47,11 @@ struct Occurrence<'m> {
 impl Occurrence<'_> {
     fn is_on_disk(&self) -> bool {
         self.id.source == IdSource::Meta
+    }
+
+    /// It is the default of the image that an unknown one is taken for.
+    fn is_assumed(&self) -> bool {
+        self.id.source == IdSource::Image && self.node.is_some_and(|node| !node.image_known)
     }
 
     fn may_be_of_controller(&self) -> bool {
