@@ -119,10 +119,15 @@ fn profile(name: &Name, outline: &Outline<'_>) -> Option<String> {
 /// Programs, and tools such as topicctl and JulieOps, have YAML of their own.
 fn is_in_own_yaml(mention: &Mention, code: &Text, outline: &Outline<'_>, path: &str) -> bool {
     let before = outline.before(mention.name.range.start).trim_end_matches([' ', '"', '\'', '-']);
-    let after =
-        code.as_str().get(mention.name.range.end..).unwrap_or_default().trim_start_matches([' ', '"', '\'']);
-    let is_item = outline.before(mention.name.range.start).trim_start().starts_with('-');
-    let is_key = (before.is_empty() || before.ends_with(['{', ','])) && (after.starts_with(':') || is_item);
+    let is_key = before.is_empty() || before.ends_with(['{', ',']);
+
+    // In `'name=9000000': …`, the number is only a part of the key.
+    let rest = code.as_str().get(mention.name.range.end..).unwrap_or_default();
+    let after_number = rest.strip_prefix('=').unwrap_or_default().trim_start_matches(char::is_numeric);
+    if after_number.trim_start_matches(['"', '\'']).starts_with(':') {
+        return false;
+    }
+
     let is_meant = mention.owner != Owner::Unclear || path.contains("topic");
     is_key && is_meant && mention.size.is_some()
 }
