@@ -49,8 +49,9 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         false => old_place::keep(cx, pair, from).then(TO_MOVE),
     };
     // Whoever moves the data stops the node first.
-    if let Some(precaution) = old_disks::retain_claims(&cx.before.model, [pair.old]) {
-        advice = advice.then(precaution);
+    if old_disks::deleted_with_replicas(&cx.before.model, pair.old).is_some() {
+        advice = advice
+            .then("Read it first: with whenScaled set to Delete, stopping the pods deletes their claims.");
     }
     Some(finding.advise(advice).node(pair.new).key(if from.has_partitions {
         "log.dirs"
