@@ -196,7 +196,7 @@ fn compare() -> Outcome<()> {
         let folder = scratch.join(format!("{kind}-{clusters}"));
         inputs::write(&folder, clusters, faulty)?;
         // It takes a minute for what kraftlint does in a second.
-        let yamllint = yamllint.as_deref().filter(|_| clusters <= 1_000);
+        let yamllint = if clusters <= 1_000 { yamllint.as_deref() } else { None };
         row(name, &folder, yamllint)?;
     }
     println!(
@@ -220,10 +220,12 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
         files += 1;
         Ok(())
     })?;
+
     // For a few files, there is only one thread anyway, and starting `taskset` would count.
-    let taskset = on_path("taskset").filter(|_| files >= 300);
+    let taskset = if files >= 300 { on_path("taskset") } else { None };
     let pinned = [&[OsStr::new("-c"), OsStr::new("0"), kraftlint.as_os_str()], lint.as_slice()].concat();
     processes.extend(taskset.as_deref().map(|taskset| (taskset, pinned.as_slice())));
+
     let mut taken: [Vec<Usage>; 4] = Default::default();
     for run in 0..=RUNS {
         // A different process goes first each time, because the first one after a pause may be faster.
@@ -235,6 +237,7 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
             }
         }
     }
+
     let [bare, ours, loading, alone] = taken;
     let ratio = |of: &[Usage]| middle(of.iter().zip(&bare).map(|(own, bare)| ms(own.cpu) / ms(bare.cpu)));
     let alone = if alone.is_empty() { "-".to_owned() } else { format!("{:.2}", ratio(&alone)) };
@@ -245,6 +248,7 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
         Some(program) => format!("{:.1}", ms(measure(program, &[OsStr::new(".")], folder)?.cpu)),
         None => "-".to_owned(),
     };
+
     let found = Command::new(kraftlint).args(lint).current_dir(folder).output()?;
     if !matches!(found.status.code(), Some(0 | 1)) {
         return Err(format!("kraftlint did not lint {}: {found:?}", folder.display()).into());

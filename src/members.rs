@@ -43,11 +43,14 @@ impl<'r> Members<'r> {
     /// What a text about `d` calls the nodes. If it is about several clusters, they keep their long names.
     pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &Names<'r> {
         let clusters = self.clusters(d, report);
-        let only = clusters.first().filter(|_| clusters.len() == 1);
-        match only.and_then(|at| self.short_names.get(*at).zip(report.clusters.get(*at))) {
-            Some((names, cluster)) => names.get_or_init(|| Names::of(cluster)),
-            None => &self.long_names,
+        if clusters.len() == 1
+            && let Some(&at) = clusters.first()
+            && let Some(names) = self.short_names.get(at)
+            && let Some(cluster) = report.clusters.get(at)
+        {
+            return names.get_or_init(|| Names::of(cluster));
         }
+        &self.long_names
     }
 
     /// Its own cluster, and those of all of its nodes.

@@ -133,11 +133,15 @@ impl<'r> Names<'r> {
 
             // The service `kafka` of `vm1/compose.yml` often keeps its data in "vm1/kafka on the host".
             let is_prose = !is_in_command && !rest.starts_with(ON_THE_HOST);
-            match self.0.get(name).filter(|_| is_prose && (is_node(before, name) || rest.starts_with("(id ")))
+            if is_prose
+                && let Some(short) = self.0.get(name)
+                && (is_node(before, name) || rest.starts_with("(id "))
             {
-                Some(short) => out.push_str(&word.replacen(name, short, 1)),
-                None => out.push_str(word),
+                out.push_str(&word.replacen(name, short, 1));
+            } else {
+                out.push_str(word);
             }
+
             before = word.trim_end();
             is_in_command ^= word.matches('`').count() % 2 == 1;
         }

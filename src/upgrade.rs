@@ -280,7 +280,11 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
     let mut changed: Vec<NewDefault> = Vec::new();
     for node in &before.nodes {
         let wanted = nodes.iter().any(|n| n.name == node.name && !n.is_newer);
-        let Some(then) = then.get(node.name.as_str()).filter(|_| wanted) else { continue };
+        if !wanted {
+            continue;
+        }
+        let Some(then) = then.get(node.name.as_str()) else { continue };
+
         for new in new_defaults(node, then) {
             let same = |d: &&mut NewDefault| d.key == new.key && d.was == new.was && d.is == new.is;
             match changed.iter_mut().find(same) {
@@ -289,6 +293,7 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
             }
         }
     }
+
     changed.order_by(|a, b| a.key.cmp(b.key));
     changed
 }

@@ -49,6 +49,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     read::use_baseline(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
+
     let progress = Progress::start(&input.reads, args.quiet);
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     let files = input.disk();
@@ -56,13 +57,18 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     drop(progress);
     saved_state::require_use(&input, &model, &report)?;
     let remarks = input.remarks(&model, &report.sources);
+
     let (mut fixed, mut notes, mut review) = (0, Vec::new(), None);
     if args.diff {
         let mended = mend(&input, args.unsafe_fixes);
         review = review::of(&mended, &input, args);
         let patch = output::diff::Patch::new(mended.texts(), &report.sources);
         write::stdout(patch.text.as_bytes())?;
-        patch.note().into_iter().filter(|_| !args.quiet).for_each(note);
+        if !args.quiet
+            && let Some(text) = patch.note()
+        {
+            note(text);
+        }
         notes = mended.notes((&model, &report.sources));
     } else if args.fix {
         let mended = mend(&input, args.unsafe_fixes);
@@ -76,6 +82,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     } else if let Some(reason) = &args.add_ignore {
         report = add_ignore::run(report, &input, reason)?;
     }
+
     if !args.diff {
         write_findings(args, &input, &report)?;
     }
@@ -91,8 +98,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             note(&output::plain(&format!("{}: {used}{}", file.path, file.what)));
         }
     }
+
     let nothing = report.nothing_found() && !args.allow_empty;
-    // A reader of JSON has the summary in it.
+    // JSON output already includes the summary.
     if !args.quiet && !nothing && (args.format != FormatName::Json || args.diff) {
         if args.format == FormatName::Full && !args.statistics && !args.diff {
             let terminal = io::stderr().is_terminal();
@@ -116,6 +124,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         let options = Options { hints: with_hints(args, &input), ..options(color, is_redirected) };
         review::write(review, args.format, &options)?;
     }
+
     if nothing {
         return Ok(nothing_found(&input, &report));
     }

@@ -28,8 +28,16 @@ pub(super) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
 
 /// The releases that `--to` names: also `latest`, or a version of Confluent Platform.
 pub(super) fn target(text: &str) -> Result<VersionSet, Failure> {
-    let newest = VersionSet::all().newest().filter(|_| text == "latest");
-    versions("--to", newest.map_or(text, |release| release.name())).or_else(|failure| {
-        Named::parse_confluent(text).filter(|named| !named.early).map(|named| named.versions).ok_or(failure)
+    let name = if text == "latest"
+        && let Some(newest) = VersionSet::all().newest()
+    {
+        newest.name()
+    } else {
+        text
+    };
+
+    versions("--to", name).or_else(|failure| match Named::parse_confluent(text) {
+        Some(named) if !named.early => Ok(named.versions),
+        _ => Err(failure),
     })
 }

@@ -143,6 +143,7 @@ fn environment(above: &[&str], before: &str) -> Option<Option<String>> {
 fn parents<'t>(above: &[&'t str], before: &str) -> Vec<&'t str> {
     let indent = |line: &str| line.len() - line.trim_start().len();
     let is_item = |line: &str| line.trim_start().starts_with('-');
+
     let (mut depth, mut in_list) = (indent(before), is_item(before));
     let mut keys = Vec::new();
     for line in above.iter().rev() {
@@ -150,9 +151,10 @@ fn parents<'t>(above: &[&'t str], before: &str) -> Vec<&'t str> {
         if text.is_empty() || text.starts_with('#') {
             continue;
         }
+
         // A list may start in the column of its key.
         let is_parent = indent(line) < depth || indent(line) == depth && in_list && !is_item(line);
-        if let Some((key, _)) = text.split_once(':').filter(|_| is_parent) {
+        if is_parent && let Some((key, _)) = text.split_once(':') {
             keys.push(key.trim_matches(['"', '\'']));
             (depth, in_list) = (indent(line), is_item(line));
         }

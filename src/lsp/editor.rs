@@ -62,8 +62,13 @@ impl Editor {
     /// The name under which kraftlint reads the file; `None` if `uri` is not a file.
     pub(super) fn name(&self, uri: &Uri) -> Option<String> {
         let path = path::normalise(&uri::path(uri)?);
-        let below = path.strip_prefix(&self.home).and_then(|rest| rest.strip_prefix('/'));
-        Some(below.filter(|_| !self.home.is_empty()).map(str::to_owned).unwrap_or(path))
+        if !self.home.is_empty()
+            && let Some(rest) = path.strip_prefix(&self.home)
+            && let Some(relative) = rest.strip_prefix('/')
+        {
+            return Some(relative.to_owned());
+        }
+        Some(path)
     }
 
     /// The URI of the file called `name`: for an open one, as the editor wrote it.

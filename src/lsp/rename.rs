@@ -143,17 +143,22 @@ fn listeners<'s>(cluster: &[&'s Node], old: &str, new: &str) -> Result<Vec<Slice
     if new.is_empty() || !new.chars().all(is_part) {
         return Err("the name of a listener has letters, digits, `_`, `-` and `.`".to_owned());
     }
+
     let is_taken =
         |node: &&&Node| node.listeners().is_some_and(|(_, l)| l.named(&new.to_uppercase()).is_some());
-    if let Some(node) = cluster.iter().find(is_taken).filter(|_| !new.eq_ignore_ascii_case(old)) {
+    if !new.eq_ignore_ascii_case(old)
+        && let Some(node) = cluster.iter().find(is_taken)
+    {
         return Err(format!("{} already has a listener called {new}", node.name));
     }
+
     let prefix = format!("listener.name.{}.", old.to_lowercase());
     for node in cluster {
         if let Some(own) = node.settings.iter().find(|setting| setting.key().starts_with(&prefix)) {
             return Err(format!("{} is only for this listener; rename both by hand", own.name));
         }
     }
+
     let all = cluster.iter().flat_map(|node| names(node));
     Ok(all.filter(|(name, _)| name.eq_ignore_ascii_case(old)).map(|(_, place)| place).collect())
 }

@@ -13,10 +13,14 @@ pub(super) fn path(uri: &Uri) -> Option<String> {
         Some(rest) => rest.get(rest.find('/')?..)?,
         None => rest,
     };
+
     let is_escape = |part: &str| part.get(..2).is_some_and(|digits| u8::from_str_radix(digits, 16).is_ok());
-    rest.split('%').skip(1).all(is_escape).then_some(())?;
+    if !rest.split('%').skip(1).all(is_escape) {
+        return None;
+    }
+
     let path = String::from_utf8(percent_decode_str(rest).collect()).ok()?;
-    // /C:/a on Windows.
+    // On Windows, `/C:/a` means `C:/a`.
     let drive = path.strip_prefix('/').filter(|rest| matches!(rest.as_bytes(), [_, b':', b'/', ..]));
     Some(drive.map(str::to_owned).unwrap_or(path))
 }

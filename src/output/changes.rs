@@ -7,18 +7,22 @@ use engine::kafka::catalog::{self, Scope, Type};
 use reading::source::Sources;
 use reading::text::HOLE;
 
-/// The lines for `changes` between the files `before` and `after`. Of a value that may be a secret, they only say that it changed.
+/// The lines for `changes` between the files `before` and `after`. A value that may be a secret is only reported as changed.
 pub(crate) fn changes(changes: &[Change], before: &Sources, after: &Sources) -> Vec<String> {
     if changes.is_empty() {
         return vec!["The fixes change no effective value".to_owned()];
     }
+
     let (before, after) = (Views::new(before), Views::new(after));
-    let lines = changes.iter().map(|Change { program, key, before: old, after: new, .. }| {
-        let values = shown(key, old, &before).zip(shown(key, new, &after)).filter(|_| is_public(key));
-        let what = values.map_or_else(|| "changed".to_owned(), |(old, new)| format!("{old} -> {new}"));
-        format!("  {}", plain(&format!("{program}: {key}: {what}").replace(HOLE, "${…}")))
-    });
-    std::iter::once("The fixes change these effective values:".to_owned()).chain(lines).collect()
+    let mut lines = vec!["The fixes change these effective values:".to_owned()];
+    for Change { program, key, before: old, after: new, .. } in changes {
+        let what = match (shown(key, old, &before), shown(key, new, &after)) {
+            (Some(old), Some(new)) if is_public(key) => format!("{old} -> {new}"),
+            _ => "changed".to_owned(),
+        };
+        lines.push(format!("  {}", plain(&format!("{program}: {key}: {what}").replace(HOLE, "${…}"))));
+    }
+    lines
 }
 
 /// Only keys that Kafka knows are known not to hold a secret.

@@ -453,6 +453,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
     let mut rows: Vec<(String, String)> = Vec::new();
     let behind = format!(".{key}");
     let is_it = |name: &str| name == key || name.starts_with("listener.name.") && name.ends_with(&behind);
+
     let mut unset: Vec<(String, Vec<&str>)> = Vec::new();
     for node in report.nodes() {
         let mut is_set = false;
@@ -462,8 +463,11 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
             let text = views.value(&setting.key, &setting.value, setting.span);
             rows.push((node.name.clone(), value(key, &setting.key, &text, &place)));
         }
-        let known = model.nodes.iter().find(|n| n.name == node.name);
-        if let Some(known) = known.filter(|_| !is_set && !catalog::defs(Scope::Server, key).is_empty()) {
+
+        if !is_set
+            && let Some(known) = model.nodes.iter().find(|n| n.name == node.name)
+            && !catalog::defs(Scope::Server, key).is_empty()
+        {
             let what = match known.lookup(key) {
                 Lookup::Default(value) => format!("Kafka's default is {}", shown(key, value)),
                 Lookup::Unknown(Some(_)) => "it may be set somewhere that kraftlint cannot see".to_owned(),
@@ -486,6 +490,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
             }
         }
     }
+
     for client in &model.clients {
         let parts =
             std::iter::once(&client.settings).chain(client.parts.iter().map(|(_, settings)| settings));
@@ -496,6 +501,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
             rows.push((client.name.clone(), value(key, setting.key(), &text, &place)));
         }
     }
+
     for topic in &model.topics {
         for (_, text) in topic.configs.iter().filter(|(name, _)| name.as_str() == key) {
             let place = place(Some(text.span()), "command", &views);
@@ -504,6 +510,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
             rows.push((name, value(key, key, &views.value(key, &shown, Some(text.span())), &place)));
         }
     }
+
     let line = |(what, names): &(String, Vec<&str>)| {
         format!("Not set by {}: {what}.", plain(&engine::rules::join_names(names)))
     };

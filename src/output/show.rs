@@ -131,18 +131,21 @@ pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
     let part = |before: &str, text: Option<&str>, after: &str| {
         text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
     };
-    // Nearly all callers speak what their listener does.
+
+    // Nearly all callers use their listener's protocol, so only show it if it differs or has a mechanism.
     let speaks = connection.speaks.as_deref().filter(|own| {
         connection.mechanism.is_some() || connection.protocol.as_deref().is_some_and(|theirs| theirs != *own)
     });
+    let mechanism = if speaks.is_some() { connection.mechanism.as_deref() } else { None };
     let answer =
         connection.answer.as_ref().map(|(node, listener)| format!("{listener} of {}", names.get(node)));
     let sent_to = Some(connection.sent_to.join(", ")).filter(|all| !all.is_empty());
+
     [
         part("", connection.purpose, ": "),
         format!("connects to {}", connection.asked),
         part(" with ", speaks, ""),
-        part(" and ", connection.mechanism.as_deref().filter(|_| speaks.is_some()), ""),
+        part(" and ", mechanism, ""),
         part(" as ", connection.user.as_deref(), ""),
         part(", listener ", answer.as_deref(), ""),
         part(" (", connection.protocol.as_deref(), ")"),

@@ -149,7 +149,7 @@ impl Finding {
     }
 
     fn followed_help(&self) -> Option<&String> {
-        self.help.as_ref().filter(|_| FOLLOWED.contains(&self.code.as_str()))
+        if FOLLOWED.contains(&self.code.as_str()) { self.help.as_ref() } else { None }
     }
 }
 

@@ -24,14 +24,15 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     let (mut trials, mut comparisons) = (Vec::new(), Vec::new());
     for case in cases {
         let (name, own) = (format!("cases::{}", case.name), case.clone());
-        let Some(&subject) = subjects.get(&case.name).filter(|_| !needs_program(case)) else {
+        if let Some(&subject) = subjects.get(&case.name)
+            && !needs_program(case)
+        {
+            let (subject, case) = (subject.clone(), case.clone());
+            trials.push(trial(name, move |c| in_memory(&own, subject.report(), c)));
+            comparisons.push(trial(format!("program::{}", case.name), move |c| by_program(&case, c)));
+        } else {
             trials.push(trial(name, move |c| by_program(&own, c)));
-            continue;
-        };
-
-        let (subject, case) = (subject.clone(), case.clone());
-        trials.push(trial(name, move |c| in_memory(&own, subject.report(), c)));
-        comparisons.push(trial(format!("program::{}", case.name), move |c| by_program(&case, c)));
+        }
     }
 
     trials.extend(sample::of(comparisons));
@@ -69,7 +70,7 @@ fn by_program(case: &Case, complaints: &mut Complaints) {
 
     // The library must report the same for the same files in memory, if there is nothing outside them.
     let is_alone = has_library_options(case) && !ran.out.contains("it is outside the folder being checked");
-    if let Some(files) = case.files().filter(|_| is_alone) {
+    if is_alone && let Some(files) = case.files() {
         let (mut settings, roots) = case::settings(&case.args);
         settings.path_base = case.path_base();
         let (report, _) = engine::lint(&files, &roots, &settings);

@@ -414,11 +414,15 @@ fn shown(c: &mut Complaints) {
         let mut results = Vec::new();
         let mut folder = None;
         for block in page.blocks.iter().filter(|b| b.is("console")) {
-            let place = match folder.take().filter(|_| block.has("next")) {
+            if !block.has("next") {
+                folder = None;
+            }
+            let place = match folder.take() {
                 Some(folder) => folder,
                 None if block.folder() == "empty" => empty("docs-console"),
                 None => copy("docs-console", block.folder()),
             };
+
             let (got, place) = session(block, place);
             commands += got.iter().filter(|l| l.starts_with("$ ")).count();
             folder = Some(place);
@@ -437,6 +441,7 @@ fn shown(c: &mut Complaints) {
                 ));
             }
         }
+
         // Starts with the last one, so that the lines of the others do not move.
         for (block, got) in results.iter().rev() {
             lines.splice(block.line + 1..=block.line + block.lines.len(), got.iter().cloned());

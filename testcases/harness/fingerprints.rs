@@ -23,12 +23,16 @@ fn are_kept(cases: &[Case], subjects: &[Subject], complaints: &mut Complaints) {
     let text = fs::read_to_string(&path).unwrap();
     let recorded: BTreeMap<&str, &str> = text.lines().filter_map(|line| line.split_once('\t')).collect();
     let subjects: BTreeMap<&str, &Subject> = subjects.iter().map(|s| (s.name.as_str(), s)).collect();
+
     let mut lines = String::new();
     for case in cases {
-        let subject = subjects.get(case.name.as_str()).filter(|_| !case.has_settings() && !case.has_state());
-        let found = subject.map(|subject| fingerprints(subject.report())).unwrap_or_default();
+        let found = match subjects.get(case.name.as_str()) {
+            Some(subject) if !case.has_settings() && !case.has_state() => fingerprints(subject.report()),
+            _ => BTreeSet::new(),
+        };
         let now = found.iter().cloned().collect::<Vec<_>>().join(" ");
         let line = recorded.get(case.name.as_str()).copied().unwrap_or(&now);
+
         let before: BTreeSet<String> = line.split_whitespace().map(str::to_owned).collect();
         for lost in before.difference(&found) {
             let rule = lost.trim_end_matches(|c| c != ':');
@@ -40,6 +44,7 @@ fn are_kept(cases: &[Case], subjects: &[Subject], complaints: &mut Complaints) {
             lines.extend([&case.name, "\t", line, "\n"]);
         }
     }
+
     if docs::is_update() {
         fs::write(&path, lines).unwrap();
     }

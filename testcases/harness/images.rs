@@ -77,11 +77,14 @@ fn replay(path: &std::path::Path, complaints: &mut Complaints) {
     for line in table.lines() {
         let case: Value = serde_json::from_str(line).unwrap();
         // A container that stops has no properties.
-        let Some(real) = case["properties"].as_object().filter(|_| case.get("refused").is_none()) else {
+        if case.get("refused").is_some() {
             continue;
-        };
+        }
+        let Some(real) = case["properties"].as_object() else { continue };
+
         let started = start(&case);
         complaints.check(started.is_server, || format!("{line}\n  is not a server"));
+
         // A further line of a value may have placeholders, and then its key is unknown.
         let is_line = |key: &str, value: &str| value.is_empty() && !key.contains('.');
         let found = started.settings.iter().map(|s| (s.key(), s.value.as_str()));
@@ -91,6 +94,7 @@ fn replay(path: &std::path::Path, complaints: &mut Complaints) {
             complaints.check(is_default, || format!("{line}\n  is not the default file: {found:?}"));
             continue;
         }
+
         for (key, value) in real.iter().filter(|(key, value)| !is_line(key, text(value))) {
             let fits = found.get(key.as_str()).is_some_and(|found| fits(found, text(value)));
             complaints.check(fits, || format!("{line}\n  {key}: {:?}, not {value}", found.get(key.as_str())));

@@ -207,7 +207,13 @@ fn shortened(subject: &Subject, complaints: &mut Complaints) {
     lines.retain(|key, _| !["node.id", "broker.id"].iter().chain(compared).any(|part| key.contains(part)));
 
     let mut below = numbers(subject);
-    let half = Vec::from_iter(lines.keys().filter(|_| below(2) == 0));
+    let mut half = Vec::new();
+    for key in lines.keys() {
+        if below(2) == 0 {
+            half.push(key);
+        }
+    }
+
     for keys in [Vec::from_iter(lines.keys()), half] {
         let files = without_lines(subject, &keys.iter().flat_map(|key| &lines[*key]).copied().collect());
         complaints.check(!faults(&subject.lint_files(&files), code).is_empty(), || {

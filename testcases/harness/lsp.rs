@@ -11,6 +11,11 @@ use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 pub(super) fn trials() -> Vec<Trial> {
+    // The URIs of other systems differ.
+    if !cfg!(unix) {
+        return Vec::new();
+    }
+
     let tests: &[(&str, Test)] = &[
         ("findings as on the command line", findings),
         ("unsaved text counts", unsaved),
@@ -31,9 +36,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("mistakes in the settings are told", settings),
         ("bad messages do not end the session", bad_messages),
     ];
-    // The URIs of other systems differ.
-    let tests = tests.iter().filter(|_| cfg!(unix));
-    tests.map(|(name, test)| trial(format!("lsp::{name}"), *test)).collect()
+    tests.iter().map(|(name, test)| trial(format!("lsp::{name}"), *test)).collect()
 }
 
 /// The findings in these files, and the hover and completions near both ends of each line.

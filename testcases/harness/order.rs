@@ -38,8 +38,12 @@ impl Files for Shuffled<'_> {
         let (mut found, failed) = self.files.discover(root);
         // Zero reverses the order; other seeds shuffle it.
         found.reverse();
+        if self.seed == 0 {
+            return (found, failed);
+        }
+
         let mut state = self.seed;
-        for i in (1..found.len()).rev().filter(|_| self.seed > 0) {
+        for i in (1..found.len()).rev() {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             found.swap(i, usize::try_from(state >> 33).unwrap_or(0) % (i + 1));
         }

@@ -77,13 +77,14 @@ fn parse(stem: String, text: &str) -> Page {
     let finds = body.split_once("## What it finds\n").and_then(|(_, rest)| rest.split("\n## ").next());
     let finds = finds.unwrap_or_default().to_owned();
     let mut page = Page { stem, matter: matter.to_owned(), headings: vec![], finds, examples: vec![] };
+
     let mut fence: Option<Fence> = None;
     let mut inside = false;
     for line in body.lines() {
         if let Some(open) = &mut fence {
             if line.trim_end() == open.marks {
                 let done = fence.take().unwrap();
-                if let Some((example, earlier)) = page.examples.split_last_mut().filter(|_| inside) {
+                if inside && let Some((example, earlier)) = page.examples.split_last_mut() {
                     done.put(example, earlier.first());
                 }
             } else {
@@ -92,6 +93,7 @@ fn parse(stem: String, text: &str) -> Page {
             }
             continue;
         }
+
         if line.starts_with("```") {
             let marks = &line[..line.bytes().take_while(|b| *b == b'`').count()];
             fence = Some(Fence {
@@ -106,12 +108,14 @@ fn parse(stem: String, text: &str) -> Page {
             if inside {
                 page.examples.push(Example { heading: title.to_owned(), ..Example::default() });
             }
-        } else if let Some(example) = page.examples.last_mut().filter(|_| inside)
+        } else if inside
+            && let Some(example) = page.examples.last_mut()
             && let Some(note) = line.trim().strip_prefix("<!--").and_then(|l| l.strip_suffix("-->"))
         {
             remark(note.trim(), example);
         }
     }
+
     if let (Some(_), Some(example)) = (&fence, page.examples.last_mut()) {
         example.faults.push("a fenced block is not closed".to_owned());
     }

@@ -39,7 +39,12 @@ fn hard(complaints: &mut Complaints) {
 
 fn generated(complaints: &mut Complaints) {
     let mut random = Random(std::env::var("KRAFTLINT_SEED").map_or(1, |seed| seed.parse().unwrap()));
-    let known = (0..GENERATED).filter(|_| compare(&random.fill("«script»"), "generated", complaints)).count();
+    let mut known = 0;
+    for _ in 0..GENERATED {
+        if compare(&random.fill("«script»"), "generated", complaints) {
+            known += 1;
+        }
+    }
 
     println!("{known} of {GENERATED} generated scripts are known");
     complaints

@@ -125,11 +125,15 @@ fn comments(subject: &Subject, complaints: &mut Complaints) {
         let files = changed(subject, |name, bytes| {
             let is_open =
                 std::str::from_utf8(bytes).is_err() || !bytes.ends_with(b"\n") || bytes.ends_with(b"\\\n");
-            let comment = comment_sign(name).filter(|_| !is_open).map(|sign| format!("{sign} {words}\n"));
-            vec![(name.to_owned(), [bytes, comment.unwrap_or_default().as_bytes()].concat())]
+            let comment = match comment_sign(name) {
+                Some(sign) if !is_open => format!("{sign} {words}\n"),
+                _ => String::new(),
+            };
+            vec![(name.to_owned(), [bytes, comment.as_bytes()].concat())]
         });
         findings(&subject.lint_files(&files), true)
     };
+
     let after = with(&some_words(subject));
     if after != findings(subject.report(), true) {
         same("with words in a comment", &with("."), &after, complaints);

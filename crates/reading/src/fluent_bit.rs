@@ -11,13 +11,16 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
     for line in source.split(b'\n') {
         let line = line.trim();
         let text = line.as_str();
-        if let Some((name, value)) = line.split_once(b'=').filter(|_| text.starts_with("@SET ")) {
+        if text.starts_with("@SET ")
+            && let Some((name, value)) = line.split_once(b'=')
+        {
             let key = format!("env.{}", name.as_str().trim_start_matches("@SET").trim());
             found.push((Text::decoded(key, name.span()), value.trim().to_text()));
         }
         if text.is_empty() || text.starts_with(['#', '@']) {
             continue;
         }
+
         if let Some(name) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
             let numbered = |list: &str, count: &mut u32| {
                 *count += 1;
@@ -30,6 +33,7 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
             };
             continue;
         }
+
         let Some(path) = &section else { continue };
         let end = text.find([' ', '\t']).unwrap_or(text.len());
         let key = line.range(0..end);

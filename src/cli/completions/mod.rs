@@ -101,6 +101,7 @@ impl<'c> Place<'c> {
             if word == "=" || place.option.take().is_some() {
                 continue;
             }
+
             let short = word.strip_prefix('-').and_then(|letters| letters.chars().next_back());
             if place.only_values {
                 place.values.push(word.clone());
@@ -110,8 +111,8 @@ impl<'c> Place<'c> {
                 place.option = words::option(kraftlint, &|arg| arg.get_long() == Some(name));
             } else if short.is_some() {
                 place.option = words::option(kraftlint, &|arg| arg.get_short() == short);
-            } else if let Some(command) =
-                place.command.find_subcommand(word).filter(|_| place.values.is_empty())
+            } else if place.values.is_empty()
+                && let Some(command) = place.command.find_subcommand(word)
             {
                 place.command = command;
             } else {

@@ -174,9 +174,13 @@ impl<'v, 'r> Pen<'v, 'r> {
     pub(super) fn value(&self, d: &Diagnostic) -> Option<String> {
         let view = self.views.get(d.primary.span.file)?;
         let range = first_line(view, d.primary.span);
+        if range.is_empty() || !view.hidden(range.clone(), d).is_empty() {
+            return None;
+        }
+
         let mut out = String::new();
-        line::draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap(), &mut out);
-        Some(out).filter(|_| !range.is_empty() && view.hidden(range, d).is_empty())
+        line::draw(view, d, range, &[], LONGEST_VALUE, self.gap(), &mut out);
+        Some(out)
     }
 }
 

@@ -167,7 +167,7 @@ pub(super) fn cluster<'a>(
     report: &'a Report,
     settings: Option<(bool, &Views<'_>)>,
 ) -> JsonCluster<'a> {
-    JsonCluster {
+    let mut json = JsonCluster {
         name: &cluster.name,
         complete: cluster.complete,
         evidence: &cluster.evidence,
@@ -176,15 +176,21 @@ pub(super) fn cluster<'a>(
         clients: cluster.clients.iter().map(|c| client(c, report, settings.is_some())).collect(),
         verdict: cluster.formation.as_ref().map(|formation| ClusterVerdict::of(formation).name()),
         answers: cluster.answers.iter().map(|answer| answers::json(answer, report)).collect(),
-        tools: settings.map(|_| {
-            let tools = cluster.tools.iter();
-            tools
-                .map(|t| JsonTool { name: &t.name, connections: connections(&t.connections, report) })
-                .collect()
-        }),
-        formation: cluster.formation.as_ref().filter(|_| settings.is_some()).map(formation),
-        tolerance: cluster.tolerance.as_ref().filter(|_| settings.is_some()).map(tolerance),
+        tools: None,
+        formation: None,
+        tolerance: None,
+    };
+
+    if settings.is_some() {
+        let tools = cluster
+            .tools
+            .iter()
+            .map(|t| JsonTool { name: &t.name, connections: connections(&t.connections, report) });
+        json.tools = Some(tools.collect());
+        json.formation = cluster.formation.as_ref().map(formation);
+        json.tolerance = cluster.tolerance.as_ref().map(tolerance);
     }
+    json
 }
 
 fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'_>)>) -> JsonNode<'a> {

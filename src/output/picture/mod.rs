@@ -151,11 +151,18 @@ impl Picture {
     }
 }
 
-/// Takes from the cards of a kind the findings that all of them have, if they are more than two.
+/// Removes and returns the findings that all cards of a kind share, if there are more than two such cards.
 fn take_shared(cards: &mut [Card], kind: Kind) -> Option<Mark> {
     let mut cards: Vec<&mut Card> = cards.iter_mut().filter(|card| card.kind == kind).collect();
-    let marks = cards.iter().map(|card| card.mark.clone());
-    let shared = marks.reduce(|a, b| a?.and(&b?))?.filter(|_| cards.len() > 2)?;
+    if cards.len() <= 2 {
+        return None;
+    }
+
+    let mut shared = cards.first()?.mark.clone()?;
+    for card in cards.iter().skip(1) {
+        shared = shared.and(card.mark.as_ref()?)?;
+    }
+
     for card in &mut cards {
         card.mark = card.mark.take().and_then(|mark| mark.without(&shared));
     }

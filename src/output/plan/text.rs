@@ -44,11 +44,15 @@ impl<'r> Screen<'_, 'r> {
         let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
         let cluster_names = ClusterNames::new(plan.report);
         for cluster in &shown {
-            // The report does not have the nodes that are removed, so all keep their long names then.
-            let now = in_report.get(cluster.name).filter(|_| cluster.nodes.removed.is_empty());
+            // Removed nodes are not in the report, so if there are any, all nodes keep their long names.
+            let names = match in_report.get(cluster.name) {
+                Some(now) if cluster.nodes.removed.is_empty() => Names::of(now),
+                _ => Names::default(),
+            };
             self.title(BOLD, &heading(cluster, cluster_names.get(cluster.name)))?;
-            self.cluster(cluster, &now.map(|now| Names::of(now)).unwrap_or_default())?;
+            self.cluster(cluster, &names)?;
         }
+
         if !plan.findings.is_empty() {
             self.title(BOLD, "Other files")?;
             self.findings(&plan.findings)?;
@@ -58,6 +62,7 @@ impl<'r> Screen<'_, 'r> {
             self.gap()?;
             self.lines(0, &text)?;
         }
+
         if shown.len() != 1 || !plan.findings.is_empty() || !plan.unknown.is_empty() {
             let title = if shown.is_empty() { "Verdict" } else { "Overall verdict" };
             self.verdict(title, plan.verdict(), plan.is_certain())?;
@@ -66,7 +71,11 @@ impl<'r> Screen<'_, 'r> {
             self.gap()?;
             self.lines(0, &format!("note: {note}"))?;
         }
-        how_to_accept(plan.all_findings()).map_or(Ok(()), |how| self.gap().and_then(|()| self.lines(0, &how)))
+        if let Some(how) = how_to_accept(plan.all_findings()) {
+            self.gap()?;
+            self.lines(0, &how)?;
+        }
+        Ok(())
     }
 
     fn cluster(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {

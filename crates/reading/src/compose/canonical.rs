@@ -23,8 +23,13 @@ pub(super) fn fault(
     node: NodeId,
     skip: Option<&HashSet<NodeId>>,
 ) -> Option<Fault> {
-    odd(values, field, node, skip)
-        .or_else(|| schema::cast_fault(values, field, node).filter(|_| !values.file.has_template))
+    if let Some(fault) = odd(values, field, node, skip) {
+        return Some(fault);
+    }
+    if values.file.has_template {
+        return None;
+    }
+    schema::cast_fault(values, field, node)
 }
 
 /// Like [`fault`], for a value whose strings were already checked against the schema, and so converted.
@@ -68,15 +73,18 @@ pub(super) fn first_fault(
 /// The entries of a list that later ones override before Compose checks either: entries of the same list or,
 /// for a list that `extends` brought in, of the service itself.
 pub(super) fn replaced(state: &mut Loading<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
-    let field = layer.field.name();
-    let (mut seen, mut gone) = (HashSet::default(), HashSet::default());
-    let mut places = raw.layers.iter().skip_while(|l| !std::ptr::eq(*l, layer));
     let mut together = Vec::new();
-    while let Some(place) = places.next().filter(|_| together.last().is_none_or(|l: &&Layer| l.is_base)) {
+    for place in raw.layers.iter().skip_while(|l| !std::ptr::eq(*l, layer)) {
         if place.field == layer.field && place.drops.is_none() && place.document == layer.document {
             together.push(place);
+            if !place.is_base {
+                break;
+            }
         }
     }
+
+    let field = layer.field.name();
+    let (mut seen, mut gone) = (HashSet::default(), HashSet::default());
     for place in together.into_iter().rev() {
         let values = state.values(place.at.file, place.at.scope);
         for item in values.tree().items(place.at.node).iter().rev() {

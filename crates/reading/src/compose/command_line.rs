@@ -34,8 +34,11 @@ impl<'w> CommandLine<'w> {
         let mut line = CommandLine { options: Vec::new(), verb: first };
         while let Some(option) = words.get(line.verb).filter(|word| word.starts_with('-')) {
             let takes_next = WITH_VALUE.contains(option);
-            let next = words.get(line.verb + 1).filter(|_| takes_next);
-            line.options.extend(next.map(|value| (*option, *value)).or(option.split_once('=')));
+            if takes_next && let Some(value) = words.get(line.verb + 1) {
+                line.options.push((*option, *value));
+            } else if let Some(pair) = option.split_once('=') {
+                line.options.push(pair);
+            }
             line.verb += 1 + usize::from(takes_next);
         }
         line

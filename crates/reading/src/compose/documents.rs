@@ -156,6 +156,7 @@ impl Loading<'_, '_> {
             self.problems.refuse(values.span(root), None, "the top level is not a mapping");
             return (model, resets);
         }
+
         file_checks::variables(values, root, &mut self.problems);
         if main && values.file.has_unbounded {
             file_checks::unbounded(values, root, &mut self.problems);
@@ -163,6 +164,7 @@ impl Loading<'_, '_> {
         for (key, _) in values.file.removed(root) {
             resets.extend(values.tree().str(key).and_then(Section::named).map(Reset::Section));
         }
+
         let mut include = None;
         for entry in values.tree().entries(root) {
             let Some(key) = values.tree().str(entry.key) else { continue };
@@ -195,6 +197,7 @@ impl Loading<'_, '_> {
                     continue;
                 }
             };
+
             if values.is_override(entry.value) {
                 resets.push(Reset::Section(section));
             }
@@ -209,6 +212,7 @@ impl Loading<'_, '_> {
                 }
                 continue;
             }
+
             for (name, _) in values.file.removed(entry.value) {
                 resets.extend(values.tree().str(name).map(|name| Reset::Item(section, name.into())));
             }
@@ -242,7 +246,8 @@ impl Loading<'_, '_> {
                 }
             }
         }
-        if let Some(include) = include.filter(|_| main) {
+
+        if main && let Some(include) = include {
             let mut included = self.include(values, include, scope, &model);
             // Tags apply to keys that are in both, and there to what they contain (`loader/include.go`,
             // `importResource`).

@@ -61,6 +61,7 @@ fn inline(
     // entry.
     let (mut layers, mut is_mapping) = (0, false);
     let merged = service.of(Field::Environment).filter(|l| l.drops.is_none()).nth(1).is_some();
+
     for (i, layer) in service.of(Field::Environment).enumerate() {
         let values = state.values(layer.at.file, layer.at.scope);
         table.place += 1;
@@ -74,11 +75,13 @@ fn inline(
             }
             continue;
         }
+
         let node = layer.at.node;
         if !state.spend(&values, node) {
             *incomplete = Some(Gap { span: values.span(node), why: TOO_LARGE.to_owned() });
             continue;
         }
+
         is_mapping = values.tree().is_mapping(node);
         if is_mapping {
             if values.is_template(node) {
@@ -114,7 +117,9 @@ fn inline(
                 refuse_null(&values, service, layer, service_name, &mut state.problems);
             }
             continue;
-        } else if let Some(text) = values.string(node).filter(|_| layers > 0 || has_own(service, layer)) {
+        } else if let Some(text) = values.string(node)
+            && (layers > 0 || has_own(service, layer))
+        {
             if let Some(variable) = entry(&values, text.slice(), incomplete) {
                 table.set(variable);
             }

@@ -218,8 +218,9 @@ impl Look<'_> {
     /// True if the layer is merged, before Compose checks it, with another one that has a value at the path.
     fn said_elsewhere(&self, path: &[&str], key: &str) -> bool {
         let path: Vec<&str> = path.iter().copied().chain([key]).collect();
-        let others = self.earlier.iter().chain(self.later.iter().filter(|_| self.own.layer.is_base));
-        others.into_iter().any(|place| {
+        let later = if self.own.layer.is_base { self.later.as_slice() } else { &[] };
+
+        self.earlier.iter().chain(later).any(|place| {
             // A list of dependencies sets everything for each entry.
             let tree = place.values.tree();
             let is_listed =
@@ -270,13 +271,18 @@ fn extensions(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) {
     let mut before: HashMap<String, usize> = HashMap::default();
     for (at, layer) in raw.layers.iter().enumerate().filter(|(_, l)| l.field == Field::Extension) {
         let values = state.values(layer.at.file, layer.at.scope);
-        let Some(key) = values.tree().str(layer.key).filter(|_| !layer.is_null) else { continue };
-        let earlier = before.insert(key.to_owned(), at).and_then(|at| raw.layers.get(at));
-        let fault = earlier.and_then(|other| {
-            let earlier = state.values(other.at.file, other.at.scope);
-            canonical::extension(key, (&earlier, other.at.node), (&values, layer.at.node))
-        });
-        if let Some((node, message)) = fault.filter(|_| !values.file.has_template) {
+        if layer.is_null {
+            continue;
+        }
+        let Some(key) = values.tree().str(layer.key) else { continue };
+        let Some(previous) = before.insert(key.to_owned(), at) else { continue };
+        let Some(other) = raw.layers.get(previous) else { continue };
+
+        let earlier = state.values(other.at.file, other.at.scope);
+        let fault = canonical::extension(key, (&earlier, other.at.node), (&values, layer.at.node));
+        if !values.file.has_template
+            && let Some((node, message)) = fault
+        {
             state.problems.refuse(values.span(node), Some(name), message);
         }
     }

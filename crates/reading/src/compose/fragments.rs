@@ -339,7 +339,7 @@ impl<'l> Joined<'l> {
     /// they are `sure` to belong together.
     fn add(&mut self, own: usize, closer: usize, sure: bool) -> bool {
         let is_joined = self.groups.union(own, closer, sure);
-        if let Some(closer) = self.closers.get_mut(closer).filter(|_| is_joined) {
+        if is_joined && let Some(closer) = self.closers.get_mut(closer) {
             *closer = true;
         }
         is_joined

@@ -47,13 +47,17 @@ pub(super) fn load(
     let unreadable = spec.unreadable.iter().cloned();
     let unreadable = unreadable.map(|(path, reason)| Problem::Unreadable { asked: None, path, reason });
     problems.list.splice(0..0, unreadable);
+
     let mut variables = Variables::inside(Rc::clone(&given.variables));
     let folder = path::join(&options.working_directory, &spec.folder);
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
     let mut state = Loading::new(store, view, spec.folder.clone(), variables);
     state.problems = problems;
-    state.of_host.extend(spec.env_files.iter().filter(|_| spec.is_for_host).cloned());
+    if spec.is_for_host {
+        state.of_host.extend(spec.env_files.iter().cloned());
+    }
     state.active = active_profiles(&state, options, spec);
+
     let model = state.model(&spec.files, 0);
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
@@ -65,6 +69,7 @@ pub(super) fn load(
         };
         services.push(read);
     }
+
     let mut lacks = consistency::lacks(&model, &services);
     // They may be kept until all folders are read.
     lacks.shrink_to_fit();
@@ -74,6 +79,7 @@ pub(super) fn load(
     let named_profiles = state.active.is_some();
     consistency::check(&services, named_profiles, &mut state.problems);
     resources::check_all(&mut state, &model);
+
     let networks = resources::networks(&mut state, &model);
     let volumes = volumes::declared(&mut state, &model);
     let name = state.scope(0).variables.known(NAME).map(str::to_owned);
@@ -87,6 +93,7 @@ pub(super) fn load(
                 | Problem::Unreadable { .. }
         ) && WindowsPath::of(p).is_none()
     });
+
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
     templates(&state, &mut services);

@@ -53,6 +53,7 @@ pub(super) fn read(
             if !state.spend(&values, node) {
                 continue;
             }
+
             let is_apart = was_apart(state, service, layer);
             stack.begin(state, layer, is_apart);
             let one = [node];
@@ -76,6 +77,7 @@ pub(super) fn read(
                     continue;
                 }
             };
+
             let mut own: Vec<Found> = Vec::with_capacity(items.len());
             // Computed only if needed.
             let mut gone = None;
@@ -100,9 +102,11 @@ pub(super) fn read(
                             // From then on, the paths of other folders count as different.
                             let is_bind = matches!(found.mount.source, MountSource::Bind(..));
                             let folder = if is_bind { values.scope.folder.as_str() } else { "" };
-                            let truth = |key: &str, text: &str| {
-                                let is_cast = matches!(key, "read_only" | "nocopy");
-                                scalar::boolean(text).filter(|_| is_cast).map(|truth| truth.to_string())
+                            let truth = |key: &str, text: &str| match key {
+                                "read_only" | "nocopy" => {
+                                    scalar::boolean(text).map(|truth| truth.to_string())
+                                }
+                                _ => None,
                             };
                             found.deep = Some(format!("{} {folder}", values.deep_after(*item, truth)));
                         }
@@ -123,11 +127,13 @@ pub(super) fn read(
                     }
                 }
             }
+
             if is_apart || layer.is_base && !stays_short(service, layer) {
                 own = in_full(own);
             }
             stack.add(own, has_own(service, layer));
         }
+
         let list = stack.end();
         if state.stage != Stage::Document {
             for span in list.iter().filter_map(|f| f.lacks_source) {

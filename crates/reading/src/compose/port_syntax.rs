@@ -171,6 +171,7 @@ fn long(values: &Values, item: NodeId) -> Parsed {
     let Some(target) = text("target") else {
         return Parsed::Refused("a port without `target`".to_owned());
     };
+
     let number = |text: &Text, plain: Option<Plain>| match plain {
         Some(Plain::Integer) => text.as_str().parse::<i64>().ok(),
         _ => scalar::atoi(text.as_str()),
@@ -185,6 +186,7 @@ fn long(values: &Values, item: NodeId) -> Parsed {
     };
     // A number outside the range of ports is accepted here, and fails later in the engine.
     let port = u16::try_from(target).unwrap_or(0);
+
     let host = text("host_ip");
     let is_number = tree.get(item, "published").and_then(|e| values.plain(e.value)) == Some(Plain::Integer);
     let (mut published, mut published_unknown) = (None, false);
@@ -196,10 +198,12 @@ fn long(values: &Values, item: NodeId) -> Parsed {
     if protocol.as_ref().is_some_and(|p| p.slice().has_hole()) {
         return Parsed::Unknown;
     }
+
     let host_ip_unknown = host.as_ref().is_some_and(|h| h.as_str().contains(HOLE));
+    let host_ip = if host_ip_unknown { None } else { host.map(|h| h.as_str().to_owned()) };
     let port = Port {
         text: whole,
-        host_ip: host.filter(|_| !host_ip_unknown).map(|h| h.as_str().to_owned()),
+        host_ip,
         host_ip_unknown,
         published,
         published_unknown,

@@ -54,6 +54,7 @@ pub(super) fn read(
     if let Some(found) = alone(state, raw) {
         return found;
     }
+
     let (mut incomplete, mut key): (bool, Option<Span>) = (false, None);
     let mut list: Vec<Entry> = Vec::new();
     let mut layers = 0;
@@ -65,6 +66,7 @@ pub(super) fn read(
             continue;
         }
         layers += 1;
+
         let is_included = layer.at.scope != 0 && !layer.is_base;
         // Compose checks an include again when it is merged with the including file, with defaults added.
         let is_over_include = !is_included && list.iter().all(|e| e.is_included);
@@ -78,6 +80,7 @@ pub(super) fn read(
         }
         key = Some(values.tree().span(layer.key));
         incomplete |= !values.tree().is_sequence(layer.at.node);
+
         let mut own: Vec<Entry> = Vec::new();
         // Computed only if needed.
         let mut gone = None;
@@ -98,8 +101,11 @@ pub(super) fn read(
                 }
                 Parsed::Ports(ports, is_number) => ports.into_iter().map(move |port| (port, is_number)),
             };
-            let number =
-                |key: &str, text: &str| scalar::atoi(text).filter(|_| key == "target").map(|n| n.to_string());
+
+            let number = |key: &str, text: &str| match key {
+                "target" => scalar::atoi(text).map(|n| n.to_string()),
+                _ => None,
+            };
             let deep = is_merged.then(|| values.deep_after(*item, number));
             // A short form is a string or a number at first, and becomes one or more ports later.
             let written = values.text(*item).map(|t| t.as_str().to_owned());
@@ -124,6 +130,7 @@ pub(super) fn read(
                 own.push(Entry { keys: (first, later), deep, long, in_full: false, span, port, is_included });
             }
         }
+
         if is_apart || layer.is_base && !stays_short(raw, layer) {
             own = in_full(own);
         }
@@ -141,6 +148,7 @@ pub(super) fn read(
         twins(state, name, &list, is_over_include);
         list = in_full(list);
     }
+
     // Compose checks long forms once all documents are merged (`validation/validation.go`, `checkIPAddress`).
     for entry in list.iter().filter(|e| e.port.long.is_some() && state.stage != Stage::Document) {
         if let Some(host) = entry.port.host_ip.as_ref().filter(|h| h.parse::<IpAddr>().is_err()) {

@@ -60,6 +60,7 @@ pub(super) fn read(
     let mut finder = Finder::new(files, sources, options, view);
     let mut loaded = finder.load_all(candidates);
     finder.find_templates(&mut loaded);
+
     let mut projects = Vec::with_capacity(loaded.len());
     for mut one in loaded {
         // What seems to be missing may be in a file that could not be read.
@@ -67,8 +68,8 @@ pub(super) fn read(
             for lack in one.lacks {
                 let (mut span, mut message, service) = (lack.span, lack.message, lack.service);
                 // The other file may well declare it, but `extends` only copies the service.
-                if let Some(own) =
-                    lack.extending.filter(|_| one.bases.iter().any(|(file, _)| *file == span.file))
+                if let Some(own) = lack.extending
+                    && one.bases.iter().any(|(file, _)| *file == span.file)
                     && one.project.files.contains(&own.file)
                     && !one.project.files.contains(&span.file)
                 {
@@ -83,6 +84,7 @@ pub(super) fn read(
         }
         projects.push(one.project);
     }
+
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
     let amending = finder.amending;
     let first = |p: &Project| p.files.first().map(|f| sources.name(*f));
@@ -366,11 +368,12 @@ impl Finder<'_> {
         let has = |store: &Store<'_>, names: &[&str; 4]| {
             files.iter().any(|f| names.contains(&path::file_name(store.sources.name(f.0))))
         };
+
         // Discovery finds the main files, but it did not run if the user named each file.
         let look = has(&self.store, &MAIN) || has(&self.store, &OVERRIDE) || files.iter().any(|f| f.1);
         let main = if look { find(&mut self.store, &MAIN) } else { None };
         let is_taken = main.is_some_and(|main| taken.contains(&main));
-        if let Some(main) = main.filter(|_| !is_taken) {
+        if !is_taken && let Some(main) = main {
             let over =
                 if self.files.lacks(folder, &OVERRIDE) { None } else { find(&mut self.store, &OVERRIDE) };
             let files: Vec<FileId> = [main].into_iter().chain(over).collect();
@@ -379,6 +382,7 @@ impl Finder<'_> {
                 specs.push(spec(files));
             }
         }
+
         if !specs.is_empty() || is_taken {
             let is_override = |f: &FileId| OVERRIDE.contains(&path::file_name(self.store.sources.name(*f)));
             let (unread, others) = rest.into_iter().partition(is_override);

@@ -136,15 +136,24 @@ fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]
 /// True if a secret has a `file` or a non-empty `environment`, which every secret needs unless it is external,
 /// whatever its driver (`loader/validate.go`).
 fn says_where(state: &mut Loading<'_, '_>, raw: &RawTop) -> bool {
-    ["file", "environment"].iter().any(|key| {
-        let texts = raw.layers.iter().filter_map(|at| {
+    for key in ["file", "environment"] {
+        let mut last = None;
+        for at in &raw.layers {
             let values = state.values(at.file, at.scope);
-            let node = values.tree().get(at.node, key)?.value;
-            values.text(node).filter(|_| !values.is_null(node))
-        });
+            if let Some(entry) = values.tree().get(at.node, key)
+                && let Some(text) = values.text(entry.value)
+                && !values.is_null(entry.value)
+            {
+                last = Some(text);
+            }
+        }
+
         // An empty path means the folder.
-        texts.last().is_some_and(|text| *key == "file" || !text.as_str().is_empty())
-    })
+        if last.is_some_and(|text| key == "file" || !text.as_str().is_empty()) {
+            return true;
+        }
+    }
+    false
 }
 
 /// The networks that a project declares at the top level.

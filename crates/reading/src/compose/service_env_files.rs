@@ -198,11 +198,12 @@ pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawServic
 
 /// The host's own env file, if `file` stands for it: by a variable in its name, or as the copy that each host makes.
 fn of_host<'s>(state: &'s Loading<'_, '_>, file: &EnvFile) -> Option<&'s String> {
-    let is_copy = |name: &str| {
-        matches!(path::file_name(name), ".env" | "node.env" | "host.env")
-            && !state.of_host.contains(&path::join(&file.folder, name))
-    };
-    state.of_host.last().filter(|_| file.path.known().is_none_or(is_copy))
+    let own = state.of_host.last()?;
+    let Some(name) = file.path.known() else { return Some(own) };
+
+    let is_copy = matches!(path::file_name(name), ".env" | "node.env" | "host.env")
+        && !state.of_host.contains(&path::join(&file.folder, name));
+    if is_copy { Some(own) } else { None }
 }
 
 /// Reads one env file and applies it on top of the earlier ones.

@@ -54,7 +54,11 @@ impl Values {
 
     /// True for `{{ … }}` without quotes: a mapping in YAML, but meant as a template.
     pub(super) fn is_template(&self, node: NodeId) -> bool {
-        let Some(id) = self.tree().resolve(node).filter(|_| self.file.has_braces) else { return false };
+        if !self.file.has_braces {
+            return false;
+        }
+
+        let Some(id) = self.tree().resolve(node) else { return false };
         self.view == View::Rules
             && self.tree().is_mapping(id)
             && self.tree().is_flow(id)

@@ -304,7 +304,7 @@ impl<'t> Pass<'_, '_, 't> {
         self.written(span).span()
     }
 
-    /// Ansible's syntax, with what a first line such as `#jinja2:lstrip_blocks: True` changes. That line is no part of the template.
+    /// Ansible's syntax, as changed by a header such as `#jinja2:lstrip_blocks: True`. Removes the header from the source.
     pub(super) fn take_syntax(&mut self) -> Option<SyntaxConfig> {
         let mut options: HashMap<&str, &str> = HashMap::default();
         if let Some((line, rest)) = self.source.split_once(b'\n')
@@ -315,6 +315,7 @@ impl<'t> Pass<'_, '_, 't> {
             }
             self.source = rest;
         }
+
         let mut take = |name: &str, usual: &str| options.remove(name).unwrap_or(usual).to_owned();
         let mut syntax = SyntaxConfig::builder();
         syntax.trim_blocks(take("trim_blocks", "True") == "True");
@@ -322,6 +323,11 @@ impl<'t> Pass<'_, '_, 't> {
         syntax.variable_delimiters(take("variable_start_string", "{{"), take("variable_end_string", "}}"));
         syntax.block_delimiters(take("block_start_string", "{%"), take("block_end_string", "%}"));
         syntax.comment_delimiters(take("comment_start_string", "{#"), take("comment_end_string", "#}"));
-        syntax.build().ok().filter(|_| options.is_empty())
+
+        // Any remaining option is unsupported.
+        if !options.is_empty() {
+            return None;
+        }
+        syntax.build().ok()
     }
 }

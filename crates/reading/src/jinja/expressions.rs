@@ -301,7 +301,10 @@ impl<'t> Pass<'_, '_, 't> {
         if let (BinOpKind::In, Value::Map(_)) = (op, right) {
             return Some(Value::Bool(right.get(&left.key()?).is_some(), place));
         }
-        self.evaluator.spend((left.size() + right.size()) / 4).then_some(())?;
+        if !self.evaluator.spend((left.size() + right.size()) / 4) {
+            return None;
+        }
+
         match (op, left, right) {
             (BinOpKind::Concat | BinOpKind::Add, Value::Undefined, _)
             | (BinOpKind::Concat | BinOpKind::Add, _, Value::Undefined) => Some(Value::Undefined),
@@ -323,7 +326,9 @@ impl<'t> Pass<'_, '_, 't> {
             }
             _ => {
                 let size = left.size() + right.size();
-                self.may_call_library(size, growth::of_operator(op, left, right)).then_some(())?;
+                if !self.may_call_library(size, growth::of_operator(op, left, right)) {
+                    return None;
+                }
                 library::operator(op, left, right, place)
                     .or_else(|| stand_in::comparison(op, left, right, place))
             }
@@ -404,7 +409,10 @@ impl<'t> Pass<'_, '_, 't> {
                 other.first().cloned().unwrap_or(Value::Null)
             });
         }
-        self.evaluator.spend(value.size() / 4).then_some(())?;
+        if !self.evaluator.spend(value.size() / 4) {
+            return None;
+        }
+
         match (name, value, arguments.listed.as_slice()) {
             ("keys", Value::Map(_), []) => Some(Value::list(value.entries().map(|(key, _)| key.clone()))),
             ("values", Value::Map(_), []) => {
@@ -424,7 +432,9 @@ impl<'t> Pass<'_, '_, 't> {
             ),
             _ => {
                 let size = value.size() + arguments.size();
-                self.may_call_library(size, growth::of_call(name, value, arguments)).then_some(())?;
+                if !self.may_call_library(size, growth::of_call(name, value, arguments)) {
+                    return None;
+                }
                 library::method(name, value, arguments, place)
             }
         }

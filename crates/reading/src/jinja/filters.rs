@@ -25,11 +25,16 @@ impl<'t> Pass<'_, '_, 't> {
         place: Span,
     ) -> Option<Value> {
         let name = name.strip_prefix("ansible.builtin.").unwrap_or(name);
-        self.evaluator.fits(growth::of_call(name, value, arguments)).then_some(())?;
+        if !self.evaluator.fits(growth::of_call(name, value, arguments)) {
+            return None;
+        }
+
         // `map` calls other filters, which may be `map` again.
-        self.evaluator
-            .enter(if matches!(name, "default" | "d") { 1 } else { 1 + value.size() / 4 })
-            .then_some(())?;
+        let steps = if matches!(name, "default" | "d") { 1 } else { 1 + value.size() / 4 };
+        if !self.evaluator.enter(steps) {
+            return None;
+        }
+
         let result = match name {
             "default" | "d" => default(value, arguments, place),
             "mandatory" => Some(value.clone()),
@@ -60,10 +65,12 @@ impl<'t> Pass<'_, '_, 't> {
         place: Span,
     ) -> Option<Value> {
         let size = value.size() + arguments.size();
-        // It makes a new dictionary for each one that it adds.
+        // `combine` makes a new dictionary for each one that it adds.
         let rounds =
             if name == "combine" { arguments.listed.iter().flat_map(Value::listed).count() } else { 0 };
-        self.evaluator.spend(arguments.size() + size.saturating_mul(rounds) / 4).then_some(())?;
+        if !self.evaluator.spend(arguments.size() + size.saturating_mul(rounds) / 4) {
+            return None;
+        }
 
         let own =
             scalar(name, value, arguments, place).or_else(|| lists::filter(name, value, arguments, place));
@@ -84,7 +91,10 @@ impl<'t> Pass<'_, '_, 't> {
         place: Span,
     ) -> Option<bool> {
         let texts = arguments.listed.iter().chain([value]).map(|one| one.source().len());
-        self.evaluator.spend(texts.sum::<usize>() / 16).then_some(())?;
+        if !self.evaluator.spend(texts.sum::<usize>() / 16) {
+            return None;
+        }
+
         match (name.strip_prefix("ansible.builtin.").unwrap_or(name), arguments.listed.as_slice()) {
             ("defined", _) => value.is_defined(),
             ("undefined", _) => value.is_defined().map(|is_defined| !is_defined),
@@ -114,7 +124,9 @@ impl<'t> Pass<'_, '_, 't> {
             // For Python, `true` is a number, too.
             ("number", _) if matches!(value, Value::Bool(..)) => Some(true),
             (name, _) => {
-                self.may_call_library(value.size() + arguments.size(), 0).then_some(())?;
+                if !self.may_call_library(value.size() + arguments.size(), 0) {
+                    return None;
+                }
                 library::test(name, value, arguments, place)
             }
         }
@@ -134,7 +146,10 @@ impl<'t> Pass<'_, '_, 't> {
         let (items, rest) = (value.items()?, arguments.after(1));
         let mut mapped = Vec::new();
         for item in items.iter() {
-            self.evaluator.spend(1).then_some(())?;
+            if !self.evaluator.spend(1) {
+                return None;
+            }
+
             mapped.push(match (arguments.listed.first(), arguments.named("attribute")) {
                 (Some(filter), _) => {
                     self.filter(filter.as_str()?, item, &rest, place).unwrap_or(Value::Unknown)
@@ -153,20 +168,27 @@ impl<'t> Pass<'_, '_, 't> {
         let (items, rest) = (value.items()?, arguments.after(path.len() + 1));
         let mut kept = Vec::new();
         for item in items.iter() {
-            self.evaluator.spend(1).then_some(())?;
+            if !self.evaluator.spend(1) {
+                return None;
+            }
+
             let subject = path.first().map_or_else(|| item.clone(), |path| self.at_path(item, path, place));
             let passes = match test.first() {
                 Some(test) => self.test(test.as_str()?, &subject, &rest, place)?,
                 None => subject.truth()?,
             };
-            kept.extend((passes == name.starts_with("select")).then(|| item.clone()));
+            if passes == name.starts_with("select") {
+                kept.push(item.clone());
+            }
         }
         Some(Value::list(kept))
     }
 
     /// The regular expression in the first argument. One with options is unknown.
     fn regex(&mut self, arguments: &Arguments<'t>) -> Option<Regex> {
-        (arguments.named.is_empty() && self.evaluator.spend(STEPS_OF_REGEX)).then_some(())?;
+        if !arguments.named.is_empty() || !self.evaluator.spend(STEPS_OF_REGEX) {
+            return None;
+        }
         RegexBuilder::new(arguments.listed.first()?.as_str()?).size_limit(MAX_REGEX_SIZE).build().ok()
     }
 
@@ -180,6 +202,7 @@ impl<'t> Pass<'_, '_, 't> {
         let (regex, text) = (self.regex(arguments)?, value.text(place));
         // In Python, `$` also matches before a last line end.
         let text = text.known().filter(|text| !text.ends_with('\n'))?;
+
         match (name, arguments.listed.get(1..)?) {
             ("regex_search", []) => {
                 Some(regex.find(text).map_or(Value::Null, |found| Value::string(found.as_str(), place)))
@@ -192,14 +215,19 @@ impl<'t> Pass<'_, '_, 't> {
             ("regex_replace", new @ ([] | [_])) => {
                 let new = replacement(new.first().map_or(Some(""), Value::as_str)?)?;
                 // The search for each match may go to the end of the text.
-                self.evaluator.spend(text.len().saturating_mul(text.len()) / 256).then_some(())?;
+                if !self.evaluator.spend(text.len().saturating_mul(text.len()) / 256) {
+                    return None;
+                }
+
                 // Python also replaces an empty match right after another match.
                 let is_different = regex.find_iter(text).any(|found| {
                     !found.is_empty()
                         && regex.find_at(text, found.end()).is_some_and(|next| next.end() == found.end())
                 });
-                (!is_different && self.evaluator.fits(text.len().saturating_mul(new.len()) / 16))
-                    .then(|| Value::string(regex.replace_all(text, new), place))
+                if is_different || !self.evaluator.fits(text.len().saturating_mul(new.len()) / 16) {
+                    return None;
+                }
+                Some(Value::string(regex.replace_all(text, new), place))
             }
             _ => None,
         }
@@ -216,7 +244,9 @@ fn replacement(python: &str) -> Option<String> {
             Some(named) => named.split_once('>')?,
             None => part.split_at(part.bytes().take_while(u8::is_ascii_digit).count()),
         };
-        (!group.is_empty()).then_some(())?;
+        if group.is_empty() {
+            return None;
+        }
         out.extend(["${", group, "}", rest]);
     }
     Some(out)
@@ -229,10 +259,13 @@ fn default(value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Valu
     Some(if stays { value.clone() } else { other() })
 }
 
-/// The filters that make a scalar of a scalar, and keep its place.
+/// The filters that turn a scalar into another scalar and keep its place.
 fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
-    (arguments.is_empty() && !matches!(value, Value::List(_) | Value::Map(_)) || name == "to_json")
-        .then_some(())?;
+    let is_collection = matches!(value, Value::List(_) | Value::Map(_));
+    if (is_collection || !arguments.is_empty()) && name != "to_json" {
+        return None;
+    }
+
     let (own, text) = (value.place().unwrap_or(place), value.text(place));
     Some(match (name, value) {
         ("string", Value::Undefined) => Value::Undefined,
@@ -256,13 +289,18 @@ fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> 
         }
         ("quote", _) if value.place().is_some() => {
             let is_plain = |c: char| c.is_ascii_alphanumeric() || "@%+=:,./-_".contains(c);
-            (!text.as_str().is_empty() && text.as_str().chars().all(is_plain)).then_some(())?;
+            if text.as_str().is_empty() || !text.as_str().chars().all(is_plain) {
+                return None;
+            }
             text.into_owned().into()
         }
         ("basename", Value::Text(_)) => Value::string(text.known()?.rsplit('/').next()?, own),
         ("dirname", Value::Text(_)) => {
             let (folder, _) = text.known()?.rsplit_once('/')?;
-            Value::string(Some(folder).filter(|folder| !folder.is_empty() && !folder.ends_with('/'))?, own)
+            if folder.is_empty() || folder.ends_with('/') {
+                return None;
+            }
+            Value::string(folder, own)
         }
         ("comment", Value::Text(_)) => {
             let lines = text
@@ -271,9 +309,13 @@ fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> 
                 .map(|line| if line.is_empty() { "#\n".to_owned() } else { format!("# {line}\n") });
             Value::string(format!("#\n{}#", String::from_iter(lines)), place)
         }
-        // Holes are not ASCII either.
         ("to_json", _) if arguments.is_empty() => {
-            Some(value.json(place)).filter(|json| json.as_str().is_ascii())?.into()
+            let json = value.json(place);
+            // This also rejects holes, which are not ASCII.
+            if !json.as_str().is_ascii() {
+                return None;
+            }
+            json.into()
         }
         _ => return None,
     })

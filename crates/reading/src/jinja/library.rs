@@ -87,7 +87,9 @@ pub(super) fn operator(op: BinOpKind, left: &Value, right: &Value, place: Span) 
 }
 
 pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
-    FILTERS.contains(&name).then_some(())?;
+    if !FILTERS.contains(&name) {
+        return None;
+    }
     call(value, arguments, place, |state, all| state.apply_filter(name, all).ok())
 }
 

@@ -11,6 +11,7 @@ pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place
     let items = value.items()?;
     let pair = |key: &Value, value: &Value| Value::list([key.clone(), value.clone()]);
     let is_plain = arguments.named.is_empty();
+
     Some(match (name, value, arguments.listed.as_slice()) {
         ("list", ..) => Value::list(items.into_owned()),
         ("length" | "count", ..) => Value::count(items.len(), place),
@@ -20,9 +21,15 @@ pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place
             let separator = arguments.listed.first().map(|separator| separator.text(place));
             let mut joined = Traced::new("", place);
             for (at, item) in items.iter().enumerate() {
-                separator.iter().filter(|_| at > 0).for_each(|separator| joined.push_str(separator.as_str()));
+                if item.is_defined() == Some(false) {
+                    return None;
+                }
+                if at > 0
+                    && let Some(separator) = &separator
+                {
+                    joined.push_str(separator.as_str());
+                }
                 joined.push(&item.text(place), None);
-                (item.is_defined() != Some(false)).then_some(())?;
             }
             joined.into()
         }

@@ -73,7 +73,10 @@ impl<'t> Pass<'_, '_, 't> {
         let header = self.source.as_str().strip_prefix("#jinja2:").and_then(|rest| rest.lines().next());
         let (mut out, syntax) = (Output::new(self.source.span()), self.take_syntax()?);
         let source = self.source.as_str();
-        self.evaluator.may_parse(source, false, &syntax).then_some(())?;
+        if !self.evaluator.may_parse(source, false, &syntax) {
+            return None;
+        }
+
         let Ok(Stmt::Template(parsed)) = machinery::parse(source, "", syntax) else {
             // Other marks, and Ansible's own rules for backslashes in variables, change where a tag ends.
             let has_own_marks = header.is_some_and(|line| line.contains("_string"));
@@ -88,6 +91,7 @@ impl<'t> Pass<'_, '_, 't> {
             return None;
         };
         self.statements(&parsed.children, &mut out)?;
+
         // Ansible puts back the line ends that Jinja has taken from the end.
         let ends = |text: &str| {
             text.bytes().rev().filter(|byte| *byte != b'\r').take_while(|byte| *byte == b'\n').count()
@@ -98,7 +102,10 @@ impl<'t> Pass<'_, '_, 't> {
 
     /// `None` if the rest of the template cannot be followed.
     fn statements(&mut self, all: &[Stmt<'t>], out: &mut Output) -> Option<()> {
-        self.evaluator.enter(1 + all.len()).then_some(())?;
+        if !self.evaluator.enter(1 + all.len()) {
+            return None;
+        }
+
         let result = all.iter().try_for_each(|one| self.statement(one, out));
         self.evaluator.leave();
         result
@@ -115,7 +122,9 @@ impl<'t> Pass<'_, '_, 't> {
                 self.has_raw_strings = self.is_variable;
                 let value = self.printed(&print.expr);
                 self.has_raw_strings = false;
-                self.evaluator.make(value.size()).then_some(())?;
+                if !self.evaluator.make(value.size()) {
+                    return None;
+                }
                 out.print(value, self.tag(&print.expr));
             }
             Stmt::IfCond(choice) => self.choose(choice, out)?,
@@ -144,7 +153,8 @@ impl<'t> Pass<'_, '_, 't> {
             }
             _ => return None,
         }
-        self.evaluator.fits(out.text.size()).then_some(())
+
+        if self.evaluator.fits(out.text.size()) { Some(()) } else { None }
     }
 
     /// The place of the `{{ … }}` around an expression.
@@ -210,12 +220,17 @@ impl<'t> Pass<'_, '_, 't> {
 
     /// The items for which the condition of a loop holds, if that is known.
     fn chosen(&mut self, each: &ForLoop<'t>, items: &[Value]) -> Option<Vec<Value>> {
-        self.evaluator.spend(items.len()).then_some(())?;
+        if !self.evaluator.spend(items.len()) {
+            return None;
+        }
         let Some(condition) = &each.filter_expr else { return Some(items.to_vec()) };
+
         let mut kept = Vec::new();
         for item in items {
             self.begin_round(&each.target, item.clone(), Value::Unknown);
-            kept.extend(self.expression(condition).truth()?.then(|| item.clone()));
+            if self.expression(condition).truth()? {
+                kept.push(item.clone());
+            }
         }
         Some(kept)
     }

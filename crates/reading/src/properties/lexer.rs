@@ -233,12 +233,15 @@ impl<'a> Lexer<'a> {
 
     /// Bytes `from..to` of the line as text, with escapes resolved. `place` is its place if it is empty.
     fn decode(&mut self, from: usize, to: usize, place: usize, part: Part, key: Option<&str>) -> Text {
-        let first = self.offset(from).filter(|_| from < to);
-        let last = to.checked_sub(1).and_then(|i| self.offset(i)).filter(|_| from < to);
-        let place = match (first, last) {
-            (Some(first), Some(last)) => self.span(first, self.character_end(last)),
-            _ => self.span(place, place),
+        let place = if from < to
+            && let Some(first) = self.offset(from)
+            && let Some(last) = self.offset(to - 1)
+        {
+            self.span(first, self.character_end(last))
+        } else {
+            self.span(place, place)
         };
+
         let mut text = Text::at(place);
         let mut i = from;
         while i < to {
@@ -253,6 +256,7 @@ impl<'a> Lexer<'a> {
                 i = self.wide(i, to, at, part, &mut text);
                 continue;
             }
+
             let mut end = at;
             while i < to
                 && self.offset(i) == Some(end)
@@ -318,8 +322,12 @@ impl<'a> Lexer<'a> {
 
     /// The escape whose backslash is at index `i`. Returns the index after it.
     fn escape(&mut self, i: usize, to: usize, part: Part, key: Option<&str>, text: &mut Text) -> usize {
+        if i + 1 >= to {
+            return i + 1;
+        }
+
         let at = self.offset(i).unwrap_or_default();
-        let Some(byte) = self.unit(i + 1).filter(|_| i + 1 < to) else { return i + 1 };
+        let Some(byte) = self.unit(i + 1) else { return i + 1 };
         if byte == b'u' {
             return self.unicode(i, to, key, text);
         }
@@ -327,6 +335,7 @@ impl<'a> Lexer<'a> {
         if byte >= 0x80 {
             return self.wide(i + 1, to, at, part, text);
         }
+
         let character = match byte {
             b't' => '\t',
             b'n' => '\n',
@@ -350,18 +359,21 @@ impl<'a> Lexer<'a> {
             value = value << 4 | u16::try_from(digit).unwrap_or_default();
             next += 1;
         }
+
         let end = self.offset(next - 1).unwrap_or(at) + 1;
         let span = self.span(at, end);
         if next < i + 6 {
             self.end_surrogate(text);
             text.push_hole(span);
-            let rest = self.offset(next).and_then(|o| self.bytes.get(o..o + 3)).filter(|_| next < to);
+            let rest = self.offset(next).and_then(|o| self.bytes.get(o..o + 3));
+            let is_before_hole = next < to && rest == Some(&HOLE_BYTES);
             // An unknown part may contain the missing digits.
-            if !matches!(self.input, Input::Value(_)) || rest != Some(&HOLE_BYTES) {
+            if !matches!(self.input, Input::Value(_)) || !is_before_hole {
                 self.found.problems.push(Problem::BadEscape { span, key: key.map(str::to_owned) });
             }
             return next;
         }
+
         if let (Some((high, first)), 0xdc00..=0xdfff) = (self.high, value) {
             self.high = None;
             let pair = char::decode_utf16([high, value]).next().and_then(Result::ok);
@@ -369,6 +381,7 @@ impl<'a> Lexer<'a> {
             text.push_decoded(character.encode_utf8(&mut [0; 4]), first.cover(span));
             return next;
         }
+
         self.end_surrogate(text);
         if matches!(value, 0xd800..=0xdbff) {
             self.high = Some((value, span));

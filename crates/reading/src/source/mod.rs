@@ -288,8 +288,13 @@ impl File {
     pub fn position(&self, offset: u32) -> (usize, usize) {
         let line = self.line_of(offset);
         let start = self.lines().get(line).copied().unwrap_or(0) as usize;
-        let before = self.bytes().get(start..offset as usize).unwrap_or_default();
-        let before = before.strip_prefix(b"\xef\xbb\xbf").filter(|_| start == 0).unwrap_or(before);
+        let mut before = self.bytes().get(start..offset as usize).unwrap_or_default();
+        if start == 0
+            && let Some(rest) = before.strip_prefix(b"\xef\xbb\xbf")
+        {
+            before = rest;
+        }
+
         let column =
             if self.is_utf8() { before.iter().filter(|b| **b & 0xc0 != 0x80).count() } else { before.len() };
         (line + 1, column + 1)

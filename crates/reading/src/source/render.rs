@@ -154,11 +154,14 @@ impl Sources {
 
     /// The place in a template for a part of a line that has several origins, such as `{{ id }}@{{ host }}:9093`.
     fn across(&self, rendering: &Rendering, span: Span) -> Option<Span> {
+        if span.range().len() <= 1 || self.text(span).contains('\n') {
+            return None;
+        }
+
         let place = |start: u32| {
             let byte = Span { start, end: start + 1, ..span };
             Some(rendering.at(byte)?.through.unwrap_or_else(|| self.origin(byte)))
         };
-        (span.range().len() > 1 && !self.text(span).contains('\n')).then_some(())?;
         Some(place(span.start)?.cover(place(span.end - 1)?))
     }
 

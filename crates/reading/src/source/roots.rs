@@ -73,19 +73,20 @@ impl DiskFiles {
         if self.hides(name) {
             return Err(ReadError::Missing);
         }
+
         let (folder, last) = (path::parent(name), path::file_name(name));
         let mut folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
-        let listed =
-            folders.get(folder).and_then(|f| f.listing.as_ref().map(|all| (f.inside, all.get(last))));
         // Most requested names do not exist, and hardly any is a link, so one lookup is enough.
-        let (inside, kind) = match listed.filter(|_| last != "..") {
-            Some((_, None)) => return Err(ReadError::Missing),
-            Some((inside, Some(kind))) => (Some(inside), kind),
-            None => {
-                let kind = fs::symlink_metadata(local(name)).map_err(|e| read_error(&e))?.file_type();
-                (folders.get(folder).map(|f| f.inside), kind)
-            }
+        let (inside, kind) = if last != ".."
+            && let Some(known) = folders.get(folder)
+            && let Some(listing) = &known.listing
+        {
+            (Some(known.inside), listing.get(last).ok_or(ReadError::Missing)?)
+        } else {
+            let kind = fs::symlink_metadata(local(name)).map_err(|e| read_error(&e))?.file_type();
+            (folders.get(folder).map(|f| f.inside), kind)
         };
+
         if kind.is_symlink() || last == ".." || last.is_empty() {
             let real = fs::canonicalize(local(name)).map_err(|e| read_error(&e))?;
             let kind = fs::metadata(&real).map_err(|e| read_error(&e))?.file_type();
@@ -95,6 +96,7 @@ impl DiskFiles {
                 Err(ReadError::Outside)
             };
         }
+
         let inside = inside.unwrap_or_else(|| {
             let inside = fs::canonicalize(local(folder)).is_ok_and(|real| self.is_inside(&real));
             folders.insert(folder.to_owned(), Folder { inside, listing: None });

@@ -85,6 +85,7 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
             found.push(Problem::NoValue { span, message: "a key must be a string".into() });
             continue;
         };
+
         // Nearly all keys start with a letter that only strings can start with.
         let suspicious = match name.first() {
             Some(b) => matches!(b, b'0'..=b'9' | b'+' | b'-' | b'.' | b'~' | b'<') || b"nNtTfF".contains(b),
@@ -93,6 +94,7 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
         if !suspicious && tree.node(target).properties == 0 {
             continue;
         }
+
         let kind = match tree.plain(target) {
             Some(Plain::Merge) if target == *key => {
                 if merge.is_some() {
@@ -121,6 +123,7 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
         let message = format!("this key is {kind}, not a string; put it in quotes");
         found.push(Problem::NoValue { span, message });
     }
+
     let has_merge = merge.is_some();
     let has_duplicate = if pairs.len() > SMALL {
         let (sorted, repeated) = sort(tree, pairs, &mut found);
@@ -129,13 +132,17 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
     } else {
         find_repeated(tree, pairs, &mut found)
     };
+
     for problem in &mut found {
         if let Problem::NoValue { span, .. } = problem {
             *span = if span.is_empty() { before(source, *span) } else { *span };
         }
     }
     tree.problems.append(&mut found);
-    if let Some(node) = tree.nodes.get_mut(id.0 as usize).filter(|_| has_merge || has_duplicate) {
+
+    if (has_merge || has_duplicate)
+        && let Some(node) = tree.nodes.get_mut(id.0 as usize)
+    {
         node.shape = Shape::Mapping { has_merge, has_duplicate, pairs: run };
     }
 }

@@ -212,7 +212,9 @@ pub(super) fn block(
 ) -> usize {
     let mut i = start + 1;
     let (mut strip, mut keep) = (false, false);
-    while let Some(b @ (b'+' | b'-' | b'0'..=b'9')) = source.get(i).filter(|_| i < end) {
+    while i < end
+        && let Some(b @ (b'+' | b'-' | b'0'..=b'9')) = source.get(i)
+    {
         strip |= *b == b'-';
         keep |= *b == b'+';
         i += 1;
@@ -244,6 +246,7 @@ pub(super) fn block(
         if i >= end || column < indent {
             break;
         }
+
         let from = i;
         i = line_end(source, i, end);
         let leading_blank = is_blank(source.get(from));
@@ -264,6 +267,7 @@ pub(super) fn block(
         pending.push((i, next));
         i = next;
     }
+
     let counted = match content {
         _ if strip => 0,
         _ if keep => pending.len(),

@@ -126,15 +126,19 @@ pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, la
             opened: None,
         };
     }
-    let text = last.and_then(|last| source.get(last..at)).filter(|_| rest.starts_with(':'));
-    if let Some(line) = text.and_then(|text| text.rfind(['\r', '\n']).and_then(|i| text.get(i + 1..))) {
+
+    if matches!(kind, ErrorKind::MappingValueNotAllowed)
+        && rest.starts_with(':')
+        && let Some(last) = last
+        && let Some(text) = source.get(last..at)
+        && let Some((_, line)) = text.rsplit_once(['\r', '\n'])
+    {
         let message = "this line is read as part of the value above: it is indented deeper than the keys \
             above it, or the line above has no `:`";
-        if matches!(kind, ErrorKind::MappingValueNotAllowed) {
-            let start = at - line.trim_start().len();
-            return Fault { range: start..at + 1, message: message.to_owned(), opened };
-        }
+        let start = at - line.trim_start().len();
+        return Fault { range: start..at + 1, message: message.to_owned(), opened };
     }
+
     let at = refined(kind, source, at, from);
     Fault { range: range(kind, source, at), message: message(kind, source, at), opened }
 }
@@ -151,6 +155,7 @@ fn opened(kind: &ErrorKind, source: &str, from: usize, at: usize) -> Option<usiz
         | ErrorKind::InvalidUnicodeEscape => (true, false),
         _ => (false, true),
     };
+
     let mut open: Vec<usize> = Vec::new();
     let bytes = source.as_bytes();
     let mut i = from;
@@ -176,7 +181,8 @@ fn opened(kind: &ErrorKind, source: &str, from: usize, at: usize) -> Option<usiz
         before = bytes.get(i).copied().unwrap_or(b' ');
         i += 1;
     }
-    open.pop().filter(|_| bracket)
+
+    if bracket { open.pop() } else { None }
 }
 
 /// The closing quote or bracket for the one at `i`, before `end`.

@@ -237,9 +237,10 @@ impl<'s, 't> Loader<'s, 't> {
         if self.has_odd && text.contains(DELETE) {
             check::refuse(self.tree, self.source, self.span(run), "there is a control character in a tag");
         }
+
         let behind = self.source.as_bytes().get(run.end as usize);
         let is_odd = |c: &char| c.is_ascii() && !(c.is_ascii_alphanumeric() || TAG_MARKS.contains(*c));
-        let odd = text.chars().find(is_odd).filter(|_| !text.starts_with("!<"));
+        let odd = if text.starts_with("!<") { None } else { text.chars().find(is_odd) };
         // go-yaml only ends a tag at white space.
         let next = behind.filter(|b| !b.is_ascii_whitespace() && b.is_ascii()).map(|b| char::from(*b));
         if let Some(odd) = odd.or(next) {
@@ -247,6 +248,7 @@ impl<'s, 't> Loader<'s, 't> {
                 format!("there is no space between a tag and `{odd}`, so Compose reads both as the tag");
             check::refuse(self.tree, self.source, self.span(run), message);
         }
+
         self.tree.properties.push(Properties { tag: Some(run), anchor: None });
         u32::try_from(self.tree.properties.len()).unwrap_or(0)
     }
@@ -479,10 +481,12 @@ impl<'s, 't> Loader<'s, 't> {
         let name = self.source.get(run.start as usize + 1..run.end as usize).unwrap_or_default();
         let anchored = self.anchors.get(name).map(|a| (a.id, a.size));
         let cyclic = anchored.is_some_and(|(id, _)| self.open.iter().any(|o| o.id == id));
-        let target = anchored.filter(|_| !cyclic).map(|(id, _)| id);
+        let target = if cyclic { None } else { anchored.map(|(id, _)| id) };
+
         let id = self.push(run, Shape::Alias(target), None);
         self.content_end = self.content_end.max(run.end);
         self.pending.push(id);
+
         match anchored {
             None => self.tree.problems.push(Problem::UnknownAlias { alias: id }),
             Some((target, _)) if cyclic => {

@@ -99,18 +99,21 @@ impl LineParser<'_, '_, '_> {
         if first >= end || self.byte(first) == Some(b'#') {
             return Some(());
         }
+
         let column = first - start;
         let text = self.source.get(first..end)?;
         if column == 0 && (text.starts_with("---") || text.starts_with("...")) {
             if std::mem::replace(&mut self.has_start, true) || !self.blocks.is_empty() {
                 self.end_document()?;
             }
-            return (text.trim_ascii_end() == "---").then_some(());
+            return if text.trim_ascii_end() == "---" { Some(()) } else { None };
         }
+
         let is_entry = self.is_mark(first, b'-');
         if self.blocks.is_empty() && column == 0 {
             return if is_entry { self.entry(first, column, true) } else { self.pair(first, column, true) };
         }
+
         self.close(column, is_entry);
         let block = self.blocks.last_mut()?;
         let is_deeper = column > block.column;
@@ -119,6 +122,7 @@ impl LineParser<'_, '_, '_> {
             block.open_key = None;
             return if is_entry { self.entry(first, column, true) } else { self.pair(first, column, true) };
         }
+
         // A deeper line continues a scalar, or is a mistake.
         if is_deeper || is_entry != block.is_list {
             return None;
@@ -186,7 +190,7 @@ impl LineParser<'_, '_, '_> {
     fn open(&mut self, first: usize, column: usize, is_list: bool) -> Option<()> {
         self.loader.start(!is_list, StructureStyle::Block, Stretch::new(first, first), None);
         self.blocks.push(Block { column, is_list, open_key: None });
-        (self.blocks.len() < DEEPEST).then_some(())
+        if self.blocks.len() < DEEPEST { Some(()) } else { None }
     }
 
     #[inline]
@@ -202,7 +206,7 @@ impl LineParser<'_, '_, '_> {
             b'>' => self.block_scalar(first, Style::Folded)?,
             _ => self.flow_node(first, 0)?,
         };
-        self.line_ends(end).then_some(())
+        if self.line_ends(end) { Some(()) } else { None }
     }
 
     /// Reads a block scalar whose text starts on the next line. Returns the place behind its header.

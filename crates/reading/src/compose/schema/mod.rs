@@ -327,6 +327,7 @@ impl Check<'_> {
             return odd
                 .map_or(Ok(()), |n| Err((*n, format!("an entry of `{}` is not a string", self.name()))));
         }
+
         let kind = self.type_of(node)?;
         // Null has no effect over another value, or below one in a service that is extended
         // (`override/merge.go`, `MergeYaml`).
@@ -335,13 +336,15 @@ impl Check<'_> {
             let is_whole = matches!(self.of, "hook")
                 || self.of == "service" && self.path.len() < 2
                 || matches!(self.path.as_slice(), ["healthcheck", "test"]);
-            let may_be = kind == Type::Null && !is_whole && !self.path.contains(&"[]");
-            let whole = self.path.split_last().filter(|_| may_be);
-            whole.is_some_and(|(last, before)| (self.said_elsewhere)(before, last))
+            if kind != Type::Null || is_whole || self.path.contains(&"[]") {
+                return false;
+            }
+            self.path.split_last().is_some_and(|(last, before)| (self.said_elsewhere)(before, last))
         };
         if kind == Type::Unknown || is_nothing() {
             return Ok(());
         }
+
         let choices = schema.node().one_of();
         if choices.is_empty() {
             return self.typed(schema, node, kind);
@@ -466,18 +469,21 @@ impl Check<'_> {
         // list, where it compares hashes first (jsonschema v6 `util.go`, `duplicates`).
         let is_short = values.tree().items(node).len() <= 20;
         let mut numbers: Vec<f64> = Vec::new();
+
         self.path.push("[]");
         for item in values.tree().items(node) {
             if self.path.len() == 2 {
                 self.entry = Some(*item);
             }
-            let inner = schema.items.filter(|_| !self.skip.is_some_and(|s| s.contains(item)));
-            if let Some(inner) = inner {
+            if let Some(inner) = schema.items
+                && !self.skip.is_some_and(|s| s.contains(item))
+            {
                 match self.path.as_slice() {
                     ["pre_start", "[]"] => self.hook(inner, *item)?,
                     _ => self.node(inner, *item)?,
                 }
             }
+
             if let Some(seen) = &mut seen
                 && let Some(text) = values.text(*item).filter(|t| !t.slice().has_hole())
             {
@@ -495,6 +501,7 @@ impl Check<'_> {
                 numbers.extend(number);
             }
         }
+
         self.path.pop();
         if self.path.len() == 1 {
             self.entry = None;
@@ -527,8 +534,8 @@ impl Check<'_> {
     /// True for mappings that become lists of strings when they are merged, so any content is allowed
     /// (`override/merge.go`, `mergeKeyValueSequence`).
     fn is_made_list(&self) -> bool {
-        let whole = self.path.split_last().filter(|_| self.is_joined(&self.path));
-        whole.is_some_and(|(last, before)| (self.said_elsewhere)(before, last))
+        let Some((last, before)) = self.path.split_last() else { return false };
+        self.is_joined(&self.path) && (self.said_elsewhere)(before, last)
     }
 
     /// True for the path of such a mapping.

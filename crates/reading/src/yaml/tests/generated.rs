@@ -170,6 +170,7 @@ fn simple_lines() -> impl Strategy<Value = String> {
         "a: b\u{85}c",
         "a: \u{ffff}",
     ];
+
     let text =
         prop_oneof![8 => prop::sample::select(plain.to_vec()), 1 => prop::sample::select(odd.to_vec())];
     // The text, whether it is a list entry, whether its value is on the next lines, and how many blocks end.
@@ -184,8 +185,9 @@ fn simple_lines() -> impl Strategy<Value = String> {
             } else {
                 open.truncate((open.len() - close.min(open.len() - 1)).max(1));
             }
+
             let (column, is_list) = *open.last().unwrap();
-            let key = text.split_once(':').filter(|_| opens).map(|(key, _)| format!("{key}:"));
+            let key = if opens { text.split_once(':').map(|(key, _)| format!("{key}:")) } else { None };
             is_key = key.is_some();
             out.push_str(&" ".repeat(column));
             out.push_str(if is_list { "- " } else { "" });
