@@ -65,7 +65,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Flink's sinks ask for an hour unless they are told otherwise (`KafkaSinkBuilder` of apache/flink-connector-kafka).
 fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) -> Option<Finding> {
     const HOUR: i64 = 3_600_000;
-    let sink = transactions::in_code(cx, Feature::FlinkSink).filter(|_| limit.value < HOUR)?;
+    if limit.value >= HOUR {
+        return None;
+    }
+
+    let sink = transactions::in_code(cx, Feature::FlinkSink)?;
     if cx.model.is_in_doubt(node, Aspect::Settings, "transaction.timeout") {
         return None;
     }

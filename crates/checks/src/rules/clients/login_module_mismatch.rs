@@ -30,13 +30,13 @@ fn of_client(client: &Client) -> Option<(Span, Finding)> {
     let get = |key: &str| client.settings.get(key);
     let speaks_sasl =
         get("security.protocol")?.value.as_str().trim().to_ascii_uppercase().starts_with("SASL");
+    if !speaks_sasl {
+        return None;
+    }
+
     let mechanism = get("sasl.mechanism")?;
-    judge(
-        &client.name,
-        Some(mechanism),
-        mechanism.value.known().filter(|name| !name.contains("${"))?.trim(),
-        get("sasl.jaas.config").filter(|_| speaks_sasl)?,
-    )
+    let name = mechanism.value.known().filter(|name| !name.contains("${"))?.trim();
+    judge(&client.name, Some(mechanism), name, get("sasl.jaas.config")?)
 }
 
 fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {

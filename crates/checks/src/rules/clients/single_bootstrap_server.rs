@@ -14,12 +14,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_one_list = |a: &Connection<'_>, b: &Connection<'_>| a.caller == b.caller && a.key == b.key;
     for list in cx.connections().chunk_by(is_one_list) {
         let [only] = list else { continue };
+        let Some(answer) = only.answer() else { continue };
         // A tool runs once, and whoever runs it sees the error.
-        let Some(answer) =
-            only.answer().filter(|_| only.tool.is_none() && only.client.is_some_and(keeps_running))
-        else {
+        if only.tool.is_some() || !only.client.is_some_and(keeps_running) {
             continue;
-        };
+        }
+
         if !is_its_alone(cx, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
             continue;
         }

@@ -35,7 +35,11 @@ fn started(cx: &Context<'_>, built: &Built, script: &Script) -> Vec<Started> {
 
 /// The file that is copied to `program`.
 fn source(cx: &Context<'_>, copies: &[Mount], program: &str) -> Option<FileId> {
+    if !program.ends_with(".sh") {
+        return None;
+    }
+
     let copy = copies.iter().find(|copy| path::is_below(program, copy.target.as_str()))?;
     let below = program.strip_prefix(copy.target.as_str().trim_end_matches('/'))?.trim_start_matches('/');
-    cx.sources.find(&path::join(copy.beside()?, below)).filter(|_| program.ends_with(".sh"))
+    cx.sources.find(&path::join(copy.beside()?, below))
 }

@@ -13,9 +13,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let fails =
         |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
     let found = node.formats.iter().filter(fails).find_map(|format| match node.process {
-        Some(_) => Some((format, severity(cx, node).filter(|_| format.is_final)?)),
-        None => (is_in_command(node, format) && !is_run_once(cx, node) || is_before_each_start(cx, format))
-            .then_some((format, Severity::Warning)),
+        Some(_) if format.is_final => Some((format, severity(cx, node)?)),
+        None if is_in_command(node, format) && !is_run_once(cx, node) || is_before_each_start(cx, format) => {
+            Some((format, Severity::Warning))
+        }
+        _ => None,
     });
     let Some((format, severity)) = found else { return };
     let help = match format.cluster_id {

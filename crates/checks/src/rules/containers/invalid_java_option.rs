@@ -222,21 +222,27 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
 fn half_heap(node: &Node) -> Option<Finding> {
     let (name, value) = node.variable("KAFKA_OPTS")?;
     let last = |prefix: &str| jvm::options(value).filter_map(|o| jvm::after(o, prefix)).last();
-    let most = last("-Xmx").filter(|_| last("-Xms").is_none())?;
+    let most = last("-Xmx")?;
+    if last("-Xms").is_some() {
+        return None;
+    }
+
     let is_known =
         node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known().is_some();
     let is_less = Units::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
-    (is_known && is_less).then(|| {
-        let message =
-            format!("Java does not start, because its heap begins with 1 GB but may only have {most}");
-        Finding::at(Code::KL618, most, message)
-            .label("less than the default of -Xms")
-            .help(
-                "Without KAFKA_HEAP_OPTS, Kafka's start script adds -Xmx1G -Xms1G. Move the heap there: KAFKA_HEAP_OPTS with both -Xms and \
-                 -Xmx.",
-            )
-            .key(name.as_str())
-    })
+    if !is_known || !is_less {
+        return None;
+    }
+
+    let message = format!("Java does not start, because its heap begins with 1 GB but may only have {most}");
+    let finding = Finding::at(Code::KL618, most, message)
+        .label("less than the default of -Xms")
+        .help(
+            "Without KAFKA_HEAP_OPTS, Kafka's start script adds -Xmx1G -Xms1G. Move the heap there: KAFKA_HEAP_OPTS with both -Xms and \
+             -Xmx.",
+        )
+        .key(name.as_str());
+    Some(finding)
 }
 
 #[cfg(test)]

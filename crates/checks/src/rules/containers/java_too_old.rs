@@ -10,9 +10,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in
         cx.model.scripts.for_kafka().filter(|script| script.only_names(VersionSet::since((4, 0, 0))))
     {
-        // With several, any of them may run Kafka.
-        let java = script.javas.first().filter(|_| script.javas.iter().all(|(_, java)| *java < NEEDED));
-        let Some(((place, java), (release, _))) = java.zip(script.releases.first()) else { continue };
+        // If the script names several versions of Java, any of them may run Kafka.
+        if script.javas.iter().any(|(_, java)| *java >= NEEDED) {
+            continue;
+        }
+
+        let Some((place, java)) = script.javas.first() else { continue };
+        let Some((release, _)) = script.releases.first() else { continue };
         let finding = Finding::new(Code::KL623, *place, format!("Kafka 4 does not run with Java {java}"))
             .label("too old")
             .related(*release, "this release")

@@ -19,24 +19,42 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
     let programs =
         cx.model.neighbours.iter().filter(|n| n.is_started_by_image && n.program.parser == Parser::Java);
-    out.extend(programs.filter_map(|program| {
-        let variable = format!("{}HEAP_OPTS", program.program.java_options.strip_suffix("OPTS")?);
-        let process = cx.model.process(program.process?)?;
-        if process.actions().mentions("HEAP_OPTS") {
+    for program in programs {
+        out.extend(of_program(cx, program));
+    }
+}
+
+fn of_program(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
+    let variable = format!("{}HEAP_OPTS", program.program.java_options.strip_suffix("OPTS")?);
+    let process = cx.model.process(program.process?)?;
+    if process.actions().mentions("HEAP_OPTS") {
+        return None;
+    }
+    let (limit, most) = limit_of(cx.model, program.process?)?;
+    let get = |name: &str| process.variable(name)?.value.as_ref();
+    let of_debezium = if program.program.name == connect::DEBEZIUM.name { get("HEAP_OPTS") } else { None };
+    let Some(set) = of_debezium.or_else(|| get(&variable)) else {
+        if !connect::is_worker(program.program) {
             return None;
         }
-        let (limit, most) = limit_of(cx.model, program.process?)?;
-        let get = |name: &str| process.variable(name)?.value.as_ref();
-        let of_debezium = get("HEAP_OPTS").filter(|_| program.program.name == connect::DEBEZIUM.name);
-        let Some(set) = of_debezium.or_else(|| get(&variable)) else {
-            return default_of_worker(program, process, (limit, most)).filter(|_| connect::is_worker(program.program));
-        };
-        let heap = heap(set.known()?)?;
-        (most <= heap).then(|| {
-            let usual = format!("Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.", shown(heap.saturating_add(512 * MEBIBYTE)));
-            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))).key(&variable)
-        })
-    }));
+
+        return default_of_worker(program, process, (limit, most));
+    };
+    let heap = heap(set.known()?)?;
+    if most > heap {
+        return None;
+    }
+
+    let usual = format!(
+        "Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.",
+        shown(heap.saturating_add(512 * MEBIBYTE))
+    );
+    let finding = too_large(&program.title(), heap, (limit, most))
+        .related_text(set, "the heap alone")
+        .help(help((limit, most), usual))
+        .fix_if(in_mebibytes((limit, most)))
+        .key(&variable);
+    Some(finding)
 }
 
 /// `connect-distributed.sh` allows 2 GiB, but begins with 256 MiB. A worker in Confluent's image is reported to be killed at 1 GiB
@@ -164,17 +182,21 @@ pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
 
 /// The `usual` help, unless the limit is in Kubernetes's thousandths of a byte.
 fn help((limit, most): (&Text, u64), usual: String) -> String {
-    match limit.as_str().strip_suffix('m').filter(|_| most < 1024) {
-        Some(number) => format!(
+    match limit.as_str().strip_suffix('m') {
+        Some(number) if most < 1024 => format!(
             "Kubernetes reads m as a thousandth of a byte, so the container cannot start. Write {number}Mi."
         ),
-        None => usual,
+        _ => usual,
     }
 }
 
 /// The fix for such a limit.
 fn in_mebibytes((limit, most): (&Text, u64)) -> Option<Fix> {
-    let number = limit.as_str().strip_suffix('m').filter(|_| most < 1024)?;
+    if most >= 1024 {
+        return None;
+    }
+
+    let number = limit.as_str().strip_suffix('m')?;
     Fix::replace(limit.slice(), format!("{number}Mi"))
 }
 

@@ -60,10 +60,11 @@ fn has_none(process: &Process, node: &Node) -> bool {
 
 /// Unlike Confluent's image of Connect, that of Schema Registry has no health check (schema-registry-images `Dockerfile.ubi8`).
 fn is_registry(process: &Process) -> bool {
-    let image = process
-        .image
-        .as_ref()
-        .filter(|_| process.build.is_none())
-        .map(|image| Reference::parse(image.as_str()));
-    image.is_some_and(|image| (image.space, image.name) == ("confluentinc", "cp-schema-registry"))
+    if process.build.is_some() {
+        return false;
+    }
+
+    let Some(image) = &process.image else { return false };
+    let image = Reference::parse(image.as_str());
+    (image.space, image.name) == ("confluentinc", "cp-schema-registry")
 }

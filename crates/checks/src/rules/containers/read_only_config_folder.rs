@@ -10,11 +10,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let image = image_facts(node);
     let Some(WrittenFolders { config: folder, logs }) = image.written_folders else { return };
-    if image.file_replaces_variables && node.entry.as_ref().is_some_and(|entry| entry.file.is_some()) {
+    let Some(entry) = &node.entry else { return };
+    if image.file_replaces_variables && entry.file.is_some() {
         return;
     }
 
-    let Some(process) = cx.process_of(node).filter(|_| node.entry.is_some()) else { return };
+    let Some(process) = cx.process_of(node) else { return };
     let volume = volume_at(cx.model, node, folder);
     if let Some(volume) = volume.filter(|volume| volume.is_read_only && volume.path() == folder) {
         let how = cx.wording(node.process).single_file;

@@ -48,11 +48,11 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             .chain(process.health_script())
             .filter(|script| runs_tool(script))
             .peekable();
-        let Some(image) =
-            process.image.as_ref().filter(|_| process.build.is_none() && scripts.peek().is_some())
-        else {
+        let Some(image) = process.image.as_ref() else { continue };
+        if process.build.is_some() || scripts.peek().is_none() {
             continue;
-        };
+        }
+
         let image::Recognised { image, facts } =
             image::Recognised::of(image, &cx.settings_of_process(process).images);
         if !facts.is_kafka() || image.early || image.versions.is_empty() {
@@ -105,10 +105,9 @@ fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
         if tool == "kafka-run-class" {
             return rest.iter().find_map(|word| moved(&word.text, versions));
         }
-        let mut words = rest
-            .iter()
-            .filter(|_| TOOLS.contains(&tool) || matches!(tool, "kafka-acls" | "kafka-console-consumer"));
-        if let Some(found) = words.find_map(|word| misspelt(tool, &word.text)) {
+
+        let is_known = TOOLS.contains(&tool) || matches!(tool, "kafka-acls" | "kafka-console-consumer");
+        if is_known && let Some(found) = rest.iter().find_map(|word| misspelt(tool, &word.text)) {
             return Some(found);
         }
         REMOVED.iter().find_map(|(tools, option, since, instead)| {
@@ -166,12 +165,14 @@ fn is_option(word: &Text, option: &str) -> bool {
 }
 
 fn finding(tool: &str, word: Slice<'_>, option: &str, (major, minor, _): Parts, instead: &str) -> Finding {
+    // There is no fix if the value must change too: the address of ZooKeeper is not that of a broker.
+    let fix = if instead.contains(' ') { None } else { Fix::replace(word.range(0..option.len()), instead) };
+
     Finding::at(Code::KL622, word, format!("{tool} has no option {option}"))
         .label(format!("removed in Kafka {major}.{minor}"))
         .help(format!(
             "The tool stops with \"{} is not a recognized option\". Write {instead}.",
             option.trim_start_matches('-')
         ))
-        // The address of ZooKeeper is not that of a broker.
-        .fix_if(Fix::replace(word.range(0..option.len()), instead).filter(|_| !instead.contains(' ')))
+        .fix_if(fix)
 }

@@ -98,7 +98,11 @@ impl<'m> Started<'m> {
             .copied()
             .collect();
         let (total, started) = (voters.len(), voters.len().saturating_sub(off.len()));
-        let (_, process) = off.first().filter(|_| started * 2 <= total)?;
+        if started * 2 > total {
+            return None;
+        }
+
+        let (_, process) = off.first()?;
         let profile = process.workload().profiles.first()?;
         let names: Vec<&str> = off.iter().map(|(node, _)| node.name.as_str()).collect();
         let message = format!(
@@ -152,7 +156,11 @@ impl<'m> Started<'m> {
             let host = name.known().filter(|name| *name != process.name.as_str())?;
             let is_hostname = process.instance.hostname().is_some_and(|own| own.as_str() == host);
             let is_alias = process.instance.aliases().any(|a| a.as_str() == host);
-            let (_, advertised) = node.advertised().filter(|_| !is_hostname && !is_alias)?;
+            if is_hostname || is_alias {
+                return None;
+            }
+
+            let (_, advertised) = node.advertised()?;
             let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
             let message = format!("nobody finds {node} under the name {host} in a stack of Docker Swarm");
             let finding = Finding::at(Code::KL638, listener.host, message)

@@ -23,13 +23,21 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let Some(node) = node_of(cx, container) else { continue };
             let found = match call.docker_verb().or(is_kubectl(call).then_some("exec")) {
                 Some("run") => in_new_container(node, command),
-                Some("exec") => not_found(node, command)
-                    .filter(|_| {
-                        is_kubectl(call) == cx.model.is_pod(node) && !may_find && !has_any_image(cx, node)
-                    })
-                    .or_else(|| no_listener(node, command))
-                    .or_else(|| port_again(node, &script.actions, call, command))
-                    .or_else(|| sent_to_host(cx, node, command)),
+                Some("exec") => {
+                    let missing = if let Some(finding) = not_found(node, command)
+                        && is_kubectl(call) == cx.model.is_pod(node)
+                        && !may_find
+                        && !has_any_image(cx, node)
+                    {
+                        Some(finding)
+                    } else {
+                        None
+                    };
+                    missing
+                        .or_else(|| no_listener(node, command))
+                        .or_else(|| port_again(node, &script.actions, call, command))
+                        .or_else(|| sent_to_host(cx, node, command))
+                }
                 _ => None,
             };
             out.extend(found.map(|finding| cx.about(node, finding)));
@@ -43,19 +51,21 @@ pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
     for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
         let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
         let (place, file) = (tool.call.span, tool.call.span.file);
-        let Some(script) = cx.model.scripts.get(file).filter(|_| cx.sources.name(file).ends_with(".sh"))
-        else {
+        let Some(script) = cx.model.scripts.get(file) else { continue };
+        if !cx.sources.name(file).ends_with(".sh") {
             continue;
-        };
+        }
+
         // A script that calls into containers runs outside of them.
         let is_inside = || script.actions.commands.iter().all(|command| command.hosts.is_empty());
         let is_kafkas = || {
             script.actions.commands.iter().any(|command| command.span == place && command.mentions("kafka-"))
         };
-        let taken = taken(node, |name| !may_clear(cx, node, &script.actions, name));
-        let Some(taken) = taken.filter(|_| !told.contains(&file) && is_inside() && is_kafkas()) else {
+        let Some(taken) = taken(node, |name| !may_clear(cx, node, &script.actions, name)) else { continue };
+        if told.contains(&file) || !is_inside() || !is_kafkas() {
             continue;
-        };
+        }
+
         told.insert(file);
         let finding = inherits(node, tool.call.span, &taken, "env");
         out.push(finding.node(node));
@@ -110,7 +120,12 @@ fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
         })
     };
     let mut found = cx.nodes_near(file).filter(is_it);
-    found.next().filter(|_| found.next().is_none()).filter(|node| node.stack == Stack::Container)
+    let node = found.next()?;
+    if found.next().is_some() || node.stack != Stack::Container {
+        return None;
+    }
+
+    Some(node)
 }
 
 /// `kafka-0` or `statefulset/kafka`.
@@ -123,10 +138,12 @@ fn is_pod_of(pod: &str, workload: &str) -> bool {
 /// The image has the tool under another name, or not in its PATH.
 fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
-    node.entry
-        .as_ref()
-        .filter(|entry| entry.pristine && entry.complete && node.variable("PATH").is_none())?;
-    let word = &command.words.first().filter(|_| !command.is_conditional)?.text;
+    let entry = node.entry.as_ref()?;
+    if !entry.pristine || !entry.complete || node.variable("PATH").is_some() || command.is_conditional {
+        return None;
+    }
+
+    let word = &command.words.first()?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
     let Misnamed { label, help, right } = misnamed(image_facts(node), tool(command)?, program)?;
@@ -140,8 +157,12 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
 
 fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
     let mut all = asked(command)?;
-    let one = all.pop().filter(|_| all.is_empty())?;
-    address::is_loopback(one.host).then_some(one)
+    let one = all.pop()?;
+    if !all.is_empty() || !address::is_loopback(one.host) {
+        return None;
+    }
+
+    Some(one)
 }
 
 fn in_new_container(node: &Node, command: &Command) -> Option<Finding> {
@@ -170,7 +191,11 @@ fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
 }
 
 fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Finding> {
-    let asked = own(command).filter(|_| cx.model.alone_in_stack(node))?;
+    let asked = own(command)?;
+    if !cx.model.alone_in_stack(node) {
+        return None;
+    }
+
     let advertised = only_on_host(cx, node, command, &asked)?;
     let message = format!(
         "a tool in {node} connects to {}:{} and is sent to port {}, which only the host has",

@@ -69,7 +69,11 @@ fn install(node: &Node) -> Option<Finding> {
 }
 
 fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
-    let image = process.image.as_ref().filter(|_| process.has_command())?;
+    let image = process.image.as_ref()?;
+    if !process.has_command() {
+        return None;
+    }
+
     let facts = image::identify(image, &cx.settings_of_process(process).images);
     if !facts.is_kafka() || process.variable("PATH").is_some() {
         return None;

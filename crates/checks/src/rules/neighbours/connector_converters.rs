@@ -6,14 +6,15 @@
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // A ConfigMap or a script may have it.
-    let lacking = cx.model.neighbours.iter().filter_map(|n| {
-        n.code
-            .without_registry
-            .as_ref()
-            .filter(|_| !cx.model.is_in_doubt(n, Aspect::Settings, "schema.registry.url"))
-    });
-    out.extend(lacking.map(of_spring));
+    for neighbour in &cx.model.neighbours {
+        // A ConfigMap or a script may set the URL.
+        if let Some(lacking) = &neighbour.code.without_registry
+            && !cx.model.is_in_doubt(neighbour, Aspect::Settings, "schema.registry.url")
+        {
+            out.push(of_spring(lacking));
+        }
+    }
+
     for connector in &cx.model.connectors {
         out.extend(without_schema(cx, connector));
         out.extend(
@@ -64,8 +65,17 @@ fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     if class.is_some_and(|class| !class.as_str().trim().ends_with("JsonConverter")) {
         return None;
     }
-    let switch = settings.get(KEY).or_else(|| of_worker(KEY).filter(|_| settings.lacks("value.converter")));
-    let place = switch.filter(|value| value.known().is_some_and(|value| value.trim() == "false"))?.span();
+
+    let switch = match settings.get(KEY) {
+        Some(own) => own,
+        None if settings.lacks("value.converter") => of_worker(KEY)?,
+        None => return None,
+    };
+    if switch.known()?.trim() != "false" {
+        return None;
+    }
+
+    let place = switch.span();
     Some(
         Finding::new(Code::KL872, place, "the JDBC sink needs records with a schema, but this turns schemas off")
             .label("no schema")

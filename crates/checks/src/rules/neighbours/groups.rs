@@ -58,6 +58,7 @@ pub(crate) fn value<'n>(
 ) -> Option<&'n str> {
     match neighbour.get(key) {
         Some(setting) => setting.value.known().map(str::trim),
-        None => default.filter(|_| neighbour.is_complete),
+        None if neighbour.is_complete => default,
+        None => None,
     }
 }

@@ -44,15 +44,19 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Findin
         return Vec::new();
     }
     let login = own.set_for_login(link.base, &neighbour.settings);
-    // A mechanism alone is no login.
+    // A mechanism alone is not a login.
     let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism.0));
     let mut out = Vec::new();
-    if let Some(first) = login.first().filter(|_| has_user && is_unset(own.switch)) {
+    if let Some(first) = login.first()
+        && has_user
+        && is_unset(own.switch)
+    {
         out.push(without(neighbour, link, first, own.switch, "does not log in"));
     }
-    // Without a switch, the user decides. KL862 reports a misspelt one.
-    if let Some(password) =
-        neighbour.get(&format!("{}{}", link.base, own.password)).filter(|_| own.switch.is_empty())
+
+    // A program without a switch logs in if a user is set. KL862 reports a misspelt key for the user.
+    if own.switch.is_empty()
+        && let Some(password) = neighbour.get(&format!("{}{}", link.base, own.password))
         && neighbour.get(&format!("{}{}", link.base, own.user)).is_none()
         && lookalike(neighbour, link, own.user).is_none()
     {
@@ -65,7 +69,9 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Findin
         out.push(finding);
     }
     let tls = own.set_for_tls(link.base, &neighbour.settings);
-    if let Some(first) = tls.first().filter(|_| is_unset(own.tls_switch)) {
+    if let Some(first) = tls.first()
+        && is_unset(own.tls_switch)
+    {
         out.push(without(neighbour, link, first, own.tls_switch, "does not encrypt its connections"));
     }
     out
@@ -122,7 +128,11 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding>
             && ["ssl.trust-store-location", "ssl.key-store-location"].iter().any(|end| s.key().ends_with(end))
             && s.value.known().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
     };
-    let store = neighbour.settings.iter().find(is_store).filter(|_| !neighbour.names_protocol())?;
+    let store = neighbour.settings.iter().find(is_store)?;
+    if neighbour.names_protocol() {
+        return None;
+    }
+
     let has_login = neighbour.settings.iter().any(|s| s.key().contains(".sasl."));
     if has_login || may_get_elsewhere(cx, neighbour, "security.protocol") {
         return None;
@@ -194,15 +204,21 @@ fn without_login(
 
 /// A worker with a whole login, and half of one for its producers or consumers. Each connector may bring the rest.
 fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Finding> {
-    worker.credentials_of(main).user.known().filter(|_| connect::is_worker(worker.program))?;
+    if !connect::is_worker(worker.program) || worker.credentials_of(main).user.known().is_none() {
+        return None;
+    }
+
     let found = worker.links().filter(|link| link.connection.who.is_some()).find_map(|link| {
         let Login::Kafka(prefixes) = link.connection.login else { return None };
         without_protocol(worker, &link, prefixes).or_else(|| without_login(cx, worker, &link, prefixes))
-    });
-    found.filter(|_| {
-        worker.get("connector.client.config.override.policy").is_none()
-            && !is_overridden(cx, worker, ".override.s")
-    })
+    })?;
+    if worker.get("connector.client.config.override.policy").is_some()
+        || is_overridden(cx, worker, ".override.s")
+    {
+        return None;
+    }
+
+    Some(found)
 }
 
 /// Does a connector that the worker may run have a key with this part?
@@ -214,8 +230,11 @@ fn is_overridden(cx: &WholeRun<'_>, worker: &Neighbour, part: &str) -> bool {
 /// A worker has a login for its producers or its consumers, and runs a connector that needs the other one.
 fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Finding> {
     let Used::Set(protocol) = worker.credentials_of(main).protocol else { return None };
-    let is_secured = connect::is_worker(worker.program) && !protocol.value.eq_ignore_ascii_case("PLAINTEXT");
-    let process = worker.process.filter(|_| is_secured)?;
+    if !connect::is_worker(worker.program) || protocol.value.eq_ignore_ascii_case("PLAINTEXT") {
+        return None;
+    }
+
+    let process = worker.process?;
     let mut connectors = cx.model.connectors.iter().filter(|c| c.worker == Some(process));
     let lacks = |kind: &str, connector: &Connector| {
         let is_its = |key: &str| {
@@ -228,11 +247,13 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
     let (kind, connector) = connectors.find_map(|connector| {
         let writes =
             connector.is_source() || connector.settings.get("errors.deadletterqueue.topic.name").is_some();
-        let kinds = [("consumer", connector.is_sink()), ("producer", writes)];
-        kinds
-            .into_iter()
-            .find(|(kind, is_used)| *is_used && lacks(kind, connector))
-            .map(|(kind, _)| (kind, connector))
+        if connector.is_sink() && lacks("consumer", connector) {
+            Some(("consumer", connector))
+        } else if writes && lacks("producer", connector) {
+            Some(("producer", connector))
+        } else {
+            None
+        }
     })?;
     let name = worker.program.variable(&format!("{kind}.security.protocol"));
     let message = format!(

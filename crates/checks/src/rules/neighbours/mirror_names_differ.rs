@@ -93,7 +93,11 @@ fn is_same(a: &Link<'_>, b: &Link<'_>, is_near: bool) -> bool {
                 .known()
                 .filter(|host| !placeholder::is_in(host) && !host.ends_with(".confluent.cloud"))?;
             let is_unique = !address::is_loopback(host) && (is_near || host.contains(['.', ':']));
-            Some(format!("{}:{}", host.to_lowercase(), address.port().filter(|_| is_unique)?))
+            if !is_unique {
+                return None;
+            }
+
+            Some(format!("{}:{}", host.to_lowercase(), address.port()?))
         });
         entries.collect()
     };

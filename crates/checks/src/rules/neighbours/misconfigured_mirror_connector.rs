@@ -23,16 +23,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         (folder, alias("source.cluster.alias"), alias("target.cluster.alias"))
     };
     let mut workers = cx.model.neighbours.iter().filter(|n| connect::is_worker(n.program));
-    let only_worker = workers.next().filter(|_| workers.next().is_none());
+    let only_worker = match (workers.next(), workers.next()) {
+        (Some(worker), None) => Some(worker),
+        _ => None,
+    };
     let has_other_worker = LazyCell::new(|| has_other_worker(cx));
     let mut sources: HashMap<_, Vec<&Connector>> = HashMap::default();
     for source in of_class("MirrorSourceConnector") {
         sources.entry(flow(source)).or_default().push(source);
-        let worker = source
-            .worker
-            .and_then(|at| cx.model.neighbour_of(at))
-            .or(only_worker)
-            .filter(|_| !*has_other_worker);
+        let mut worker = source.worker.and_then(|at| cx.model.neighbour_of(at)).or(only_worker);
+        if worker.is_some() && *has_other_worker {
+            worker = None;
+        }
         out.extend(worker.and_then(|worker| on_source_side(source, worker)));
         out.extend(converters(source, worker));
     }
@@ -55,8 +57,11 @@ fn has_other_worker(cx: &WholeRun<'_>) -> bool {
 /// A source connector writes to the cluster of its worker.
 fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> {
     const OVERRIDE: &str = "producer.override.bootstrap.servers";
-    let own =
-        worker.get("bootstrap.servers").filter(|_| worker.get("producer.bootstrap.servers").is_none())?;
+    let own = worker.get("bootstrap.servers")?;
+    if worker.get("producer.bootstrap.servers").is_some() {
+        return None;
+    }
+
     let is_own = |servers: &Text| {
         list::filled(servers.slice())
             .any(|one| list::filled(own.value.slice()).any(|own| own.as_str() == one.as_str()))
@@ -64,19 +69,29 @@ fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> 
     let side = |key: &str| connector.settings.get(key).filter(|servers| servers.known().is_some());
     let (source, target) =
         (side("source.cluster.bootstrap.servers")?, side("target.cluster.bootstrap.servers")?);
-    (is_own(source) && !is_own(target) && connector.settings.lacks(OVERRIDE)).then(|| {
-        Finding::at(Code::KL880, target.slice(), "this mirror writes its copies back to the source cluster")
-            .label("gets no records")
-            .related_value(own.place(), "the worker writes here, which is the source")
-            .help("A source connector writes to the cluster of its worker. Run it on a worker of the target cluster.")
-            .key(OVERRIDE)
-    })
+    if !is_own(source) || is_own(target) || !connector.settings.lacks(OVERRIDE) {
+        return None;
+    }
+
+    let finding = Finding::at(
+        Code::KL880,
+        target.slice(),
+        "this mirror writes its copies back to the source cluster",
+    )
+    .label("gets no records")
+    .related_value(own.place(), "the worker writes here, which is the source")
+    .help("A source connector writes to the cluster of its worker. Run it on a worker of the target cluster.")
+    .key(OVERRIDE);
+    Some(finding)
 }
 
 /// Keys, values and headers arrive as bytes. These converters turn them into text.
 fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Finding> {
     // A transformation may make something else of the bytes.
-    connector.settings.lacks("transforms").then_some(())?;
+    if !connector.settings.lacks("transforms") {
+        return None;
+    }
+
     let changes = |key: &&str| {
         let own = connector.settings.get(key);
         match own.or_else(|| Some(&worker?.get(key)?.value)) {

@@ -25,7 +25,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_worker(worker: &Neighbour, kind: Scope, key: &str) -> Option<Finding> {
     let right = format!("{}.{key}", kind.name());
-    let setting = worker.get(key).filter(|_| worker.get(&right).is_none() && !worker.has_other_files)?;
+    let setting = worker.get(key)?;
+    if worker.get(&right).is_some() || worker.has_other_files {
+        return None;
+    }
+
     let (name, right) = (setting.name.as_str(), worker.written_like(setting, &right));
     let message = format!("{name} does not reach the connectors of {}", worker.title());
     let finding = Finding::at(Code::KL876, setting.name.slice(), message)

@@ -17,12 +17,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.extend(old_protocol(client).filter(|finding| told.insert(finding.primary.span)));
         }
         for used in &client.application.libraries {
-            if is_kafka_4 {
-                // An application is a client both as its container and as its file.
-                out.extend(
-                    too_old(client, used)
-                        .filter(|_| client.process.is_some() || !client.application.is_built),
-                );
+            // An application is a client both as its container and as its file.
+            if is_kafka_4 && (client.process.is_some() || !client.application.is_built) {
+                out.extend(too_old(client, used));
             }
             if is_4_0_0 {
                 out.extend(without_groups(client, used));
@@ -39,7 +36,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                         "spring.kafka.properties.bootstrap.servers",
                     )
             };
-            out.extend(not_read(client, used).filter(|_| client.application.is_built || !is_used()));
+            if let Some(finding) = not_read(client, used)
+                && (client.application.is_built || !is_used())
+            {
+                out.push(finding);
+            }
         }
     }
 }
@@ -130,25 +131,30 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let is_new = used.facts.name == SPRING_BOOT
         && used.is_exact
         && is_since(&numbers(used.text.as_str()), &[3, 1]) == Some(true);
+    if !is_new {
+        return None;
+    }
+
     let (key, (ignored, right)) = client
         .bootstrap
         .iter()
-        .filter(|_| is_new)
         .find_map(|(key, _)| Some((key, IGNORED.iter().find(|(name, _)| key.as_str() == *name)?)))?;
     // Outside a container, the default may be right.
     let is_default = client.bootstrap.iter().any(|(_, value)| {
         ["localhost:9092", "127.0.0.1:9092", "${"].iter().any(|part| value.as_str().contains(part))
     });
-    let only = client.bootstrap.len() == 1 && (client.application.is_built || !is_default);
-    only.then(|| {
-        let message = format!(
-            "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
-            client.name, used.text
-        );
-        Finding::at(Code::KL801, key.slice(), message)
-            .label("has no effect from Spring Boot 3.1 on")
-            .related_text(&used.text, "the release")
-            .help(format!("The program keeps trying to connect to that default. Use {right} instead."))
-            .key(*ignored)
-    })
+    if client.bootstrap.len() != 1 || is_default && !client.application.is_built {
+        return None;
+    }
+
+    let message = format!(
+        "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
+        client.name, used.text
+    );
+    let finding = Finding::at(Code::KL801, key.slice(), message)
+        .label("has no effect from Spring Boot 3.1 on")
+        .related_text(&used.text, "the release")
+        .help(format!("The program keeps trying to connect to that default. Use {right} instead."))
+        .key(*ignored);
+    Some(finding)
 }

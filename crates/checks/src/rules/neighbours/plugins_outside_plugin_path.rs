@@ -38,6 +38,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             Some((place, folder, "Install it"))
         };
         let Some((place, target, put)) = mounted.or_else(installed) else { continue };
+
+        let setting = if is_set { neighbour.get("plugin.path") } else { None };
         let variable = neighbour.program.variable("plugin.path");
         let message = format!("{} does not look for connectors in {target}", neighbour.title());
         let finding = Finding::new(Code::KL821, place, message)
@@ -47,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                  below one of these, or add {target} to {variable}."
             ))
             .key(variable.as_str())
-            .related_if(neighbour.get("plugin.path").filter(|_| is_set), "the folders with connectors");
+            .related_if(setting, "the folders with connectors");
         out.push(finding);
     }
 }

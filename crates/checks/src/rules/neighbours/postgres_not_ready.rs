@@ -17,9 +17,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .is_none_or(|mode| !mode.as_str().eq_ignore_ascii_case("initial_only"));
         if is_streaming {
             out.extend(without_plugin(connector, image));
-            out.extend(
-                without_level(cx, connector, database, image).filter(|_| seen.insert(database.name.span())),
-            );
+            if let Some(finding) = without_level(cx, connector, database, image)
+                && seen.insert(database.name.span())
+            {
+                out.push(finding);
+            }
         }
     }
 }
@@ -29,11 +31,14 @@ fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m
     if connector.class.as_str() != "io.debezium.connector.postgresql.PostgresConnector" {
         return None;
     }
-    let database = cx
-        .model
-        .process(cx.model.process_at(connector.worker?.deployment, asked(connector)?.host.known()?)?)?;
-    let image =
-        database.image.as_ref().filter(|_| database.build.is_none() && database.entrypoint.is_none())?;
+
+    let at = cx.model.process_at(connector.worker?.deployment, asked(connector)?.host.known()?)?;
+    let database = cx.model.process(at)?;
+    if database.build.is_some() || database.entrypoint.is_some() {
+        return None;
+    }
+
+    let image = database.image.as_ref()?;
     let reference = Reference::parse(image.as_str());
     let is_official = reference.name == "postgres" && matches!(reference.space, "" | "library" | "docker.io");
     is_official.then_some((database, image))

@@ -59,18 +59,15 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Fi
         (None, Some(image)) => Finding::at(Code::KL811, image.slice(), message).label("needs ZooKeeper"),
         (None, None) => Finding::new(Code::KL811, neighbour.anchor, message).label("needs ZooKeeper"),
     };
-    // What the table says about containers and variables does not fit a file.
-    let servers = neighbour
-        .program
-        .connections
-        .first()
-        .filter(|_| neighbour.process.is_none() && neighbour.program.parser == Parser::Java);
-    let help = match servers {
-        Some(connection) => format!(
+
+    // The table's advice is about containers and variables, so it does not fit a file.
+    let is_file = neighbour.process.is_none() && neighbour.program.parser == Parser::Java;
+    let help = match neighbour.program.connections.first() {
+        Some(connection) if is_file => format!(
             "A KRaft cluster has no ZooKeeper. Remove it, and set {} to the brokers' address.",
             connection.servers
         ),
-        None => format!("{} {}", need.effect, need.instead),
+        _ => format!("{} {}", need.effect, need.instead),
     };
     let is_certain = counts == Some(true)
         && (need.key.is_none() || neighbour.is_started_by_image || neighbour.program.takes_options);

@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-/// What it sends, if that is a connector.
+/// The body of the request, if it is a connector.
 fn body(
     sender: Option<&Process>,
     request: &Request,
@@ -36,7 +36,8 @@ fn body(
         |name| mounts.clone().find(|m| path::file_name(m.target.as_str()) == path::file_name(name))?.beside();
     match request.body.as_str().strip_prefix('@').map(|name| on_host(name).unwrap_or(name)) {
         // A script may have made another file of the same name.
-        Some(name) => *files.get(path::file_name(name)).filter(|_| !name.starts_with("/tmp/"))?,
+        Some(name) if name.starts_with("/tmp/") => None,
+        Some(name) => *files.get(path::file_name(name))?,
         None => request.envelope,
     }
 }

@@ -96,7 +96,10 @@ impl Client<'_> {
 
     /// A key as the user has to write it, beside `other`.
     fn written(&self, other: &Entry<'_>, key: &str) -> String {
-        let prefix = other.key.strip_suffix(USER).filter(|_| self.prefix.is_empty()).unwrap_or(self.prefix);
+        let prefix = match other.key.strip_suffix(USER) {
+            Some(prefix) if self.prefix.is_empty() => prefix,
+            _ => self.prefix,
+        };
         let key = format!("{prefix}{key}");
         let setting = self.program.and_then(|program| Some((program, program.settings.get(other.key)?)));
         setting.map_or_else(|| key.clone(), |(program, setting)| program.written_like(setting, &key))
@@ -104,10 +107,13 @@ impl Client<'_> {
 
     /// It has a user and a password, but looks for them in the URL.
     fn unused(&self) -> Option<Finding> {
-        let user = self.get(USER).filter(|_| !self.has(".credentials.source"))?;
-        if self.get(URL).is_some_and(|url| url.value.as_str().contains('@')) {
+        let user = self.get(USER)?;
+        if self.has(".credentials.source")
+            || self.get(URL).is_some_and(|url| url.value.as_str().contains('@'))
+        {
             return None;
         }
+
         let source = self.written(user, SOURCE);
         let message = format!("{} does not send its login to Schema Registry", self.who);
         let finding = Finding::at(Code::KL863, user.name.slice(), message)
@@ -119,8 +125,11 @@ impl Client<'_> {
     }
 
     fn without_user(&self) -> Option<Finding> {
-        let is_told = |source: &&Entry<'_>| source.value.known().is_some_and(|v| v.trim() == "USER_INFO");
-        let source = self.get(SOURCE).filter(is_told).filter(|_| !self.has(USER))?;
+        let source = self.get(SOURCE)?;
+        if source.value.known()?.trim() != "USER_INFO" || self.has(USER) {
+            return None;
+        }
+
         let user = self.written(source, USER);
         let message = format!("{} cannot log in to Schema Registry, because {user} is not set", self.who);
         let finding = Finding::at(Code::KL863, source.value.slice(), message)
@@ -131,7 +140,11 @@ impl Client<'_> {
 
     /// It has no login at all, and the registry demands one.
     fn anonymous(&self, cx: &WholeRun<'_>) -> Option<Finding> {
-        let url = self.get(URL).filter(|_| !self.has(".auth.") && !self.has("header."))?;
+        let url = self.get(URL)?;
+        if self.has(".auth.") || self.has("header.") {
+            return None;
+        }
+
         let (_, address) = url.value.known().filter(|url| !url.contains('@'))?.trim().split_once("://")?;
         let host = address.split([':', '/', ',']).next()?;
         let registry =

@@ -44,6 +44,10 @@ fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slic
             )
         }
     };
-    let fix = Fix::replace(prefix, "").filter(|_| matches!(neighbour.program.scheme, Scheme::Invalid));
+
+    let fix = match neighbour.program.scheme {
+        Scheme::Invalid => Fix::replace(prefix, ""),
+        _ => None,
+    };
     Some(Finding::at(Code::KL817, prefix, message).label(label).help(help).key(setting).fix_if(fix))
 }

@@ -125,7 +125,8 @@ fn topics(variable: &Variable) -> impl Iterator<Item = (&Variable, Slice<'_>)> {
     ];
     let name = variable.name.as_str().to_ascii_uppercase();
     let counts = name.contains("TOPIC") && !OTHER.iter().any(|other| name.contains(other));
-    let value = variable.value.as_ref().filter(|_| counts);
+    let value = if counts { variable.value.as_ref() } else { None };
+
     let names = value.into_iter().flat_map(|value| value.slice().split(b','));
     let names = names.map(|name| name.trim()).filter(|name| {
         let is_name =

@@ -31,9 +31,17 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
                 processes.iter().filter(|process| asked.kind.is_in(process)).collect();
             let published =
                 databases.iter().find(|database| database.instance.ports.iter().any(|p| p.publishes(port)));
-            let only = databases.first().filter(|_| databases.len() == 1);
-            let database = published.filter(|_| address::is_loopback(host)).or(only)?;
-            other_host(cx, worker, &asked, database).filter(|_| address::is_loopback(host) || !exists(host))
+            let database = match (published, databases.as_slice()) {
+                (Some(published), _) if address::is_loopback(host) => published,
+                (_, [only]) => only,
+                _ => return None,
+            };
+            let finding = other_host(cx, worker, &asked, database)?;
+            if !address::is_loopback(host) && exists(host) {
+                return None;
+            }
+
+            Some(finding)
         }
     };
     Some(found?.key(asked.key.as_str()))

@@ -27,8 +27,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The setting with which Schema Registry, the REST proxy or ksqlDB demands a user and a password.
 pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
-    let is_basic = |method: &&Setting| method.value.known().is_some_and(|method| method.trim() == "BASIC");
-    program.get("authentication.method").filter(is_basic).filter(|_| !connect::is_worker(program.program))
+    let method = program.get("authentication.method")?;
+    if method.value.known()?.trim() != "BASIC" || connect::is_worker(program.program) {
+        return None;
+    }
+
+    Some(method)
 }
 
 fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Option<Finding> {
@@ -57,7 +61,11 @@ fn without_realm(program: &Neighbour, file: &Text) -> Option<Finding> {
     let sections = jaas::sections(file.known()?)?;
     let names: Vec<&str> = sections.iter().map(|section| section.name.as_str()).collect();
     // Java falls back to the section `other`.
-    let first = sections.first().filter(|_| !names.contains(&wanted) && !names.contains(&"other"))?;
+    if names.contains(&wanted) || names.contains(&"other") {
+        return None;
+    }
+
+    let first = sections.first()?;
     let message = format!(
         "{} looks for the section {wanted} in its JAAS file, which only has {}",
         program.title(),

@@ -27,10 +27,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         let variables = process.into_iter().flat_map(|s| &s.environment).filter(is_read);
         out.extend(variables.filter_map(|v| judge(&neighbour.title(), &v.name, v.value.as_ref()?)));
-        let listeners = neighbour
-            .get("listeners")
-            .filter(|_| neighbour.program.parser == Parser::Java && neighbour.program.web_port.is_some());
-        out.extend(listeners.and_then(|s| finding(&neighbour.title(), &s.name, &s.value)));
+
+        if neighbour.program.parser == Parser::Java
+            && neighbour.program.web_port.is_some()
+            && let Some(listeners) = neighbour.get("listeners")
+        {
+            out.extend(finding(&neighbour.title(), &listeners.name, &listeners.value));
+        }
+
         let in_files = neighbour.settings.iter().filter(|s| s.origin == Origin::File);
         out.extend(in_files.filter_map(|s| judge(&neighbour.title(), &s.name, &s.value)));
     }

@@ -31,24 +31,38 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Properties for Kafka's client in `KAFKA_OPTS`, for a program that has a variable of its own. KL815 reports a lost login.
 fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
     const SET: &str = "KAFKA_OPTS";
-    let read = Some(program.program.java_options).filter(|read| !["", SET].contains(read))?;
-    let process =
-        cx.model.process(program.process?).filter(|_| program.is_complete && program.is_started_by_image)?;
-    let variable = |name: &str| process.variable(name);
-    let set = variable(SET).filter(|_| variable(read).is_none())?;
+    let read = program.program.java_options;
+    if ["", SET].contains(&read) || !program.is_complete || !program.is_started_by_image {
+        return None;
+    }
+
+    let process = cx.model.process(program.process?)?;
+    let set = process.variable(SET)?;
+    if process.variable(read).is_some() {
+        return None;
+    }
+
     let options = set.value.as_ref()?.known()?;
-    (options.contains("-Dorg.apache.kafka.") && !options.contains("login.config")).then(|| {
+    if !options.contains("-Dorg.apache.kafka.") || options.contains("login.config") {
+        return None;
+    }
+
+    let finding =
         Finding::at(Code::KL829, set.name.slice(), format!("{} reads {read}, not {SET}", program.title()))
             .label("has no effect on this program")
             .help(format!("The program runs without these options. Set {read} to the same value."))
-            .key(SET)
-    })
+            .key(SET);
+    Some(finding)
 }
 
 /// The start script of Debezium's image sets the converters from variables of its own, whatever those of Confluent's image say.
 fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     const DEFAULT: &str = "org.apache.kafka.connect.json.JsonConverter";
-    let process = cx.model.process(worker.process?).filter(|_| worker.is_started_by_image)?;
+    if !worker.is_started_by_image {
+        return None;
+    }
+
+    let process = cx.model.process(worker.process?)?;
     let mut lost = process.environment.iter().filter_map(|variable| {
         let read = variable.name.as_str().strip_prefix("CONNECT_")?;
         let key = worker.program.key(read).filter(|key| key.ends_with(".converter"))?;

@@ -21,10 +21,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut lists: Vec<Vec<&Connection<'_>>> = Vec::new();
     let mut known: HashMap<(Option<*const Client>, &str, &str), usize> = HashMap::default();
     for connection in cx.connections() {
-        let task = connection
-            .call()
-            .filter(|_| connection.client.is_none())
-            .map_or(connection.key, |call| &call.task);
+        let task = match connection.call() {
+            Some(call) if connection.client.is_none() => call.task.as_str(),
+            _ => connection.key,
+        };
         let at = *known
             .entry((connection.client.map(std::ptr::from_ref), connection.caller, task))
             .or_insert(lists.len());
@@ -33,13 +33,20 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             None => lists.push(vec![connection]),
         }
     }
+
     // A script often has the same address in each command.
     let mut told = HashMap::default();
     for list in lists {
         let Some(finding) = to_nobody(cx, &list) else { continue };
         let is_tool = list.iter().all(|connection| connection.client.is_none());
         let addresses = distinct(list.iter().map(|one| (one.caller, one.asked.as_str())));
-        match is_tool.then(|| *told.entry(addresses).or_insert(out.len())).and_then(|i| out.get_mut(i)) {
+        let earlier = if is_tool {
+            let index = *told.entry(addresses).or_insert(out.len());
+            out.get_mut(index)
+        } else {
+            None
+        };
+        match earlier {
             Some(first) if first.labels().count() < 8 => {
                 *first = first.clone().related(finding.primary.span, "and here")
             }
@@ -100,7 +107,11 @@ fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
 fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     let is_wrong =
         |c: &&Connection<'_>| matches!(c.route, Route::NoListener(_) | Route::OutOfReach(_) | Route::Nobody);
-    let first = list.first().filter(|_| list.iter().all(is_wrong))?;
+    if !list.iter().all(is_wrong) {
+        return None;
+    }
+
+    let first = list.first()?;
     let (name, asked) = (first.caller, first.asked.as_str());
     if let Some(finding) = itself(cx, first) {
         return Some(finding);
@@ -120,7 +131,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
                     && !matches!(rest.split('.').next(), Some("default" | "svc" | "cluster"))
             })
     };
-    // That has a finding with better advice.
+    // A name in the wrong namespace has its own finding, with better advice.
     let is_misplaced = || {
         let host = address::host_port(first.asked).map(|asked| asked.host);
         host.is_some_and(|host| {
@@ -167,14 +178,18 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
 /// The name of a broker in another Compose project, although the program's own project has one. It was copied from there.
 fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other: &Node) -> Option<Finding> {
     let Place::Container(at) = connection.place else { return None };
-    other.process.filter(|own| {
-        own.deployment != at.deployment && !cx.model.platform(other.process).has_flat_network()
-    })?;
+    if other.process?.deployment == at.deployment || cx.model.platform(other.process).has_flat_network() {
+        return None;
+    }
+
     let host = address::host_of(connection.asked.as_str());
     // A program for several clusters, or a project with a shared network, may well mean the other broker.
     let is_closed = cx.model.deployment_of(at)?.networks.iter().all(|network| network.fixed_name.is_none());
     let has_one = connection.client.is_none_or(|client| client.bootstrap.len() == 1);
-    (is_closed && has_one && cx.model.process_at(at.deployment, host).is_none()).then_some(())?;
+    if !is_closed || !has_one || cx.model.process_at(at.deployment, host).is_some() {
+        return None;
+    }
+
     let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
     let message =
         format!("{} connects to {host}, but no service of its project has this name", connection.caller);
@@ -204,12 +219,18 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         is published and advertises localhost.";
     const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or connect to a \
         listener that is published and advertises localhost.";
-    // `bridge` or `none`: it has a container of its own.
-    let own = node.process.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);
-    let mode = own.and_then(|at| match cx.model.process(at)?.networking() {
-        Networking::Bridge(mode) | Networking::Isolated(mode) => Some(mode),
-        _ => None,
-    });
+
+    // The node's `network_mode`, if it is `bridge` or `none`.
+    let mode = if node.stack == Stack::Container
+        && connection.place != Place::Host
+        && let Some(at) = node.process
+        && let Some(process) = cx.model.process(at)
+        && let Networking::Bridge(mode) | Networking::Isolated(mode) = process.networking()
+    {
+        Some(mode)
+    } else {
+        None
+    };
     let (why, help) = match connection.place {
         Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
         Place::Container(at) => match cx.model.missing_namespace(at, node, "") {

@@ -23,7 +23,11 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     let client =
         connection.client.filter(|client| client.process.is_none() && client.kind.scope().is_none())?;
     let asked = address::host_port(connection.asked)?;
-    let port = asked.port().filter(|_| address::is_loopback(asked.host.as_str()))?;
+    let port = asked.port()?;
+    if !address::is_loopback(asked.host.as_str()) {
+        return None;
+    }
+
     let is_closed = |node: &Node| {
         node.stack == Stack::Container
             && matches!(cx.model.through(node, port), Through::No)

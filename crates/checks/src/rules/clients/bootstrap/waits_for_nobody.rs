@@ -16,9 +16,11 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 /// `nc -z kafka 9092`
 fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Finding> {
-    let asked = asked(command)
-        .filter(|_| command.words.first().is_some_and(|word| word.text.as_str() == "nc"))?
-        .pop()?;
+    if command.words.first()?.text.as_str() != "nc" {
+        return None;
+    }
+
+    let asked = asked(command)?.pop()?;
     let Resolved::Node(node) = cx.model.resolve_from(Some(at), asked.host) else { return None };
     let (setting, _) = node.listeners()?;
     let port = asked.port;
@@ -31,7 +33,10 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Fi
         return None;
     }
     // Confluent's servers have web interfaces, too.
-    (!(8000..9000).contains(&port)).then_some(())?;
+    if (8000..9000).contains(&port) {
+        return None;
+    }
+
     let message = format!(
         "{} waits for port {port} of {}, where nothing listens",
         cx.model.process(at)?.name.as_str(),

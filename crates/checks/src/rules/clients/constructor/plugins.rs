@@ -115,7 +115,10 @@ fn assignors<'c>(at: &At<'c>) -> Answer<'c> {
         .iter()
         .enumerate()
         .find(|(i, name)| names.iter().take(*i).any(|before| before.as_str() == name.as_str()));
-    if let Some((_, name)) = twice.filter(|_| at.since((3, 1, 0)) && !at.since((4, 2, 0))) {
+    if let Some((_, name)) = twice
+        && at.since((3, 1, 0))
+        && !at.since((4, 2, 0))
+    {
         return Ok(Some(Fault::at(*name, format!("{name} appears twice in {key}"))));
     }
     classes(at, key, "assignor")

@@ -38,7 +38,9 @@ pub(super) fn is_refused(at: &At<'_>, entry: &Entry) -> Known<bool> {
         if !fits || matches!(claim, "iat" | "exp") {
             return Ok(true);
         }
-        let mut text = claim.chars().chain(value.chars().filter(|_| !key.starts_with(NUMBER)));
+
+        let string_value = if key.starts_with(NUMBER) { "" } else { value };
+        let mut text = claim.chars().chain(string_value.chars());
         // A quote ends the JSON string early. Up to 4.1 the token was written and read in different variants of base64. These
         // characters can produce the letters that differ, depending on the time in the token.
         let odd = |c: char| c == '"' || !at.since((4, 2, 0)) && !matches!(c, '\0'..='=' | '@'..='}');

@@ -10,9 +10,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // The application's own code may take the value.
     let is_taken =
         |s: &Setting| cx.model.is_in_doubt(cx.sources.name(s.name.file()), Aspect::Settings, s.key());
-    out.extend(
-        all.flat_map(|settings| settings.iter()).filter_map(|s| with_scheme(s).filter(|_| !is_taken(s))),
-    );
+
+    for setting in all.flat_map(|settings| settings.iter()) {
+        if let Some(finding) = with_scheme(setting)
+            && !is_taken(setting)
+        {
+            out.push(finding);
+        }
+    }
 }
 
 fn with_scheme(setting: &Setting) -> Option<Finding> {
@@ -21,7 +26,11 @@ fn with_scheme(setting: &Setting) -> Option<Finding> {
     let scheme = ["classpath:", "file:"].into_iter().find(|scheme| value.as_str().starts_with(scheme))?;
     // Under other names, the application's own code or Spring Cloud Stream may find the file.
     let is_passed_on = start.starts_with("spring.kafka.") && start.ends_with("properties.");
-    (is_passed_on || start.is_empty() && scheme == "file:").then_some(())?;
+    let reaches_kafka = is_passed_on || start.is_empty() && scheme == "file:";
+    if !reaches_kafka {
+        return None;
+    }
+
     let message = format!("Kafka does not understand {scheme} in {}", setting.key());
     let finding = Finding::at(Code::KL809, value.range(0..scheme.len()), message)
     .label("taken as a part of the file's name")

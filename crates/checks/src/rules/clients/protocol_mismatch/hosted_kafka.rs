@@ -10,7 +10,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A list of servers leads to the same service several times.
     let mut seen = HashSet::default();
     for connection in cx.connections().iter().filter(|c| c.answer().is_none()) {
-        out.extend(finding(cx, connection).filter(|_| seen.insert((connection.caller, connection.key))));
+        if let Some(found) = finding(cx, connection)
+            && seen.insert((connection.caller, connection.key))
+        {
+            out.push(found);
+        }
     }
 }
 
@@ -54,10 +58,11 @@ fn without_tls(
 
 fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentials<'_>) -> Option<Finding> {
     let Used::Set(by) = &own.protocol else { return None };
-    let usual = service
-        .mechanisms
-        .first()
-        .filter(|_| !service.takes_certificates && trusts_defaults(connection, own))?;
+    let usual = service.mechanisms.first()?;
+    if service.takes_certificates || !trusts_defaults(connection, own) {
+        return None;
+    }
+
     let name = connection.caller;
     let message = format!("{name} does not log in to {}, which demands SASL at this port", service.name);
     let finding = Finding::at(Code::KL803, by.setting.place(), message)

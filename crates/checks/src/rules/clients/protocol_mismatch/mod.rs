@@ -23,29 +23,34 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 link.connection.who.is_some()
                     && !n.settings.iter().any(|s| s.key().ends_with("er.bootstrap.servers"))
             });
-            inner
-                .find_map(|(n, link)| {
-                    login(
-                        connection,
-                        &Some(n.credentials_of(&link)).filter(|own| own.user.known().is_some())?,
-                        node,
-                        listener,
-                    )
-                })
-                .map(|f| f.severity(Severity::Warning))
+            let finding = inner.find_map(|(worker, link)| {
+                let credentials = worker.credentials_of(&link);
+                credentials.user.known()?;
+                login(connection, &credentials, node, listener)
+            })?;
+            Some(finding.severity(Severity::Warning))
         });
-        // Several tools may have one file.
-        let found = found.filter(|f| {
-            places.insert(f.primary.span) || connection.tool.is_none_or(|tool| tool.settings.is_none())
-        });
-        // A list of servers leads to the same listener several times.
-        if let Some(finding) = found.filter(|_| seen.insert((connection.caller, connection.key)))
-            // An application is a client both as its file and as its container.
-            && (connection.client.is_some_and(|client| client.process.is_some()) || !is_in_container(cx, connection))
+        let Some(finding) = found else { continue };
+
+        // Several tools may share one file.
+        if !places.insert(finding.primary.span) && connection.tool.is_some_and(|tool| tool.settings.is_some())
         {
-            let finding = finding.related_value(answer.listener.entry, "the listener that answers");
-            out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
+            continue;
         }
+
+        // A list of servers leads to the same listener several times.
+        if !seen.insert((connection.caller, connection.key)) {
+            continue;
+        }
+
+        // An application is a client both as its file and as its container.
+        if connection.client.is_none_or(|client| client.process.is_none()) && is_in_container(cx, connection)
+        {
+            continue;
+        }
+
+        let finding = finding.related_value(answer.listener.entry, "the listener that answers");
+        out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
     }
 }
 
@@ -125,7 +130,11 @@ fn switches(
     let keys = match &link.connection.login {
         login::Login::Kafka(prefixes) => {
             // The finding points to the line of the file, and no variable has to change.
-            let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP).filter(|_| !is_in_file)?;
+            if is_in_file {
+                return None;
+            }
+
+            let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP)?;
             vec![format!("{prefix}security.protocol")]
         }
         login::Login::Own(own) => {
@@ -141,8 +150,11 @@ fn switches(
 }
 
 fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listener: &str) -> Option<Finding> {
-    let is_sasl = node.protocol_of(listener)?.starts_with("SASL");
-    let mechanism = own.mechanism.known().filter(|_| is_sasl)?;
+    if !node.protocol_of(listener)?.starts_with("SASL") {
+        return None;
+    }
+
+    let mechanism = own.mechanism.known()?;
     let user = own.user.known();
     let login = Login { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
     let Answer::Refused(Refusal { why, place, .. }) = node.answer(listener, &login) else { return None };

@@ -8,9 +8,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let mut seen = HashSet::default();
-    out.extend(
-        cx.connections().iter().filter_map(|c| refused(cx, c).filter(|_| seen.insert((c.caller, c.key)))),
-    );
+    for connection in cx.connections() {
+        if let Some(finding) = refused(cx, connection)
+            && seen.insert((connection.caller, connection.key))
+        {
+            out.push(finding);
+        }
+    }
 }
 
 fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {

@@ -13,14 +13,15 @@ pub(crate) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Comma
         |command: &Command, program: &str| command.words.first().is_some_and(|w| w.text.as_str() == program);
     let text = without_exit(test);
     // `unset KAFKA_OPTS; …` only prepares the command.
-    let after = text
-        .split_once("unset ")
-        .filter(|_| script.commands.iter().any(|c| is(c, "unset")))
-        .and_then(|(before, rest)| {
-            let (_, rest) = rest.split_once([';', '&'])?;
-            Some(rest.trim_start_matches('&')).filter(|_| !before.contains([';', '&', '|', '\n']))
-        });
-    let text = after.unwrap_or(&text);
+    let text: &str = if let Some((before, unset)) = text.split_once("unset ")
+        && script.commands.iter().any(|c| is(c, "unset"))
+        && !before.contains([';', '&', '|', '\n'])
+        && let Some((_, rest)) = unset.split_once([';', '&'])
+    {
+        rest.trim_start_matches('&')
+    } else {
+        &text
+    };
     if text.replace("&&", "").contains([';', '&', '`', '\n', '!', '(', HOLE]) {
         return None;
     }
@@ -50,7 +51,12 @@ pub(super) fn only(script: &Script) -> Option<&Command> {
         !c.delegates && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
     };
     let mut commands = script.commands.iter().filter(counts);
-    commands.next().filter(|_| commands.next().is_none())
+    let first = commands.next()?;
+    if commands.next().is_some() {
+        return None;
+    }
+
+    Some(first)
 }
 
 /// The name of a Kafka tool, without `.sh`.

@@ -6,8 +6,16 @@ use super::waiting;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for (at, process) in cx.processes().filter(|_| !cx.deployment.fragment) {
-        let Some(host) = rest_host(process).filter(|_| process.has_own_addresses()) else { continue };
+    if cx.deployment.fragment {
+        return;
+    }
+
+    for (at, process) in cx.processes() {
+        let Some(host) = rest_host(process) else { continue };
+        if !process.has_own_addresses() {
+            continue;
+        }
+
         out.extend(without_port(cx, at, process, host).or_else(|| with_tls(cx, at, process)));
         let known = host.known().filter(|h| process.instance.hostname().is_none_or(|own| own.as_str() != *h));
         let other =

@@ -43,12 +43,13 @@ fn without_tools(process: &Process, image: &Text) -> Option<Finding> {
 }
 
 fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Finding> {
-    // A command, a Dockerfile or a mount may add it.
+    // A command, a Dockerfile or a mount may add the missing tool.
     let adds = process.mounts.iter().any(|mount| mount.target.as_str().contains("/bin"));
-    let image = process
-        .image
-        .as_ref()
-        .filter(|_| neighbour.is_started_by_image && process.build.is_none() && !adds)?;
+    if !neighbour.is_started_by_image || process.build.is_some() || adds {
+        return None;
+    }
+
+    let image = process.image.as_ref()?;
     let script = process.health_script()?;
     let command = deciding(test, script)?;
     let word = &command.words.first()?.text;
@@ -58,11 +59,14 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Fin
     let in_address = |word: &str| {
         let (url, rest) = word.rsplit_once(':')?;
         let host = url.rsplit('/').next()?;
-        (address::is_loopback(host) || address::is_wildcard(host) || process.is_called(host)).then_some(())?;
+        if !address::is_loopback(host) && !address::is_wildcard(host) && !process.is_called(host) {
+            return None;
+        }
+
         rest.split('/').next()?.parse().ok()
     };
     // `nc -z localhost 8081`
-    let alone = || words().next_back().filter(|_| word.as_str() == "nc")?.parse().ok();
+    let alone = || if word.as_str() == "nc" { words().next_back()?.parse().ok() } else { None };
     let port: u16 = words().find_map(in_address).or_else(alone).or(neighbour.program.web_port)?;
     let page = words().find_map(|word| word.split_once(&format!(":{port}/"))).map_or("", |(_, page)| page);
     let check = match probe {

@@ -276,7 +276,11 @@ fn by_settings(node: &Node) -> Vec<Needed<'_>> {
         && node.listeners().is_some_and(|(_, listeners)| {
             listeners.names().any(|name| node.protocol_of(name).is_some_and(|p| p.contains("SSL")))
         });
-    let stores = node.settings.iter().filter(|_| speaks_tls).filter_map(|s| {
+    if !speaks_tls {
+        return Vec::new();
+    }
+
+    let stores = node.settings.iter().filter_map(|s| {
         let what = match s.key() {
             key if key.ends_with("ssl.keystore.location") => "key store",
             key if key.ends_with("ssl.truststore.location") => "trust store",

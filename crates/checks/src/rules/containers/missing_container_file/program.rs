@@ -55,7 +55,11 @@ fn of_tools(cx: &WholeRun<'_>, tools: &[Tool]) -> Vec<Finding> {
         return Vec::new();
     };
     let needed = tools.iter().filter_map(|Tool { call, .. }| {
-        let file = call.file.as_ref().filter(|_| !call.is_written)?;
+        if call.is_written {
+            return None;
+        }
+
+        let file = call.file.as_ref()?;
         let is_mounted = process
             .mounts
             .iter()

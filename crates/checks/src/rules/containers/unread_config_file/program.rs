@@ -58,10 +58,14 @@ fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let program = neighbour.program;
     let is_there =
         program.name == AKHQ || program.demands.iter().any(|demand| demand.or_file == "config.filepath");
+    if !is_there {
+        return None;
+    }
+
     let is_over = |m: &&Mount| {
         m.target.as_str().trim_end_matches('/') == "/app" && matches!(m.source, MountSource::Bind(..))
     };
-    let mount = process.mounts.iter().find(is_over).filter(|_| is_there)?;
+    let mount = process.mounts.iter().find(is_over)?;
     let message = format!("a host folder hides the program of {} at /app", neighbour.title());
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
             .severity(Severity::Warning)
@@ -83,9 +87,14 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         return None;
     }
     let is_only_there = neighbour.links().next().is_some_and(|link| link.servers.origin == Origin::File);
+    if !is_only_there {
+        return None;
+    }
+
     let is_its = |m: &&Mount| program.formats.iter().any(|format| m.target.as_str().ends_with(format));
-    let mut mounts = process.mounts.iter().filter(is_its);
-    let (mount, None) = (mounts.next().filter(|_| is_only_there)?, mounts.next()) else { return None };
+    let mounts: Vec<&Mount> = process.mounts.iter().filter(is_its).collect();
+    let [mount] = mounts.as_slice() else { return None };
+
     let (target, name) = (mount.target.as_str(), program.variable(KEY));
     let message = format!("{} does not read {target}, because {name} does not name it", neighbour.title());
     let finding = Finding::at(Code::KL620, mount.target.slice(), message)
@@ -101,14 +110,18 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
 
 fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let program = neighbour.program;
-    let first = program.files.first().filter(|_| !OTHERS.contains(&program.name))?;
+    if OTHERS.contains(&program.name) {
+        return None;
+    }
+
+    let first = program.files.first()?;
     let is_read = |m: &Mount| {
         program.files.iter().any(|file| path::is_below(file, m.target.as_str().trim_end_matches('/')))
     };
     if process.mounts.iter().any(is_read) {
         return None;
     }
-    // It has the address of a broker, so it is meant for this program.
+    // The file has the address of a broker, so it is meant for this program.
     neighbour.links().find(|link| link.servers.origin == Origin::File)?;
     let is_named = |m: &Mount| {
         let mut values = process.values();

@@ -36,8 +36,12 @@ type Old<'m> = (&'static str, &'m Text, &'static str);
 fn of_application<'m>(connection: &Connection<'m>) -> Option<Old<'m>> {
     let client = connection.client.filter(|client| client.process.is_some())?;
     let all = || client.application.libraries.iter();
-    // Beside another client, it may only be there for Schema Registry.
-    let used = all().find(|used| used.is_exact).filter(|_| all().all(|used| used.facts.is_librdkafka))?;
+    let used = all().find(|used| used.is_exact)?;
+    // If the application has another client too, it may use this library only for Schema Registry.
+    if !all().all(|used| used.facts.is_librdkafka) {
+        return None;
+    }
+
     let is = |release: &[u32]| is_since(&numbers(used.text.as_str()), release);
     // Even older ones have a finding already.
     let is_old = is(&[2, 6, 1]) == Some(false) && is(used.facts.for_kafka_4) == Some(true);

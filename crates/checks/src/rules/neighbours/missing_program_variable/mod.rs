@@ -19,7 +19,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(without_number(neighbour));
         out.extend(incomplete_worker(neighbour));
         out.extend(missing_option(neighbour));
-        let Some(at) = neighbour.process.filter(|_| neighbour.is_started_by_image) else { continue };
+        if !neighbour.is_started_by_image {
+            continue;
+        }
+
+        let Some(at) = neighbour.process else { continue };
         let deployment = cx.model.deployment_of(at);
         let is_fragment = deployment.is_none_or(|deployment| {
             deployment.fragment
@@ -45,7 +49,10 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Finding> {
     const TOPICS: [&str; 3] = ["config.storage.topic", "offset.storage.topic", "status.storage.topic"];
     let is_worker = neighbour.process.is_none() && neighbour.program.name == connect::CONNECT.name;
     // A file without servers is only a part of the settings.
-    neighbour.links().next().filter(|_| is_worker)?;
+    if !is_worker || neighbour.links().next().is_none() {
+        return None;
+    }
+
     let has = |key: &&str| neighbour.get(key).is_some();
     let is_distributed = TOPICS.iter().any(has);
     let own: &[&str] = match is_distributed {
@@ -149,7 +156,10 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
 
 /// An option that another one needs, in a script that starts the program outside of containers. Its release is often unknown there.
 fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
-    (neighbour.process.is_none() && neighbour.program.takes_options && neighbour.is_complete).then_some(())?;
+    if neighbour.process.is_some() || !neighbour.program.takes_options || !neighbour.is_complete {
+        return None;
+    }
+
     let mut demands = neighbour
         .program
         .demands
@@ -288,14 +298,18 @@ fn without_id(neighbour: &Neighbour) -> Option<Finding> {
 
 /// A program whose clusters have numbers, but not all from 0 on. Spring Boot reads a list up to the first gap (`IndexedElementsBinder`).
 fn without_number(neighbour: &Neighbour) -> Option<Finding> {
+    if neighbour.has_other_files {
+        return None;
+    }
+
     let (start, _) = neighbour.program.names_each.split_once('*')?;
     let of_list = |s: &&Setting| s.key().starts_with(start) && s.origin != Origin::File;
     let number = |s: &Setting| s.key().get(start.len()..)?.split('.').next()?.parse::<u32>().ok();
     let numbers: HashSet<u32> = neighbour.settings.iter().filter(of_list).filter_map(number).collect();
     let gap = (0..).find(|next| !numbers.contains(next))?;
     let is_lost = |s: &&Setting| gap == 0 || number(s).is_none_or(|number| number > gap);
-    let first =
-        neighbour.settings.iter().filter(of_list).find(is_lost).filter(|_| !neighbour.has_other_files)?;
+    let first = neighbour.settings.iter().filter(of_list).find(is_lost)?;
+
     let (message, label) = match number(first) {
         Some(number) if gap == 0 => (
             format!("{} does not start: its first cluster has the number {number}", neighbour.title()),
@@ -331,9 +345,12 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
 
 /// A cluster that has a name, but no address.
 fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
+    if !neighbour.is_complete {
+        return None;
+    }
+
     let program = neighbour.program;
-    let (_, key) =
-        program.connections.first()?.servers.rsplit_once("*.").filter(|_| neighbour.is_complete)?;
+    let (_, key) = program.connections.first()?.servers.rsplit_once("*.")?;
     let (name, base) = neighbour.settings.iter().filter(|s| s.origin != Origin::File).find_map(|name| {
         // `without_number` reports the others.
         let base = neighbour::base(program.names_each, name.key())
@@ -343,15 +360,11 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
     })?;
     let variable = program.variable(&format!("{base}{key}"));
     // Its value may come from the shell, and Spring takes many spellings.
-    if cx
-        .model
-        .process(neighbour.process?)?
-        .environment
-        .iter()
-        .any(|v| bare(v.name.as_str()) == bare(&variable))
-    {
+    let process = cx.model.process(neighbour.process?)?;
+    if process.environment.iter().any(|v| bare(v.name.as_str()) == bare(&variable)) {
         return None;
     }
+
     let message = format!("{} has no address for its cluster {}", neighbour.title(), name.value);
     let finding = Finding::at(Code::KL810, name.name.slice(), message)
         .label(format!("{variable} is not set"))
@@ -363,8 +376,12 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
 
 /// One of several clusters without a name of its own.
 fn without_name(neighbour: &Neighbour) -> Option<Finding> {
+    if !neighbour.is_complete {
+        return None;
+    }
+
     let pattern = neighbour.program.names_each;
-    let (_, key) = pattern.rsplit_once('.').filter(|_| neighbour.is_complete)?;
+    let (_, key) = pattern.rsplit_once('.')?;
     let mut named: Vec<&Setting> = Vec::new();
     let links: Vec<_> = neighbour.links().collect();
     if links.len() < 2 {

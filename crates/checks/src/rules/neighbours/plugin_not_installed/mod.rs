@@ -90,8 +90,8 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
 fn no_converter(class: &Text) -> Option<Finding> {
     let name = class.known().map(str::trim).filter(|name| is_name(name) && !CONVERTERS.contains(name))?;
     let is_known = ["org.apache.kafka.", "io.confluent.kafka."].iter().any(|start| name.starts_with(start));
-    if let Some(format) =
-        ["Serializer", "Deserializer"].iter().find_map(|end| name.strip_suffix(end)).filter(|_| is_known)
+    if is_known
+        && let Some(format) = ["Serializer", "Deserializer"].iter().find_map(|end| name.strip_suffix(end))
     {
         return Some(serializer(class, format));
     }

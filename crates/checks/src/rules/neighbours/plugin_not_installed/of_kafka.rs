@@ -33,7 +33,10 @@ fn interceptor(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let first = settings.next()?;
     let is_gone = Releases::since(&[8]).has(&neighbour.release) == Some(true)
         || neighbour.program.name == KSQLDB && matches!(neighbour.release.as_slice(), [7, 9, 0..=2]);
-    of_confluent(cx, neighbour).filter(|_| is_gone)?;
+    if of_confluent(cx, neighbour).is_none() || !is_gone {
+        return None;
+    }
+
     let message =
         format!("the image of {} does not have Confluent's interceptors for monitoring", neighbour.title());
     let finding = Finding::at(Code::KL826, first.place(), message)
@@ -51,8 +54,11 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     const FOLDER: &str = "/usr/share/filestream-connectors";
     let connector =
         cx.model.connectors.iter().find(|c| c.worker == worker.process && is_for_files(&c.class))?;
-    of_confluent(cx, worker)
-        .filter(|_| worker.is_complete && Releases::since(&[7, 2]).has(&worker.release) == Some(true))?;
+    of_confluent(cx, worker)?;
+    if !worker.is_complete || Releases::since(&[7, 2]).has(&worker.release) != Some(true) {
+        return None;
+    }
+
     let folders = worker.get("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
     let has =
         |folder: &str| !folder.is_empty() && (path::is_below(FOLDER, folder) || folder.starts_with(FOLDER));

@@ -30,7 +30,7 @@ const TOPICS: [Topics; 4] = [
     Topics {
         what: "its topics",
         factor: ("topic.creation.default.replication.factor", None),
-        created_by: |connector| Some(&connector.class).filter(|_| !connector.is_sink()),
+        created_by: |connector| if connector.is_sink() { None } else { Some(&connector.class) },
     },
     Topics {
         what: "the copies of topics",
@@ -67,20 +67,24 @@ fn finding(connector: &Connector, topics: &Topics, brokers: u32) -> Option<Findi
     let only = count(usize::try_from(brokers).ok()?, "broker");
     let (factor, place, label) = match connector.settings.get(key) {
         Some(value) => (value.number()?, value, format!("too high for {only}")),
+        None if !connector.settings.is_complete => return None,
         None => {
-            let default = default.filter(|_| connector.settings.is_complete)?;
+            let default = default?;
             (default, cause, format!("the replication factor is not set: the default is {default}"))
         }
     };
+    if factor <= brokers {
+        return None;
+    }
+
     let are = if brokers == 1 { "is" } else { "are" };
     let message =
         format!("this connector creates {} with {factor} replicas, but there {are} only {only}", topics.what);
-    (factor > brokers).then(|| {
-        Finding::at(Code::KL812, place.slice(), message)
-            .label(label)
-            .help(format!(
-                "Kafka refuses to create such a topic, and the connector fails. Set {key} to {brokers} here, or start more brokers."
-            ))
-            .key(key)
-    })
+    let finding = Finding::at(Code::KL812, place.slice(), message)
+        .label(label)
+        .help(format!(
+            "Kafka refuses to create such a topic, and the connector fails. Set {key} to {brokers} here, or start more brokers."
+        ))
+        .key(key);
+    Some(finding)
 }

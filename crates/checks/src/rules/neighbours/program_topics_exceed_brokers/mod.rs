@@ -108,13 +108,16 @@ pub(crate) fn factor<'n>(
     if !is_created || neighbour.settings.iter().any(is_own) {
         return None;
     }
-    match neighbour.get(topic.key) {
-        Some(setting) => Some((setting.value.number()?, Some(setting))),
-        None => Some((
-            topic.default.filter(|_| neighbour.is_complete && !cx.may_get(neighbour, topic.key))?,
-            None,
-        )),
+    if let Some(setting) = neighbour.get(topic.key) {
+        return Some((setting.value.number()?, Some(setting)));
     }
+
+    let default = topic.default?;
+    if !neighbour.is_complete || cx.may_get(neighbour, topic.key) {
+        return None;
+    }
+
+    Some((default, None))
 }
 
 fn is_source(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {

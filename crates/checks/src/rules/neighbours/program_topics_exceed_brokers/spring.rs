@@ -14,6 +14,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         let Some(replicas) = &application.code.replicas else { continue };
         let mut too_high =
             replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
+        let Some(first) = too_high.next() else { continue };
+
         // Another profile may be for a larger cluster.
         let mut profiles =
             cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);
@@ -26,11 +28,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
             n.links().all(is_answered)
                 && !n.settings.iter().any(|s| bare(s.key()).ends_with("adminautocreate"))
         };
-        let Some(first) =
-            too_high.next().filter(|_| application.links().next().is_some() && profiles.all(stays))
-        else {
+        if application.links().next().is_none() || !profiles.all(stays) {
             continue;
-        };
+        }
+
         let only = count(usize::try_from(brokers.count).unwrap_or(usize::MAX), "broker");
         let message = format!(
             "this Spring application creates a topic with {first} replicas, but its cluster has only {only}"
@@ -46,6 +47,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         let finding = too_high
             .take(4)
             .fold(finding, |finding, other| finding.related_text(other, "this is too high as well"));
-        out.extend(told.insert(first.span()).then_some(finding));
+        if told.insert(first.span()) {
+            out.push(finding);
+        }
     }
 }

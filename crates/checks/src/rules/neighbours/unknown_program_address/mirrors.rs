@@ -51,7 +51,11 @@ fn judge(nodes: &[(&Neighbour, &Process)]) -> Option<Finding> {
         process.workload().count.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
     };
     let count = nodes.iter().map(|(_, process)| copies(process)).fold(0, u32::saturating_add);
-    let (first, _) = nodes.first().filter(|_| count > 1)?;
+    if count < 2 {
+        return None;
+    }
+
+    let (first, _) = nodes.first()?;
     let message = format!(
         "{count} nodes of MirrorMaker have the same flows, but cannot reach each other without {KEY}"
     );

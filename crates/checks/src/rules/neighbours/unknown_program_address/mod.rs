@@ -34,10 +34,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let group = neighbour.program.group.as_ref()?;
     let process = cx.model.process(neighbour.process?).filter(|process| !process.has_command())?;
-    // Swarm may give each its own group: `{{.Task.Slot}}`.
-    let replicas = process.workload().count.as_ref().filter(|_| {
-        neighbour.get(group.id.0).is_none_or(|id| id.value.known().is_some_and(|id| !id.contains("{{")))
-    })?;
+    let replicas = process.workload().count.as_ref()?;
+    // Swarm may give each replica its own group: `{{.Task.Slot}}`.
+    if let Some(id) = neighbour.get(group.id.0)
+        && id.value.known().is_none_or(|id| id.contains("{{"))
+    {
+        return None;
+    }
+
     let count = replicas.number::<u32>().filter(|count| *count > 1)?;
     let setting = neighbour.get(group.host)?;
     let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
@@ -88,7 +92,11 @@ fn host_in(address: &str) -> &str {
 
 /// `to` cannot resolve the name that `from` gives it.
 fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group) -> Option<Finding> {
-    let setting: &Setting = from.get(group.host).filter(|_| !group.host.is_empty())?;
+    if group.host.is_empty() {
+        return None;
+    }
+
+    let setting: &Setting = from.get(group.host)?;
     let whole = setting.value.known()?.trim().to_lowercase();
     let host = host_in(&whole);
     let (own, other) = (from.process?, to.process?);
@@ -120,12 +128,14 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
         }
         name => format!("{name}, {}", cx.wording(own).own_name),
     };
+    let fix = if name.contains('_') { None } else { Fix::replace(setting.place(), right) };
+
     let message =
         format!("{} tells the others in its group to reach it at {host}, which they cannot", from.title());
     let finding = Finding::at(Code::KL814, setting.place(), message)
         .label(label)
         .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
-        .fix_if(Fix::replace(setting.place(), right).filter(|_| !name.contains('_')))
+        .fix_if(fix)
         .key(setting.name.as_str());
     Some(finding)
 }

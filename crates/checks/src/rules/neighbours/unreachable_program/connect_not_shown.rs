@@ -39,8 +39,11 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Finding> {
 
 /// AKHQ knows several Connect clusters from release 0.12 on.
 fn without_list(akhq: &Neighbour) -> Option<Finding> {
-    let is_new = Releases::since(&[0, 12]).has(&akhq.release) == Some(true);
-    let url = akhq.all("akhq.connections.*.connect.url").next().filter(|_| is_new)?;
+    if Releases::since(&[0, 12]).has(&akhq.release) != Some(true) {
+        return None;
+    }
+
+    let url = akhq.all("akhq.connections.*.connect.url").next()?;
     Some(
         Finding::at(Code::KL820, url.name.slice(), format!("{} needs a list under connect", akhq.title()))
             .label("not in a list")
@@ -61,11 +64,12 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
             && !worker.program.has_image("cp-server-connect");
     let is_old = Releases::since(&[7, 1]).has(&center.release) != Some(true);
     let has_endpoint = center.settings.iter().any(|s| s.name.as_str() == ENDPOINT);
-    if !is_plain || is_old || has_endpoint {
+    if !is_plain || is_old || has_endpoint || !center.is_complete {
         return None;
     }
+
     let is_cluster = |name: &str| name.starts_with("CONTROL_CENTER_CONNECT_") && name.ends_with("CLUSTER");
-    let asks = center.settings.iter().filter(|_| center.is_complete).find(|s| {
+    let asks = center.settings.iter().find(|s| {
         let address = s.value.as_str().rsplit('/').next().unwrap_or_default();
         let host = address.split(':').next().unwrap_or_default();
         let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));

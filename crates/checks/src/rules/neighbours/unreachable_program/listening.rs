@@ -85,9 +85,18 @@ fn by_default(web: &Web<'_>) -> Option<Finding> {
 
 /// KL609: its health check asks a port that it does not have. AKHQ and others have a second port for that.
 pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
-    let test = web.process.health_words().filter(|_| web.neighbour.program.parser == Parser::Java)?;
+    if web.neighbour.program.parser != Parser::Java {
+        return None;
+    }
+
+    let test = web.process.health_words()?;
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let (host, port) = url.known()?.rsplit_once(':')?;
+    let is_own_host = address::is_loopback(host) || web.process.is_called(host);
+    if !is_own_host || !web.lacks(port.parse().ok()?) {
+        return None;
+    }
+
     let own = web.ports.first()?;
     let message = format!(
         "the health check of {} connects to port {port}, but it listens at {own}",
@@ -96,11 +105,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
     let help = format!(
         "The container never becomes healthy. The check runs inside of it, so connect to {host}:{own}."
     );
-    let is_wrong =
-        (address::is_loopback(host) || web.process.is_called(host)) && web.lacks(port.parse().ok()?);
-    is_wrong.then(|| {
-        Finding::at(Code::KL609, url, message).label("nothing listens there").help(help).key("healthcheck")
-    })
+    Some(Finding::at(Code::KL609, url, message).label("nothing listens there").help(help).key("healthcheck"))
 }
 
 /// KL609: it listens on the address of its container alone, but its health check asks `localhost`.
@@ -155,9 +160,11 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
 
 /// Schema Registry wants a listener with HTTP for its other instances, even if there are none (`KafkaSchemaRegistry.getInterInstanceListener`).
 pub(super) fn only_https(registry: &Neighbour) -> Option<Finding> {
-    let listeners = registry
-        .get("listeners")
-        .filter(|_| registry.program.name == "Schema Registry" && registry.is_complete)?;
+    if registry.program.name != "Schema Registry" || !registry.is_complete {
+        return None;
+    }
+
+    let listeners = registry.get("listeners")?;
     let is_chosen = registry.settings.iter().any(|s| s.key().contains("inter.instance"));
     if is_chosen || !listeners.value.known()?.split(',').all(|entry| entry.trim().starts_with("https://")) {
         return None;

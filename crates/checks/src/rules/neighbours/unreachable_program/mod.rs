@@ -151,13 +151,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 seen.insert((url.span().file, url.span().end, url.as_str().to_owned()))
             };
             for (name, (scheme, url)) in asked(cx, at, s).into_iter().chain(sent).filter(is_new) {
-                out.extend(astray(cx, &here, at, name, url).or_else(|| {
-                    other_scheme(&here, s, scheme, url)
-                        .or_else(|| {
-                            without_port(&here, s, scheme, url).filter(|_| !p.platform.has_flat_network())
-                        })
-                        .map(|found| found.key(name))
-                }));
+                if let Some(finding) = astray(cx, &here, at, name, url) {
+                    out.push(finding);
+                } else if let Some(finding) = other_scheme(&here, s, scheme, url) {
+                    out.push(finding.key(name));
+                } else if !p.platform.has_flat_network()
+                    && let Some(finding) = without_port(&here, s, scheme, url)
+                {
+                    out.push(finding.key(name));
+                }
             }
         }
     }
@@ -207,7 +209,11 @@ fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &Call) ->
     // The addresses in its own command are looked at anyway.
     let is_seen = !is_default
         && cx.model.process(at)?.actions().operands().any(|word| word.span().contains(url.span()));
-    let (_, address) = urls(url).into_iter().next().filter(|_| !is_seen)?;
+    if is_seen {
+        return None;
+    }
+
+    let (_, address) = urls(url).into_iter().next()?;
     let finding = astray(cx, here, at, REGISTRY_URL, address)?;
     if !is_default {
         return Some(finding);
@@ -221,6 +227,7 @@ fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &Call) ->
 }
 
 fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
+    let default_port = neighbour.program.web_port?;
     let at = neighbour.process.filter(|at| cx.model.has_own_container(*at))?;
     let set = port_setting(neighbour);
     let mut ports: Vec<u16> = match set {
@@ -231,30 +238,35 @@ fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
             });
             ends.collect()
         }
-        None => vec![neighbour.program.web_port?],
+        None => vec![default_port],
     };
     // It may be a release that no longer reads this key.
     if set.is_some_and(|s| s.key() == "rest.port")
         && (neighbour.release.is_empty() || neighbour.program.name != CONNECT.name)
     {
-        ports.extend(neighbour.program.web_port);
+        ports.push(default_port);
     }
+
     Some(Web { neighbour, at, process: cx.model.process(at)?, ports })
-        .filter(|_| neighbour.program.web_port.is_some())
 }
 
 /// Connect lost `rest.port` with Kafka 3.0, which is in Confluent's 7.0 (KAFKA-12482).
 fn old_port(neighbour: &Neighbour) -> Option<&Setting> {
-    neighbour.get("rest.port").filter(|_| {
-        neighbour.program.name == CONNECT.name && neighbour.release.first().is_some_and(|major| *major >= 7)
-    })
+    let is_removed =
+        neighbour.program.name == CONNECT.name && neighbour.release.first().is_some_and(|major| *major >= 7);
+    if is_removed { neighbour.get("rest.port") } else { None }
 }
 
 fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
-    neighbour
-        .get("listeners")
-        .or_else(|| neighbour.get("rest.port").filter(|_| old_port(neighbour).is_none()))
-        .or_else(|| neighbour.get("port"))
+    if let Some(listeners) = neighbour.get("listeners") {
+        return Some(listeners);
+    }
+    if let Some(port) = neighbour.get("rest.port")
+        && old_port(neighbour).is_none()
+    {
+        return Some(port);
+    }
+    neighbour.get("port")
 }
 
 fn is_in_browser(process: &Process) -> bool {
@@ -291,12 +303,14 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
         process.environment.iter().filter(|v| (!is_bystander || !v.from_file) && !is_unread(v.name.as_str()));
     // If another service needs another value, the one in the file is for the host.
     let is_for_host = |v: &Variable| {
+        if !v.from_file || cx.model.neighbour_of(at).is_some() {
+            return false;
+        }
+
         let overrides = |s: &Process| {
             s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
         };
-        let deployment =
-            cx.model.deployment_of(at).filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
-        deployment.is_some_and(|p| p.processes.iter().any(overrides) && p.shares(v))
+        cx.model.deployment_of(at).is_some_and(|p| p.processes.iter().any(overrides) && p.shares(v))
     };
     let has_url = |v: &&Variable| {
         v.value.as_ref().is_some_and(|value| value.as_str().contains("://")) && !is_for_host(v)

@@ -50,11 +50,11 @@ impl Request<'_> {
         let Self { at, port, .. } = *self;
         let has_moved =
             |web: &&&Web<'_>| web.at == at && web.neighbour.program.web_port == Some(port) && web.lacks(port);
-        let own = self
-            .here
-            .iter()
-            .find(has_moved)
-            .filter(|_| self.name == REGISTRY_URL && !self.cx.model.is_joined(at))?;
+        let own = self.here.iter().find(has_moved)?;
+        if self.name != REGISTRY_URL || self.cx.model.is_joined(at) {
+            return None;
+        }
+
         let (caller, listens) = (self.caller.name.as_str(), *own.ports.first()?);
         let message =
             format!("a command in {caller} connects to its port {port}, but it listens at {listens}");
@@ -114,14 +114,18 @@ impl Request<'_> {
         let is_meant = |web: &Web<'_>| {
             web.is_like(host) && web.at != at && web.ports.contains(&port) && cx.model.is_unknown_to(at, host)
         };
-        // With a number, it may be one more of that kind.
+        // A name that ends in a number may be another instance of the same program.
         let is_numbered = host.ends_with(|c: char| matches!(c, '1'..='9'));
         let web = self.here.iter().find(|web| {
             let name = web.process.name.as_str();
             bare(name) == bare(host) || is_meant(web) && (!is_numbered || is_slip(name, host))
         })?;
-        let is_unknown = matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(name) if cx.model.is_nobodys(at.deployment, &name));
-        let right = *web.ports.first().filter(|_| is_unknown)?;
+        let Resolved::Outside(name) = cx.model.resolve_from(Some(at), host) else { return None };
+        if !cx.model.is_nobodys(at.deployment, &name) {
+            return None;
+        }
+
+        let right = *web.ports.first()?;
         let message = format!(
             "{} connects to `{}`, but {} is called {}",
             self.caller.name, self.url, web.neighbour.program.name, web.process.name
@@ -217,7 +221,11 @@ pub(super) fn without_port(
     let web = here.iter().find(|web| web.process.is_called(host.as_str()) && web.lacks(port))?;
     let is_known =
         here.iter().any(|other| other.at != web.at && other.process.name.span() == caller.name.span());
-    let right = web.ports.first().filter(|_| is_known)?;
+    if !is_known {
+        return None;
+    }
+
+    let right = web.ports.first()?;
     let message = format!(
         "{} connects to {} at port {port}, but it listens at {right}",
         caller.name,
