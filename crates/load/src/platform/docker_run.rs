@@ -36,9 +36,12 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
                 *seen.entry(run.span).or_insert_with(|| text(run.image.as_ref())) == text(run.image.as_ref())
                     && names.insert((run.span, text(run.name.as_ref())))
             });
+
             // The steps of a workflow run at the top of the repository.
-            let top = candidate.path.split_once(WORKFLOWS).filter(|_| candidate.role == Role::Yaml);
-            let folder = top.map_or(path::parent(&candidate.path), |(top, _)| top.trim_end_matches('/'));
+            let folder = match candidate.path.split_once(WORKFLOWS) {
+                Some((top, _)) if candidate.role == Role::Yaml => top.trim_end_matches('/'),
+                _ => path::parent(&candidate.path),
+            };
             for run in &mut runs {
                 if candidate.role == Role::Script
                     && run.env_files.iter().all(|file| is_untouched(&script, file))
@@ -47,6 +50,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
                 }
                 pass_on(&script, run);
             }
+
             let Some(mut project) = project(reader, *file, folder, runs) else { continue };
             for command in &script.commands {
                 connect(&mut project, command);
@@ -384,21 +388,20 @@ fn other_options(run: &DockerRun) -> Vec<OtherOption> {
     all
 }
 
-/// `$(pwd)/config:/config`: most scripts are started in their own folder.
+/// Reads `$(pwd)/config:/config` as `./config:/config`, since most scripts are started in their own folder.
 fn from_here(reader: &Reader<'_>, entry: &Text) -> Text {
     const HERE: [&str; 4] = ["$(pwd)", "$PWD", "${PWD}", "`pwd`"];
     let written = reader.sources.text(entry.span());
     let written = written.trim_start_matches(['"', '\'']);
-    let rest = entry.as_str().strip_prefix(HOLE).filter(|rest| rest.starts_with(['/', ':']));
-    match rest.filter(|_| HERE.iter().any(|here| written.starts_with(here))) {
-        Some(rest) => {
-            let mut text = Text::decoded(".", entry.span());
-            let start = entry.as_str().len() - rest.len();
-            text.push_slice(entry.slice().range(start..entry.as_str().len()), |encoding| encoding);
-            text
-        }
-        None => entry.clone(),
+    let Some(rest) = entry.as_str().strip_prefix(HOLE) else { return entry.clone() };
+    if !rest.starts_with(['/', ':']) || !HERE.iter().any(|here| written.starts_with(here)) {
+        return entry.clone();
     }
+
+    let mut text = Text::decoded(".", entry.span());
+    let start = entry.as_str().len() - rest.len();
+    text.push_slice(entry.slice().range(start..entry.as_str().len()), |encoding| encoding);
+    text
 }
 
 /// `NAME=value`; a name alone takes its value from the shell.

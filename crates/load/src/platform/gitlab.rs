@@ -71,10 +71,12 @@ struct Pipeline<'t> {
 }
 
 impl<'t> Pipeline<'t> {
-    /// A job and those that it `extends`, the one whose values win first.
+    /// A job and the jobs that it `extends`, highest precedence first.
     fn extended(&self, job: NodeId) -> Vec<NodeId> {
         let (mut found, mut next) = (Vec::new(), vec![job]);
-        while let Some(job) = next.pop().filter(|_| found.len() < MOST) {
+        while found.len() < MOST
+            && let Some(job) = next.pop()
+        {
             found.push(job);
             next.extend(self.parents(job).into_iter().flatten());
         }
@@ -118,7 +120,7 @@ impl<'t> Pipeline<'t> {
         Some(without_references(&self.tree.text(node)?, "$[[", "]]"))
     }
 
-    /// `None` if it has no services.
+    /// Reads a job. Returns `None` if it has no services.
     fn job(&self, name: &'t str, layers: &[NodeId]) -> Option<Job<'t>> {
         let (tree, root) = (self.tree, self.root);
         let field = |keys: &[&str]| layers.iter().find_map(|layer| at(tree, *layer, keys));
@@ -130,9 +132,12 @@ impl<'t> Pipeline<'t> {
                     .any(|item| item == name || item == "true")
             })
         };
-        let for_all = at(tree, root, &["default", "services"]).or_else(|| at(tree, root, &["services"]));
-        let services =
-            self.list(field(&["services"]).or(for_all.filter(|_| inherits("default", "services"))));
+
+        let mut services = field(&["services"]);
+        if services.is_none() && inherits("default", "services") {
+            services = at(tree, root, &["default", "services"]).or_else(|| at(tree, root, &["services"]));
+        }
+        let services = self.list(services);
         let first = *services.first()?;
 
         let mut unseen = self.included();
@@ -148,9 +153,13 @@ impl<'t> Pipeline<'t> {
             varying.map(|w| Written { value: Text::hole(w.value.span()), ..w }).collect();
         for layer in layers {
             written.extend(self.variables(at(tree, *layer, &["variables"]), &mut unseen));
-            unseen =
-                unseen.or(at(tree, *layer, &["extends"]).filter(|_| self.parents(*layer).contains(&None)));
+            if let Some(extends) = at(tree, *layer, &["extends"])
+                && self.parents(*layer).contains(&None)
+            {
+                unseen = unseen.or(Some(extends));
+            }
         }
+
         let is_own = layers.first().is_some_and(|job| at(tree, *job, &["services"]).is_some());
         let need = match () {
             () if layers.is_empty() || name.starts_with('.') => Need::Template,

@@ -10,7 +10,7 @@ use reading::compose::{Build, Project, Service};
 /// A Dockerfile without any of these configures no server.
 const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];
 
-/// `named`: those that the user has named.
+/// The deployments of Dockerfiles that nothing else builds. `named` lists the files that the user has named.
 pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[String]) -> Vec<Deployment> {
     let mut files = reader.files.listed(&dockerfiles::is_dockerfile);
     files.extend(named.iter().cloned());
@@ -19,6 +19,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[Strin
     if files.is_empty() {
         return Vec::new();
     }
+
     let builds = model.deployments.iter().flat_map(|one| &one.processes).filter_map(|s| s.build.as_ref());
     let built: HashSet<String> =
         builds.filter_map(|build| Some(path::parent(&build.file()?).to_owned())).collect();
@@ -34,10 +35,17 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[Strin
         reader.log.note(name, false, "no image that runs Kafka on its own");
     }
     files.retain(|name| !built.contains(path::parent(name)) && !is_near_node(path::parent(name)));
+
     let project = |name: &String| {
         let file = reader.open(name).ok()?;
-        let text = reader.says(file, &SIGNS).then(|| reader.code(file))?;
-        (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
+        if !reader.says(file, &SIGNS) {
+            return None;
+        }
+        let text = reader.code(file);
+        if !named.contains(name) && reader.files.is_ignored(name) {
+            return None;
+        }
+
         let project = project(reader, name, &text)?;
         reader.log.note(name, true, "an image for Kafka");
         Some(docker::deployment(Platform::Dockerfile, project))

@@ -92,7 +92,7 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
         .map(|group| gap(group.name.place(), "cp-ansible adds more, such as those for TLS and logins"));
     for kind in ["controller", "broker"] {
         let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
-        // All that is not from a variable counts as written at the name of the group.
+        // Text that does not come from a variable is attributed to the name of the group.
         let (place, mut context) = (group.name.place(), Context::default());
         for (number, host) in group.hosts.iter().filter_map(|number| Some((*number, hosts.get(*number)?))) {
             let version =
@@ -115,11 +115,11 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
                 let filled = evaluator.file(Text::decoded(&template, place).slice());
                 (filled, evaluator.variable("kraft_combined").truth())
             });
-            let Some(text) =
-                filled.as_ref().and_then(nodes::server_text).filter(|_| is_combined != Some(true))
-            else {
+            if is_combined == Some(true) {
                 continue;
-            };
+            }
+            let Some(text) = filled.as_ref().and_then(nodes::server_text) else { continue };
+
             let alias = run.evaluate(number, &context, alias);
             let by_default = required.as_ref().map(|required| required.words.as_str());
             let tools =
@@ -136,11 +136,12 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             if kind == "controller" {
                 node.alias = alias.map(Box::new);
             }
-            installed
-                .or(required.clone())
-                .filter(|_| reader.options_of(&node).kafka_version.is_none())
-                .into_iter()
-                .for_each(|evidence| node.conclude(evidence));
+            if let Some(evidence) = installed.or(required.clone())
+                && reader.options_of(&node).kafka_version.is_none()
+            {
+                node.conclude(evidence);
+            }
+
             if !run.budget.keep(copies::bytes_of_node(&node.settings)) {
                 return found;
             }

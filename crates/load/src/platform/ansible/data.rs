@@ -54,8 +54,12 @@ struct Decoder<'d> {
 
 impl Decoder<'_> {
     fn value(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> Value {
+        if depth >= MAX_DEPTH {
+            return Value::Unknown;
+        }
+
         let tree = self.tree;
-        let Some(node) = tree.resolve(node).filter(|_| depth < MAX_DEPTH) else { return Value::Unknown };
+        let Some(node) = tree.resolve(node) else { return Value::Unknown };
         match tree.kind(node) {
             Kind::Sequence(items) => {
                 Value::list(items.iter().map(|item| self.value(*item, is_in_secret, depth + 1)))
@@ -89,27 +93,33 @@ impl Decoder<'_> {
     }
 }
 
-/// What YAML 1.1 makes of a scalar without quotes, unless that is a string.
+/// The value of an unquoted scalar in YAML 1.1, or `None` if it is a string.
 fn plain(text: &Text) -> Option<Value> {
     let (word, place) = (text.as_str(), text.span());
     if matches!(word, "" | "~" | "null" | "Null" | "NULL") {
         return Some(Value::Null);
     }
-    // PyYAML leaves out `y` and `n`.
-    if let Some(truth) = schema::boolean(word).filter(|_| word.len() > 1) {
+    // PyYAML does not read `y` and `n` as booleans.
+    if word.len() > 1
+        && let Some(truth) = schema::boolean(word)
+    {
         return Some(Value::Bool(truth, place));
     }
+
     let (sign, digits) =
         word.strip_prefix('-').map_or((1, word.strip_prefix('+').unwrap_or(word)), |rest| (-1, rest));
-    let digits = Some(digits)
-        .filter(|all| all.starts_with(|c: char| c.is_ascii_digit() || c == '.'))?
-        .replace('_', "");
+    if !digits.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
+        return None;
+    }
+    let digits = digits.replace('_', "");
+
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     if let Some((first, rest)) = digits.split_once(':') {
         // `22:22` is a number to the base of 60.
         let is_minutes = |part: &str| part.len() <= 2 && part.parse::<u8>().is_ok_and(|number| number < 60);
         return (is_number(first) && rest.split(':').all(is_minutes)).then_some(Value::Unknown);
     }
+
     let (radix, whole) = match digits.split_at_checked(2) {
         Some(("0x", rest)) => (16, rest),
         Some(("0b", rest)) => (2, rest),
@@ -118,7 +128,11 @@ fn plain(text: &Text) -> Option<Value> {
     if let Ok(number) = i64::from_str_radix(whole, radix) {
         return Some(Value::Integer(sign * number, place));
     }
+
     let has_float_form = digits.contains('.')
         && digits.split(['e', 'E']).nth(1).is_none_or(|power| power.starts_with(['+', '-']));
-    Some(Value::Float(word.replace('_', "").parse().ok().filter(|_| has_float_form)?, place))
+    if !has_float_form {
+        return None;
+    }
+    Some(Value::Float(word.replace('_', "").parse().ok()?, place))
 }

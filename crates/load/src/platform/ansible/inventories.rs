@@ -28,23 +28,18 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     let names = files.listed(&|name| matches!(extension(name), "" | "cfg") || has_name_of_ini(name));
     let named =
         candidates.iter().filter(|(candidate, _)| candidate.named).map(|(candidate, _)| &candidate.path);
-    for name in distinct(
-        names
-            .iter()
-            .chain(named.filter(|name| has_name_of_ini(path::file_name(name))))
-            .filter(|name| may_be_ini(name)),
-    ) {
-        let sign = files
-            .read(name)
-            .ok()
-            .and_then(|bytes| group_in_ini(name, &bytes))
-            .filter(|_| !files.is_ignored(name));
-        found.extend(
-            sign.and_then(|sign| {
-                Some(Found { sign: Span::new(reader.open(name).ok()?, sign), is_yaml: false })
-            }),
-        );
+    let named = named.filter(|name| has_name_of_ini(path::file_name(name)));
+
+    for name in distinct(names.iter().chain(named).filter(|name| may_be_ini(name))) {
+        if let Ok(bytes) = files.read(name)
+            && let Some(sign) = group_in_ini(name, &bytes)
+            && !files.is_ignored(name)
+            && let Ok(file) = reader.open(name)
+        {
+            found.push(Found { sign: Span::new(file, sign), is_yaml: false });
+        }
     }
+
     for (_, file) in
         candidates.iter().filter(|(c, file)| c.role == Role::Yaml && has_key_for_hosts(reader, *file))
     {
@@ -52,6 +47,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         let sign = group_in_yaml(&tree).or_else(|| start_of_broken(reader.sources.name(*file), &tree));
         found.extend(sign.map(|sign| Found { sign, is_yaml: true }));
     }
+
     found.order_by_key(|one| reader.sources.name(one.sign.file));
     found
 }

@@ -147,8 +147,12 @@ impl Inventory {
         let (names, port) = without_port(pattern.known()?);
         let port =
             port.map(|port| (Value::string("ansible_port", place), Value::Integer(port.into(), place)));
+
         for name in expand(names, budget)? {
-            budget.keep((1 + variables.len()) * BYTES_OF_ENTRY).then_some(())?;
+            if !budget.keep((1 + variables.len()) * BYTES_OF_ENTRY) {
+                return None;
+            }
+
             let number = *self.host_numbers.entry(name.clone()).or_insert(self.hosts.len());
             if number == self.hosts.len() {
                 may_have_hosts(number + 1, budget)?;
@@ -251,11 +255,14 @@ impl Inventory {
         let (mut groups, mut hosts, mut next) = (vec![group], Vec::new(), 0);
         let (mut seen_groups, mut seen_hosts) = (HashSet::default(), HashSet::default());
         while let Some(group) = groups.get(next).and_then(|group| self.groups.get(*group)) {
-            budget.spend(1 + group.hosts.len() + group.children.len()).then_some(())?;
+            if !budget.spend(1 + group.hosts.len() + group.children.len()) {
+                return None;
+            }
             hosts.extend(group.hosts.iter().filter(|host| seen_hosts.insert(**host)));
             groups.extend(group.children.iter().filter(|child| seen_groups.insert(**child)));
             next += 1;
         }
+
         budget.keep(hosts.len() * BYTES_OF_ENTRY).then_some(hosts)
     }
 
@@ -319,11 +326,15 @@ fn expand(pattern: &str, budget: &Budget) -> Option<Vec<String>> {
                 numbers.step_by(step).take(MAX_NAMES + 1).map(|number| format!("{number:0width$}")).collect()
             }
         };
+
         let count = names.len() * marks.len();
         let length = [names.last(), marks.last()].into_iter().flatten().map(String::len).sum::<usize>();
         may_have_hosts(count, budget)?;
         // Each group of a host gets a copy of its name, and so does each play.
-        (budget.spend(count + marks.len()) && budget.keep(count * (length + rest.len()) * 4)).then_some(())?;
+        if !budget.spend(count + marks.len()) || !budget.keep(count * (length + rest.len()) * 4) {
+            return None;
+        }
+
         names =
             names.iter().flat_map(|name| marks.iter().map(move |mark| [name, mark, rest].concat())).collect();
     }

@@ -179,14 +179,17 @@ fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
     let is_yaml = has_any(&text, &["vars:", "hosts:", "children:"]);
     let is_ini = lines().any(|line| line.starts_with('[') && line.ends_with(']'))
         || lines().all(|line| line.split_whitespace().nth(1).is_some_and(|word| word.find('=') > Some(0)));
-    (is_yaml || is_ini).then_some(())?;
+    if !is_yaml && !is_ini {
+        return None;
+    }
 
     let file = reader.open(name).ok()?;
     let has_hosts = if is_yaml {
         let groups = data::read(reader, file);
         let keys = Vec::from_iter(groups.entries().flat_map(|(_, group)| group.entries()));
-        (!keys.is_empty() && keys.iter().all(|(key, _)| followed::has(KEYS_OF_GROUP, key.source())))
-            .then_some(())?;
+        if keys.is_empty() || !keys.iter().all(|(key, _)| followed::has(KEYS_OF_GROUP, key.source())) {
+            return None;
+        }
         has_any(&text, &[" hosts:"])
     } else {
         let is_for_hosts = |title: &str| !title.ends_with(":vars]") && !title.ends_with(":children]");

@@ -114,10 +114,12 @@ impl Run<'_, '_, '_> {
         self.text(step.host, step.context, step.task.option(names)?)
     }
 
-    /// That of the host, to add something of this many bytes.
+    /// The setup of the step's host, if the budget allows adding `bytes` to it.
     fn setup(&mut self, step: Step<'_>, bytes: usize) -> Option<&mut Setup> {
         let files = self.setups.get(step.host)?.files.len();
-        (self.spend(files) && self.budget.keep(BYTES_OF_ENTRY + bytes)).then_some(())?;
+        if !self.spend(files) || !self.budget.keep(BYTES_OF_ENTRY + bytes) {
+            return None;
+        }
         self.setups.get_mut(step.host)
     }
 
@@ -126,7 +128,7 @@ impl Run<'_, '_, '_> {
         self.option(step, &[name]).map_or(Some(default), |word| word.known().map(config::is_yes))
     }
 
-    /// `template` and `copy`.
+    /// Runs a `template` or `copy` task.
     fn write(&mut self, mut step: Step<'_>) -> Option<()> {
         let mut path = self.option(step, &["dest"])?.as_str().to_owned();
         // Property files cost the most, and have no cluster id.
@@ -153,7 +155,10 @@ impl Run<'_, '_, '_> {
         let (template, contents) = match step.task.option(&["content"]) {
             Some(content) => {
                 let written = content.source().as_bytes();
-                (is_wanted(&path, &path, written) || is_for_client(written)).then_some(())?;
+                if !is_wanted(&path, &path, written) && !is_for_client(written) {
+                    return None;
+                }
+
                 let value = self.evaluate(step.host, step.context, |evaluator| evaluator.value(content));
                 let mut text = Traced::new("", content.place()?);
                 text.push(&value.text(content.place()?), None);
@@ -168,19 +173,28 @@ impl Run<'_, '_, '_> {
                     self.may_write(step, &path);
                     return None;
                 };
-                path.extend(path.ends_with('/').then(|| path::file_name(name)));
+                if path.ends_with('/') {
+                    path.push_str(path::file_name(name));
+                }
+
                 let file = self.repository.reader.open(name).ok()?;
                 let source = self.repository.reader.sources.file(file);
-                self.spend(source.bytes().len() / 64).then_some(())?;
+                if !self.spend(source.bytes().len() / 64) {
+                    return None;
+                }
                 let counts =
                     is_wanted(name, &path, source.bytes()) || (is_template && is_for_client(source.bytes()));
-                (counts && source.content().utf16().is_none()).then_some(())?;
+                if !counts || source.content().utf16().is_some() {
+                    return None;
+                }
+
                 let text = script::text_of(file, source.bytes());
                 // A property file that is only copied is read where it is, together with the tasks that edit it.
                 if !is_template && name.ends_with(".properties") {
                     self.may_write(step, &path);
                     return None;
                 }
+
                 let strips = self.switch(step, "lstrip_blocks", false) != Some(false)
                     && text
                         .as_str()
@@ -191,9 +205,10 @@ impl Run<'_, '_, '_> {
                     true => self.evaluate(step.host, step.context, |evaluator| evaluator.file(text.slice())),
                     false => Some(Filled::verbatim(text.slice())),
                 };
-                (file, contents.filter(|_| is_usual))
+                (file, if is_usual { contents } else { None })
             }
         };
+
         let release = self.evaluate(step.host, step.context, |evaluator| evaluator.variable("kafka_version"));
         let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, Filled::bytes);
         let setup = self.setup(step, bytes)?;

@@ -71,6 +71,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             command.chance,
         ));
     }
+
     let tasks = as_tasks(&setup.tasks).map(|tasks| tasks.to_file(&mut reader.sources));
     let mut runs = Vec::from_iter(tasks.iter().flat_map(|file| containers::runs(&reader.yaml(*file))));
     runs.extend(
@@ -97,7 +98,8 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             ..docker::deployment(platform, project)
         });
     }
-    // Of several that may be written, some are probably for other hosts.
+
+    // If several files may be written, some are probably for other hosts.
     if servers.len() > 1 && servers.iter().any(|server| server.file.chance < Chance::Always) {
         return found;
     }
@@ -107,6 +109,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
     if servers.iter().any(is_started) {
         servers.retain(is_started);
     }
+
     for server in &servers {
         let stem = path::file_name(&server.file.path).trim_end_matches(".properties");
         let is_unique = |stem: &&str| {
@@ -129,11 +132,8 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
         let start = scripts.iter().map(|(script, ..)| script).find(|script| starts_it(script));
         node.jaas = jaas_file(reader, start, &logins).map(Box::new);
         add_format(&mut node, &scripts, |config| servers.len() == 1 || names(config, server));
-        if let Some(evidence) = setup
-            .releases
-            .iter()
-            .find_map(release)
-            .filter(|_| reader.options_of(&node).kafka_version.is_none())
+        if let Some(evidence) = setup.releases.iter().find_map(release)
+            && reader.options_of(&node).kafka_version.is_none()
         {
             node.conclude(evidence);
         }
@@ -260,10 +260,11 @@ fn mount<'s>(
         let mut files = Vec::new();
         for mount in &mut service.mounts {
             let MountSource::Bind(written, here) = &mut mount.source else { continue };
-            let source = here
-                .take()
-                .filter(|_| !written.as_str().starts_with('/'))
-                .unwrap_or_else(|| on_host(host, written.as_str()));
+            let source = match here.take() {
+                Some(resolved) if !written.as_str().starts_with('/') => resolved,
+                _ => on_host(host, written.as_str()),
+            };
+
             let is_inside = |one: &Finished<'_>| path::is_below(&on_host(host, &one.file.path), &source);
             let logins = logins.iter().filter(|one| is_inside(one)).cloned();
             for server in servers.extract_if(.., |server| is_inside(server)).chain(logins) {
@@ -273,13 +274,12 @@ fn mount<'s>(
                     target.span(),
                 );
                 let is_edited = PossibleEdits::about_path(&server.file.path, edits).reason().is_some();
-                files.extend((!is_edited).then(|| Mount {
-                    target,
-                    source: MountSource::Content(server.text),
-                    ..mount.clone()
-                }));
+                if !is_edited {
+                    files.push(Mount { target, source: MountSource::Content(server.text), ..mount.clone() });
+                }
             }
         }
+
         service
             .mounts
             .retain(|mount| files.iter().all(|file: &Mount| file.target.as_str() != mount.target.as_str()));
@@ -301,13 +301,16 @@ fn add_format(node: &mut Node, scripts: &[(Script, Chance)], is_own: impl Fn(Opt
     node.formats = if formats.len() == 1 { formats } else { Vec::new() };
 }
 
-/// `3.9.1` or `kafka_2.13-3.9.1.tgz`
+/// The release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`.
 fn release(text: &Traced) -> Option<Evidence> {
     let in_archive = mention::releases(text.as_str()).pop().map(|found| (found.range, found.named));
     let (range, named) =
         in_archive.or_else(|| Some((0..text.as_str().len(), Named::parse(text.known()?)?)))?;
+    if named.early {
+        return None;
+    }
+
     let words = text.slice(range);
     let span = words.sources().filter(|source| *source != text.place()).last().unwrap_or(text.place());
     Some(Evidence { witness: Witness::Path, words: words.as_str().to_owned(), span: Some(span), named })
-        .filter(|_| !named.early)
 }

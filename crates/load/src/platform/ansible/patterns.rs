@@ -32,9 +32,12 @@ pub(super) fn hosts(inventory: &Inventory, pattern: &str, budget: &Budget) -> Op
 }
 
 fn matching(inventory: &Inventory, part: &str, budget: &Budget) -> Option<Vec<usize>> {
-    budget.spend(inventory.hosts.len()).then_some(())?;
-    if let Some((name, range)) =
-        part.strip_suffix(']').and_then(|part| part.split_once('[')).filter(|_| !part.starts_with('~'))
+    if !budget.spend(inventory.hosts.len()) {
+        return None;
+    }
+
+    if !part.starts_with('~')
+        && let Some((name, range)) = part.strip_suffix(']').and_then(|part| part.split_once('['))
     {
         let all = matching(inventory, name, budget)?;
         let position = |index: &str, usual: usize| match index.strip_prefix('-') {
@@ -48,6 +51,7 @@ fn matching(inventory: &Inventory, part: &str, budget: &Budget) -> Option<Vec<us
             all.iter().enumerate().filter(|(at, _)| wanted.contains(at)).map(|(_, host)| *host).collect(),
         );
     }
+
     let expression = match part.strip_prefix('~') {
         Some(expression) => format!("^(?:{expression})"),
         None if part.contains(['*', '?']) => {
@@ -58,7 +62,10 @@ fn matching(inventory: &Inventory, part: &str, budget: &Budget) -> Option<Vec<us
             return Some(inventory.host(part).map(|host| vec![host]).or_else(group).unwrap_or_default());
         }
     };
-    budget.spend(STEPS_OF_REGEX + inventory.size()).then_some(())?;
+    if !budget.spend(STEPS_OF_REGEX + inventory.size()) {
+        return None;
+    }
+
     let regex = Regex::new(&expression).ok()?;
     let groups = inventory.groups.iter().filter(|group| regex.is_match(group.name.as_str()));
     let hosts = inventory.hosts.iter().enumerate().filter(|(_, host)| regex.is_match(host.name.as_str()));

@@ -118,7 +118,9 @@ impl Joining {
         let host = self.host?;
         inventory.hosts.get_mut(host)?.variables.extend_from_slice(&self.variables);
         let has_names = self.groups.iter().chain(&self.parents).all(|name| name.known().is_some());
-        (self.is_certain && has_names).then_some(())?;
+        if !self.is_certain || !has_names {
+            return None;
+        }
 
         for name in &self.groups {
             let group = inventory.add_group(name, budget)?;

@@ -157,9 +157,11 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         home: &str,
         budget: &'u Budget,
     ) -> Option<Self> {
-        // What was looked for before is no part of this run.
+        // Earlier lookups do not count towards this run.
         repository.steps.take();
-        budget.spend(inventory.size() * STEPS_OF_MEMBER).then_some(())?;
+        if !budget.spend(inventory.size() * STEPS_OF_MEMBER) {
+            return None;
+        }
 
         let name =
             |host: &usize| inventory.hosts.get(*host).map_or(Value::Unknown, |host| host.name.clone().into());
@@ -247,7 +249,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let written = task.option(&["", "cmd", "argv"])?;
         let place = written.place().or(task.name.place())?;
         let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
-        self.spend(value.size()).then_some(())?;
+        if !self.spend(value.size()) {
+            return None;
+        }
 
         let quote = if matches!(value, Value::List(_)) { "'" } else { "" };
         let mut line = Traced::new("", place);
@@ -272,19 +276,18 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         self.repository.find(&self.folders(context, kind), &rehearsal::with_plain_holes(written))
     }
 
-    /// Where Ansible looks for them.
+    /// The folders in which Ansible looks for files of this `kind`, in order.
     pub(super) fn folders(&self, context: &Context, kind: &str) -> Vec<String> {
         let of_files = || context.files.iter().rev().map(|file| path::parent(file));
-        let folders = context
-            .roles
-            .iter()
-            .rev()
-            .map(String::as_str)
-            .chain(of_files().take(1))
-            .chain([self.home.as_str()]);
-        let mut folders =
-            Vec::from_iter(folders.flat_map(|folder| [path::child(folder, kind), folder.to_owned()]));
-        folders.splice(0..0, of_files().filter(|_| kind == "tasks").map(str::to_owned));
+        let mut folders = Vec::new();
+        if kind == "tasks" {
+            folders.extend(of_files().map(str::to_owned));
+        }
+
+        let roles = context.roles.iter().rev().map(String::as_str);
+        for folder in roles.chain(of_files().take(1)).chain([self.home.as_str()]) {
+            folders.extend([path::child(folder, kind), folder.to_owned()]);
+        }
         folders
     }
 

@@ -101,8 +101,10 @@ pub(super) fn chance(conditions: &[Value], evaluator: &mut Evaluator<'_>) -> Cha
             (Value::Text(_), Some(text)) => evaluator.expression(&text),
             _ => evaluator.value(condition),
         };
+
         // What a string means depends on the release of Ansible.
-        match result.truth().filter(|_| result.source().is_empty()) {
+        let truth = if result.source().is_empty() { result.truth() } else { None };
+        match truth {
             Some(true) => {}
             Some(false) => return Chance::Never,
             None => {

@@ -12,9 +12,9 @@ pub(super) fn split(line: Slice<'_>, has_tags: bool) -> Vec<Slice<'_>> {
     let (mut words, mut start, mut quote, mut tags) = (Vec::new(), 0, None, 0_usize);
     let bytes = line.as_str().as_bytes();
     for (at, byte) in bytes.iter().enumerate() {
-        match (byte, bytes.get(at..at + 2).filter(|_| has_tags)) {
-            (_, Some(b"{{" | b"{%")) => tags += 1,
-            (_, Some(b"}}" | b"%}")) => tags = tags.saturating_sub(1),
+        match (byte, bytes.get(at..at + 2)) {
+            (_, Some(b"{{" | b"{%")) if has_tags => tags += 1,
+            (_, Some(b"}}" | b"%}")) if has_tags => tags = tags.saturating_sub(1),
             _ if tags > 0 => {}
             _ if quote.is_some() => quote = quote.filter(|quote| quote != byte),
             (b'"' | b'\'', _) => quote = Some(*byte),
@@ -27,6 +27,7 @@ pub(super) fn split(line: Slice<'_>, has_tags: bool) -> Vec<Slice<'_>> {
             _ => {}
         }
     }
+
     words.push(line.range(start..bytes.len()));
     words.retain(|word| !word.is_empty());
     words

@@ -203,14 +203,18 @@ fn env_files(reader: &Reader<'_>, projects: &[Project]) -> Vec<EnvFile> {
     if names.iter().all(|name| reader.sources.find(name).is_some()) {
         return Vec::new();
     }
+
     let of_projects: HashSet<FileId> =
         projects.iter().flat_map(|project| project.env_files.iter().copied()).collect();
     let read = |path: String| {
-        reader
-            .sources
-            .find(&path)
-            .map_or_else(|| !reader.files.is_ignored(&path), |file| of_projects.contains(&file))
-            .then_some(())?;
+        let is_wanted = match reader.sources.find(&path) {
+            Some(file) => of_projects.contains(&file),
+            None => !reader.files.is_ignored(&path),
+        };
+        if !is_wanted {
+            return None;
+        }
+
         let content = reading::source::Content::from(reader.files.read(&path).ok()?);
         let names = signs::lines(content.bytes())
             .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));

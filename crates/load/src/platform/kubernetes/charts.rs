@@ -107,7 +107,10 @@ impl Charts {
     /// The chart that has this one among its dependencies in `charts`.
     fn parent(&self, chart: &Chart) -> Option<&Chart> {
         let above = path::parent(&chart.folder);
-        self.0.get(path::parent(above)).filter(|_| path::file_name(above) == "charts")
+        if path::file_name(above) != "charts" {
+            return None;
+        }
+        self.0.get(path::parent(above))
     }
 
     /// The outermost charts around those for Kafka, and those that the user has `declared`. Each has the place that stands for it.
@@ -132,8 +135,14 @@ fn sign(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
         lines()
             .filter_map(|line| Some((line, line.pair().filter(|pair| matches!(pair.0, "name" | "alias"))?.1)))
     };
-    let by_name = names().find(|(_, name)| names_server(name));
-    let (line, name) = by_name.or_else(|| names().next().filter(|_| deploy_kafka(reader, &chart.parts)))?;
+    if let Some((line, name)) = names().find(|(_, name)| names_server(name)) {
+        return Some(Span::new(chart.file, line.place(name)));
+    }
+
+    let (line, name) = names().next()?;
+    if !deploy_kafka(reader, &chart.parts) {
+        return None;
+    }
     Some(Span::new(chart.file, line.place(name)))
 }
 

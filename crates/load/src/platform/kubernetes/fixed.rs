@@ -38,13 +38,16 @@ pub(super) fn first_pod(set: &ObjectName, object: &Object) -> String {
 
 /// `None` unless Kubernetes can create a StatefulSet of the object. A patch has no selector.
 pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) -> Option<FixedSpec> {
-    let spec =
-        Some(object.root.at("spec")).filter(|spec| object.is("StatefulSet") && spec.has("selector"))?;
+    let spec = object.root.at("spec");
+    if !object.is("StatefulSet") || !spec.has("selector") {
+        return None;
+    }
     let gets_labels = group.all.overlays.of([object.file()]).iter().any(|overlay| overlay.adds_labels);
     let labels = spec.labels("template.metadata.labels");
     if !gets_labels && !spec.labels("selector.matchLabels").iter().all(|label| labels.contains(label)) {
         return None;
     }
+
     let name = name_of(group, object);
     let field = |key: &'static str, default: &str| {
         let value = or_default(uniform(spec.at(key), &name.name), default);
@@ -53,10 +56,16 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
     };
     let mut fields =
         vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
-    let templates = Some(spec.at("volumeClaimTemplates"))
-        .filter(|all| matches!(all, Value::List(..) | Value::Missing))
-        .filter(|_| !group.all.may_set(object, "volumeClaimTemplates"))
-        .and_then(|all| all.list().iter().map(|template| claim_template(template, gets_labels)).collect());
+
+    let claims = spec.at("volumeClaimTemplates");
+    let are_claims_known = matches!(claims, Value::List(..) | Value::Missing)
+        && !group.all.may_set(object, "volumeClaimTemplates");
+    let templates = if are_claims_known {
+        claims.list().iter().map(|template| claim_template(template, gets_labels)).collect()
+    } else {
+        None
+    };
+
     let deletes_claims = |when: &str| {
         spec.at("persistentVolumeClaimRetentionPolicy").str(when) == "Delete"
             && !spec.items("volumeClaimTemplates").is_empty()
@@ -68,6 +77,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
     if !is_written || group.all.may_set(object, "whenScaled") {
         fields.push(("whenScaled", Text::hole(name.name.span())));
     }
+
     Some(FixedSpec {
         first_pod: first_pod(&name, object),
         object: name,

@@ -133,6 +133,7 @@ pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group
     let written = folders.into_iter().map(|(folder, objects)| (folder, objects, None));
     let made =
         objects.made.iter().map(|made| (made.folder.as_str(), Vec::from_iter(&made.objects), Some(made)));
+
     for (folder, objects, made) in written.chain(made) {
         let is_for_kafka = objects.iter().any(|object| object.root.says_kafka());
         for (own, beside) in if made.is_some() { vec![(objects, Vec::new())] } else { alternatives(&objects) }
@@ -143,8 +144,8 @@ pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group
             let spaces = split(&own, |object| if has_several { object.namespace() } else { "" });
             for (space, own) in &spaces {
                 let fits = |object: &&&Object| space.is_empty() || ["", *space].contains(&object.namespace());
-                let open = spaces.get("").into_iter().flatten().filter(|_| !space.is_empty());
-                let shared = open.chain(beside.iter().filter(fits)).copied();
+                let open = if space.is_empty() { None } else { spaces.get("") };
+                let shared = open.into_iter().flatten().chain(beside.iter().filter(fits)).copied();
                 groups.push(Group { made, is_for_kafka, ..Group::new(all, folder, own.clone(), shared) });
             }
         }

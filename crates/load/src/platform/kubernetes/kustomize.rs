@@ -179,6 +179,7 @@ impl Overlay {
         let are_all = |lists: &[&[&str]]| {
             changes().all(|(key, _)| lists.iter().any(|list| list.contains(&key.as_str())))
         };
+
         let mut may_change_kafka = changes().any(|(key, value)| is_for_kafka(key.as_str(), value));
         let named = |key: &str, kind: &'static str| {
             keys.items(key)
@@ -206,6 +207,8 @@ impl Overlay {
                 .filter(|key| keys.has(key))
                 .map(|_| Target::new("", "", false)),
         );
+
+        let generators = if are_all(&[&GENERATING]) { keys.items("configMapGenerator") } else { &[] };
         Overlay {
             folder: folder.map(str::to_owned),
             namespace: keys.text("namespace").map(|name| name.as_str().to_owned()),
@@ -224,12 +227,7 @@ impl Overlay {
             layers: Vec::new(),
             patch_files,
             may_change_kafka,
-            generated: keys
-                .items("configMapGenerator")
-                .iter()
-                .filter(|_| are_all(&[&GENERATING]))
-                .filter_map(generated)
-                .collect(),
+            generated: generators.iter().filter_map(generated).collect(),
         }
     }
 
@@ -318,6 +316,10 @@ pub(crate) fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch
 }
 
 fn generated(entry: &Value) -> Option<(String, Vec<(Text, Text)>)> {
+    if ["envs", "env", "files", "behavior"].iter().any(|key| entry.has(key)) {
+        return None;
+    }
+
     let pair = |literal: &Text| {
         let (key, value) = literal.slice().split_once(b'=')?;
         let text = value.as_str();
@@ -326,8 +328,7 @@ fn generated(entry: &Value) -> Option<(String, Vec<(Text, Text)>)> {
         );
         Some((key.to_text(), value.range(quotes..text.len() - quotes).to_text()))
     };
-    let is_whole = !["envs", "env", "files", "behavior"].iter().any(|key| entry.has(key));
-    let data: Option<_> = entry.words("literals").filter(|_| is_whole)?.words.iter().map(pair).collect();
+    let data: Option<_> = entry.words("literals")?.words.iter().map(pair).collect();
     Some((entry.str("name").to_owned(), data?))
 }
 

@@ -69,16 +69,20 @@ fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
     (is_known && !selector.has("matchExpressions")).then_some(labels)
 }
 
-/// `peers` is the key with the other end.
+/// Reads one rule. `peers` is the key that lists the other end of the connection.
 fn rule(rule: &Value, peers: &str) -> Rule {
     let list = |key: &str| Some(rule.items(key)).filter(|list| !list.is_empty());
     let range = |port: &Value| port.port("port").map(|first| first..=port.port("endPort").unwrap_or(first));
     let is_tcp = |port: &&Value| !matches!(port.str("protocol"), "UDP" | "SCTP");
     // Any pod may be in a namespace or in a block of addresses.
     let peer = |peer: &Value| {
-        let labels = selector(peer.at("podSelector")).filter(|_| peer.has("podSelector"))?;
+        if !peer.has("podSelector") {
+            return None;
+        }
+        let labels = selector(peer.at("podSelector"))?;
         Some(Peer { labels, is_local: !peer.has("namespaceSelector") })
     };
+
     Rule {
         ports: list("ports").and_then(|ports| ports.iter().filter(is_tcp).map(range).collect()),
         from: list(peers).and_then(|peers| peers.iter().map(peer).collect()),

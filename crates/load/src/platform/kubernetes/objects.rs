@@ -329,8 +329,9 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
 /// Adds an object, or the items of a list. Those of a typed list, such as `ServiceList`, need no kind of their own.
 fn unpack(value: Value, implied: Option<&Text>, is_broken: bool, out: &mut Vec<Object>) {
     let Some(kind) = value.text("kind").or_else(|| implied.cloned()) else { return };
-    match (kind.as_str().strip_suffix("List").filter(|_| value.has("items")), value) {
-        (Some(of_items), Value::Map(entries, _)) => {
+    let has_items = value.has("items");
+    match (kind.as_str().strip_suffix("List"), value) {
+        (Some(of_items), Value::Map(entries, _)) if has_items => {
             for (_, items) in entries.into_iter().filter(|(key, _)| key.as_str() == "items") {
                 let Value::List(items, _) = items else { continue };
                 for item in items {

@@ -21,23 +21,35 @@ pub(super) fn first(object: &Object) -> Option<u32> {
 
 /// The numbers as the manifest has them, if they are known and not too many.
 pub(super) fn written(object: &Object) -> Option<Range<u32>> {
+    if !object.is("StatefulSet") {
+        return None;
+    }
+
     let count = number(object, "spec.replicas", 1).filter(|count| (1..=MAX_PODS).contains(count))?;
-    let first = first(object).filter(|_| object.is("StatefulSet"))?;
+    let first = first(object)?;
     Some(first..first.checked_add(count)?)
 }
 
 /// The number of each instance. Only pods that may be nodes get one each. `count` is what the deployment knows about `replicas`.
 pub(super) fn of(workload: &Workload<'_>, count: Option<&Text>) -> Vec<Option<u32>> {
     let is_known = count.is_none_or(|count| count.known().is_some()) && is_plain(workload.name.as_str());
-    let numbers = written(workload.object).filter(|_| is_known && may_be_node(workload));
-    numbers.map_or(vec![None], |numbers| numbers.map(Some).collect())
+    match written(workload.object) {
+        Some(numbers) if is_known && may_be_node(workload) => numbers.map(Some).collect(),
+        _ => vec![None],
+    }
 }
 
-/// Says so if the pods are too many to be read one by one.
+/// Reports a StatefulSet that has too many pods to read one by one.
 pub(super) fn too_many(workload: &Workload<'_>) -> Option<Unread> {
-    let count = workload.object.root.text("spec.replicas").filter(|_| workload.object.is("StatefulSet"))?;
-    (count.number::<u32>()? > MAX_PODS && may_be_node(workload))
-        .then(|| Unread { span: count.span(), form: Form::ManyPods(MAX_PODS) })
+    if !workload.object.is("StatefulSet") {
+        return None;
+    }
+
+    let count = workload.object.root.text("spec.replicas")?;
+    if count.number::<u32>()? <= MAX_PODS || !may_be_node(workload) {
+        return None;
+    }
+    Some(Unread { span: count.span(), form: Form::ManyPods(MAX_PODS) })
 }
 
 pub(super) fn may_be_node(workload: &Workload<'_>) -> bool {

@@ -10,7 +10,7 @@ use crate::shared::value::Value;
 use model::storage::mounts::provider;
 use model::{Action, Pod, PodCommand, Probe, StatefulSet};
 
-/// `main` is the place of its main process in the deployment.
+/// Reads the pod of a workload. `main` is the index of its main process in the deployment.
 pub(super) fn read<'m>(
     workload: &'m Workload<'m>,
     services: &Services<'m>,
@@ -34,17 +34,21 @@ pub(super) fn read<'m>(
         name_variables = variables::with_pod_name(container);
     }
 
+    let mut hostname = spec.text("hostname");
+    if hostname.is_none() && object.is("Pod") {
+        hostname = object.root.text("metadata.name");
+    }
+    let awaited_port =
+        if starts_in_order { port_number(container, container.at("readinessProbe.tcpSocket")) } else { None };
+
     Pod {
         process: main,
         kind: object.kind.to_string(),
-        hostname: spec
-            .text("hostname")
-            .or_else(|| object.root.text("metadata.name").filter(|_| object.is("Pod"))),
+        hostname,
         readiness: container.span("readinessProbe"),
         starts_in_order,
         waits_for_deletion: object.root.str("spec.updateStrategy.type") == "OnDelete",
-        awaited_port: port_number(container, container.at("readinessProbe.tcpSocket"))
-            .filter(|_| starts_in_order),
+        awaited_port,
         count: object.root.text("spec.replicas"),
         script: (container.has("command") || container.has("args"))
             .then(|| Vec::from_iter(words.iter().map(Text::as_str)).join(" ")),
@@ -66,11 +70,10 @@ pub(super) fn read<'m>(
         has_fs_group: spec.has("securityContext.fsGroup"),
         removes_lost_found: removes_lost_found(workload),
         plain_file: plain_file(workload),
-        labels: object
-            .pod()
-            .filter(|_| is_alone)
-            .map(|pod| pod.labels("metadata.labels"))
-            .unwrap_or_default(),
+        labels: match object.pod() {
+            Some(pod) if is_alone => pod.labels("metadata.labels"),
+            _ => Vec::new(),
+        },
         services: services.of_pod(object, ordinal).map(|(_, service)| Arc::clone(service)).collect(),
         service_links: processes
             .iter()

@@ -71,15 +71,21 @@ fn all_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Vec<Proce
         let named = Process::named(own_name(container)?, object.file(), Arc::clone(instance), Phase::Sidecar);
         Some(process(workload, container, named))
     });
-    // The init containers that ask Kafka. A sidecar may answer on `localhost`, and a patch may change the address.
+
+    // Add the init containers that query Kafka, unless a sidecar may answer on `localhost` or a patch may
+    // change the address.
     let first = spec.items("initContainers");
     let may_ask = (object.kind.as_str().ends_with("Job") || !is_kafka(group, main))
         && !first.iter().any(|container| container.has("restartPolicy"))
         && !group.has_patches();
-    let tools = first.iter().filter(|_| may_ask).filter_map(|container| {
-        // Many pods have one with the same name.
-        let name =
-            own_name(container).map(|own| Text::decoded(format!("{}/{own}", object.name()), own.span()))?;
+    if !may_ask {
+        return running.collect();
+    }
+
+    let tools = first.iter().filter_map(|container| {
+        // Many pods have an init container with the same name.
+        let own = own_name(container)?;
+        let name = Text::decoded(format!("{}/{own}", object.name()), own.span());
         let tool = process(
             workload,
             container,
@@ -207,10 +213,11 @@ fn user(pod: &Value, container: &Value) -> Option<Text> {
     let user = get("runAsUser")?.scalar()?;
     let has_more =
         get("supplementalGroups").is_some() || get("fsGroup").is_some_and(|group| group.as_str() == "0");
-    Some(match get("runAsGroup").and_then(Value::scalar).filter(|_| !has_more) {
-        Some(group) => Text::decoded(format!("{user}:{group}"), user.span()),
-        None => user.clone(),
-    })
+
+    match get("runAsGroup").and_then(Value::scalar) {
+        Some(group) if !has_more => Some(Text::decoded(format!("{user}:{group}"), user.span())),
+        _ => Some(user.clone()),
+    }
 }
 
 /// May a container have more settings than its manifest shows?

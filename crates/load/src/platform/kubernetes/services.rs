@@ -33,13 +33,20 @@ impl<'m> Services<'m> {
         let all: Vec<_> =
             group.of_kind("Service").map(|object| (object, Arc::new(read(group, object)))).collect();
         let for_set = |(key, value): &Label| {
-            let set = value.rsplit_once('-').filter(|_| key == POD_NAME_LABEL);
-            let value =
-                if key == POD_INDEX_LABEL { "" } else { set.map_or(value.as_str(), |(name, _)| name) };
+            let value = if key == POD_INDEX_LABEL {
+                ""
+            } else if key == POD_NAME_LABEL
+                && let Some((set, _)) = value.rsplit_once('-')
+            {
+                set
+            } else {
+                value.as_str()
+            };
             (key.clone(), value.to_owned())
         };
         let selectors: Vec<Vec<Label>> =
             all.iter().map(|(_, service)| service.selector.iter().map(for_set).collect()).collect();
+
         let mut counts: HashMap<&Label, usize> = HashMap::default();
         selectors.iter().flatten().for_each(|label| *counts.entry(label).or_default() += 1);
         let mut by_label: HashMap<_, Vec<usize>> = HashMap::default();
@@ -48,16 +55,18 @@ impl<'m> Services<'m> {
                 by_label.entry(rarest.clone()).or_default().push(at);
             }
         }
+
         let mut ports = HashMap::default();
         let containers =
             group.own.iter().filter_map(|object| object.pod()).flat_map(|pod| pod.items("spec.containers"));
         for port in containers.flat_map(|container| container.items("ports")) {
             let number = port.port("containerPort");
-            ports
-                .entry(port.str("name"))
-                .and_modify(|known: &mut Option<u16>| *known = known.filter(|_| *known == number))
-                .or_insert(number);
+            let known = ports.entry(port.str("name")).or_insert(number);
+            if *known != number {
+                *known = None;
+            }
         }
+
         Services { group, all, selectors, by_label, ports }
     }
 
@@ -88,14 +97,17 @@ impl<'m> Services<'m> {
         found.into_iter().filter_map(|at| self.all.get(at))
     }
 
-    /// Those of them that lead to the pod with this number; without one, all.
+    /// The Services of a workload that lead to the pod with this ordinal, or all of them if it is `None`.
     pub(super) fn of_pod(
         &self,
         workload: &Object,
         ordinal: Option<u32>,
     ) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
         let fits = move |(key, value): &Label| {
-            let wanted = value.rsplit('-').next().filter(|_| POD_LABELS.contains(&key.as_str()));
+            if !POD_LABELS.contains(&key.as_str()) {
+                return true;
+            }
+            let wanted = value.rsplit('-').next();
             wanted.zip(ordinal).is_none_or(|(wanted, own)| wanted.parse() == Ok(own))
         };
         self.of(workload).filter(move |(_, service)| service.selector.iter().all(fits))

@@ -104,7 +104,7 @@ enum Step<'v> {
     Item(usize, &'v Value),
 }
 
-/// Shows `see` each value at `pattern`, with the way to it.
+/// Calls `see` with each value that matches `pattern`, and the path to it.
 fn visit<'v>(
     value: &'v Value,
     pattern: &str,
@@ -114,10 +114,11 @@ fn visit<'v>(
     if pattern.is_empty() {
         return see(steps, value);
     }
+
     let (first, rest) = pattern.split_once('.').unwrap_or((pattern, ""));
-    let items = value.list().iter().enumerate().filter(|_| first == "*");
+    let items = if first == "*" { value.list() } else { &[] };
     let entries = value.entries().iter().filter(|(key, _)| first == "*" || key.as_str() == first);
-    let below = items.map(|(at, item)| (Step::Item(at, item), item));
+    let below = items.iter().enumerate().map(|(at, item)| (Step::Item(at, item), item));
     for (step, value) in below.chain(entries.map(|(key, value)| (Step::Entry(key), value))) {
         steps.push(step);
         visit(value, rest, steps, see);
@@ -132,13 +133,18 @@ fn field(steps: &[Step<'_>], value: &Value, flaw: Flaw) -> Option<InvalidField> 
         Step::Item(at, item) if item.str("name").is_empty() => format!("[{at}]"),
         Step::Item(_, item) => format!("[{}]", item.str("name")),
     };
+
     // A list or a mapping has many lines, so a key stands for it.
     let key = match steps.last() {
         Some(Step::Entry(key)) => Some(*key),
         _ => value.entries().first().map(|(key, _)| key),
     };
     let is_about_value = value.scalar().is_some() && !matches!(flaw, Flaw::Removed(_));
-    let place = key.filter(|_| !is_about_value).map(Text::place).or(value.place())?;
+    let place = match key {
+        Some(key) if !is_about_value => key.place(),
+        _ => value.place()?,
+    };
+
     let path = String::from_iter(steps.iter().map(spell));
     Some(InvalidField { path: path.trim_start_matches('.').to_owned(), place, flaw })
 }

@@ -32,7 +32,8 @@ pub(super) fn environment<'m>(
     let mut is_all = true;
     let mut set = |name: Text, value: Text| {
         let earlier = |other: &str| {
-            shown(out.get(*places.get(other)?)?.as_ref()?).filter(|_| !is_secret_key(name.as_str()))
+            let variable = out.get(*places.get(other)?)?.as_ref()?;
+            if is_secret_key(name.as_str()) { None } else { shown(variable) }
         };
         // A template fills in its parts, and other programs than Kafka replace `${NAME}` themselves.
         let value = jinja::with_holes(&references::expanded(&value, earlier));
@@ -44,6 +45,7 @@ pub(super) fn environment<'m>(
         }
         out.push(Some(Variable::new(name, value)));
     };
+
     for entry in container.items("envFrom") {
         let Some(data) = all_of(group, entry) else {
             is_all = false;
@@ -56,6 +58,7 @@ pub(super) fn environment<'m>(
             set(if entry.has("prefix") { name } else { key }, without_references(&value, "$(", ")"));
         }
     }
+
     for entry in container.items("env") {
         let (Some(name), Some(place)) = (entry.text("name"), entry.place()) else { continue };
         is_all &= !substitution::is_in(name.as_str());
@@ -63,9 +66,13 @@ pub(super) fn environment<'m>(
         let is_open = |(kind, from): (&str, &Value)| {
             kind != "Secret" || names_servers(name.as_str()) && names_servers(from.str("key"))
         };
-        let elsewhere = || referred(group, entry).filter(|_| key_source(entry).is_some_and(is_open));
-        let value = entry.text("value").or_else(|| field(workload, instance, entry));
-        let value = value.or_else(|| Some(without_references(&elsewhere()?, "$(", ")")));
+        let mut value = entry.text("value").or_else(|| field(workload, instance, entry));
+        if value.is_none()
+            && let Some(elsewhere) = referred(group, entry)
+            && key_source(entry).is_some_and(is_open)
+        {
+            value = Some(without_references(&elsewhere, "$(", ")"));
+        }
         set(name, value.unwrap_or_else(|| Text::hole(place)));
     }
 
@@ -104,7 +111,10 @@ pub(super) fn in_word(word: &Text, environment: &[Variable], is_all: bool) -> Te
 
 /// The value of a variable, unless it may be a secret: a finding shows where a value comes from.
 fn shown(variable: &Variable) -> Option<&Text> {
-    variable.value.as_ref().filter(|_| !is_secret_key(variable.name.as_str()))
+    if is_secret_key(variable.name.as_str()) {
+        return None;
+    }
+    variable.value.as_ref()
 }
 
 /// What the downward API says about the pod, if that is known before it runs.
@@ -228,16 +238,18 @@ pub(super) fn missing_keys<'m>(group: &Group<'m>, container: &'m Value) -> Vec<M
             .entries()
             .iter()
             .any(|(key, _)| key.as_str().ends_with("/autogenerate"));
+        if !object.is_whole() || is_generated || !is_plain(from.str("key")) {
+            return None;
+        }
+
         let entries =
             ["data", "stringData", "binaryData"].into_iter().flat_map(|part| object.root.at(part).entries());
         let keys: Vec<String> = entries.map(|(key, _)| key.as_str().to_owned()).collect();
-        // An empty one is filled in later.
-        (object.is_whole()
-            && !is_generated
-            && is_plain(from.str("key"))
-            && !keys.is_empty()
-            && !keys.iter().any(|key| key == from.str("key")))
-        .then_some(())?;
+        // An object without keys is filled in later.
+        if keys.is_empty() || keys.iter().any(|key| key == from.str("key")) {
+            return None;
+        }
+
         Some(MissingKey {
             variable: variable.text("name")?,
             key: from.text("key")?,
@@ -261,8 +273,13 @@ pub(super) fn with_pod_name(container: &Value) -> Vec<String> {
     found
 }
 
-/// Each `${NAME}` in a value, if the container has a variable of that name, and each `$(NAME)` before that variable or, in an
-/// address or beside a similar name, without one. Values that the command replaces do not count.
+/// The references in values that Kubernetes does not replace:
+///
+/// - `${NAME}`, if the container has a variable of that name;
+/// - `$(NAME)` before that variable is defined;
+/// - `$(NAME)` without such a variable, if it is in an address or a similar name exists.
+///
+/// Values that the command replaces do not count.
 pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let variables = container.items("env");
     let names: Vec<Text> = variables.iter().filter_map(|v| v.text("name")).collect();
@@ -273,6 +290,7 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     // Variables from elsewhere come first, and may have the same names. So may one whose name is filled in later.
     let is_all = !container.has("envFrom") && !names.iter().any(|name| substitution::is_in(name.as_str()));
     let script = LazyCell::new(|| workload::script(container));
+
     let values = variables.iter().filter_map(|v| v.text("name").zip(v.text("value")));
     for (own, value) in
         values.filter(|(own, value)| value.as_str().contains('$') && !script.mentions(own.as_str()))
@@ -300,11 +318,15 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
             let reference = value.slice().range(start..start + name.len() + "$()".len());
             found.push((reference.span(), reference.as_str().to_owned()));
         }
+
         let mut seen = HashSet::default();
         for (start, _) in value.as_str().match_indices('$') {
             let Some(rest) = value.as_str().get(start + 2..) else { continue };
             let name = rest.split([')', '}', '$']).next().unwrap_or(rest);
-            let Some(defined) = first.get(name).filter(|_| !name.is_empty()) else { continue };
+            if name.is_empty() {
+                continue;
+            }
+            let Some(defined) = first.get(name) else { continue };
             let Some(reference) = value.as_str().get(start..start + name.len() + "$()".len()) else {
                 continue;
             };
@@ -315,6 +337,7 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
                     .push((value.slice().range(start..start + reference.len()).span(), reference.to_owned()));
             }
         }
+
         // `${HOSTNAME##*-}`, the usual way to the number of a pod.
         if let Some(start) = value.as_str().find("${HOSTNAME#")
             && let Some(length) = value.as_str().get(start..).and_then(|rest| rest.find('}'))

@@ -170,7 +170,7 @@ impl<'m> Mounted<'m> {
         !others.any(|other| other.items("volumeMounts").iter().any(is_writable) && may_write(other))
     }
 
-    /// `ordinal` is that of the pod.
+    /// The volume as the pod with this ordinal sees it.
     pub(super) fn volume(self, ordinal: Option<u32>) -> PodVolume {
         let class = self.claim.and_then(|claim| claim.at("spec.storageClassName").scalar());
         let bound = class.and_then(|class| self.host_path_of(class.as_str()));
@@ -178,6 +178,9 @@ impl<'m> Mounted<'m> {
         let definition = class.and_then(|class| self.workload.group.all.only("StorageClass", class.as_str()));
         let is_by_hand =
             definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner");
+        // Without a type, the container runtime creates the folder.
+        let is_created = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
+
         PodVolume {
             backing: self.backing(ordinal),
             folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
@@ -185,10 +188,7 @@ impl<'m> Mounted<'m> {
             claim: (self.claim.is_some() && bound.is_none())
                 .then(|| VolumeClaim { class: class.cloned(), is_by_hand }),
             claim_object: self.claim_object(),
-            // Without a type, the container's runtime makes it.
-            new_folder: host_path
-                .text("path")
-                .filter(|_| matches!(host_path.str("type"), "" | "DirectoryOrCreate")),
+            new_folder: if is_created { host_path.text("path") } else { None },
             is_config: self.config().is_some(),
             is_read_only: self.mount.is_true("readOnly"),
             name: self.name,

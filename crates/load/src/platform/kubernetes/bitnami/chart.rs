@@ -291,9 +291,9 @@ impl Chart<'_> {
     fn memory(&self, role: Role) -> Value {
         let own = self.values.written(&role.key("resources"));
         let preset = self.values.text(&role.key("resourcesPreset"));
-        match bitnami_chart::memory_of_preset(preset.as_str()).filter(|_| own.entries().is_empty()) {
-            Some(limit) => scalar(made(limit, preset.span())),
-            None => own.at("limits.memory").clone(),
+        match bitnami_chart::memory_of_preset(preset.as_str()) {
+            Some(limit) if own.entries().is_empty() => scalar(made(limit, preset.span())),
+            _ => own.at("limits.memory").clone(),
         }
     }
 
@@ -351,7 +351,7 @@ impl Chart<'_> {
         self.values.is_on("externalAccess.enabled") && !self.values.is_controller_only(role)
     }
 
-    /// The variables with the hosts and the ports of the pods, as clients outside see them. Without one, the cluster is asked.
+    /// The variables with the external hosts and ports of the pods. The chart asks Kubernetes for missing ones.
     fn external_address(&self, role: Role) -> Vec<(&'static str, Text)> {
         let values = self.values;
         let one = |key: &str| values.filled(&role.external_key(key));
@@ -360,20 +360,27 @@ impl Chart<'_> {
         };
         let is_discovered = values.is_on("externalAccess.autoDiscovery.enabled")
             || values.is_on("defaultInitContainers.autoDiscovery.enabled");
+
         let (mut host, mut hosts, mut port, mut ports) = (one("domain"), None, one("ports.external"), None);
         let mut counts_up = None;
         match values.text(&role.external_key("type")).as_str() {
             "LoadBalancer" => {
-                (host, hosts) = (
-                    None,
-                    list("loadBalancerNames").or_else(|| list("loadBalancerIPs")).filter(|_| !is_discovered),
-                )
+                host = None;
+                if !is_discovered {
+                    hosts = list("loadBalancerNames").or_else(|| list("loadBalancerIPs"));
+                }
             }
             "NodePort" if is_discovered => port = None,
             "NodePort" => {
-                hosts = list("externalIPs").filter(|_| !values.is_on(&role.external_key("useHostIPs")));
+                if let Some(addresses) = list("externalIPs")
+                    && !values.is_on(&role.external_key("useHostIPs"))
+                {
+                    hosts = Some(addresses);
+                }
                 ports = list("nodePorts");
-                port = port.filter(|_| ports.is_none());
+                if ports.is_some() {
+                    port = None;
+                }
             }
             "ClusterIP" if values.has_kafka_4() && list("loadBalancerNames").is_some() => {
                 (host, hosts) = (None, list("loadBalancerNames"))
@@ -381,6 +388,7 @@ impl Chart<'_> {
             "ClusterIP" => counts_up = Some(values.made("true", "externalAccess")),
             _ => (host, port) = (None, None),
         }
+
         let all = [
             ("EXTERNAL_ACCESS_ENABLED", Some(values.made("true", "externalAccess.enabled"))),
             ("EXTERNAL_ACCESS_HOST", host),
@@ -455,9 +463,14 @@ impl Chart<'_> {
         self.object("Service", self.values.made(name, role.own_key()), map(self.place, body))
     }
 
-    /// One for each pod.
+    /// One Service for each pod, if the role is exposed.
     fn external_services(&self, role: Role) -> Vec<Value> {
         let values = self.values;
+        let pods = values.pods(role);
+        if pods == 0 || !self.is_exposed(role) {
+            return Vec::new();
+        }
+
         let service = |number: usize| {
             let pod = format!("{}-{number}", values.set_name(role));
             let mut selector = self.selector(Some(role));
@@ -482,7 +495,7 @@ impl Chart<'_> {
                 map(self.place, body),
             )
         };
-        (0..values.pods(role)).filter(|_| self.is_exposed(role)).map(service).collect()
+        (0..pods).map(service).collect()
     }
 
     /// It opens the chart's ports in spite of the user's own policies. For whom, is not followed.
@@ -504,7 +517,11 @@ impl Chart<'_> {
         let place = values.place("provisioning");
         let server = format!("{}:{}", values.full_name(), values.text("service.ports.client"));
         let mut script = Text::at(place);
-        for topic in topics.iter().filter(|_| values.is_on("provisioning.enabled")) {
+        for topic in topics {
+            if !values.is_on("provisioning.enabled") {
+                break;
+            }
+
             let Some(name) = topic.text("name") else { continue };
             let own = |key: &str, common: &str| {
                 topic.at(key).parsed().unwrap_or_else(|| values.text(&format!("provisioning.{common}")))
@@ -530,6 +547,7 @@ impl Chart<'_> {
             }
             script.push_decoded("\n", name.span());
         }
+
         let has_topics = !script.as_str().is_empty();
         let command = self.list([self.word("/bin/bash"), self.word("-c"), scalar(script)]);
         let container = map(

@@ -117,12 +117,13 @@ pub(super) fn is_open(values: &Values<'_>, role: Role, listener: &Listener) -> b
 /// Adds the listeners of a role, their addresses and their protocols.
 pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
     let all = all(values);
-    // The first of these keys is that of versions 22 and 23, where a list may have several entries.
+    // `old` is the key in versions 22 and 23, where the value may also be a list.
     let own = |old: &str, new: &str| {
-        values.filled(new).or_else(|| values.filled(old)).or_else(|| {
-            joined(values.written(old).list().iter().filter_map(|entry| entry.scalar().cloned()))
-                .filter(|_| !values.has_roles())
-        })
+        let scalar = values.filled(new).or_else(|| values.filled(old));
+        if scalar.is_some() || values.has_roles() {
+            return scalar;
+        }
+        joined(values.written(old).list().iter().filter_map(|entry| entry.scalar().cloned()))
     };
     let mut set = |key: &str, value: Option<Text>| value.iter().for_each(|value| lines.set(key, value));
     let open = all.iter().filter(|listener| is_open(values, role, listener));
@@ -133,11 +134,14 @@ pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
     );
 
     let is_alone = values.is_controller_only(role);
-    let advertised =
-        all.iter().filter(|listener| !matches!(listener.purpose, Purpose::Controller | Purpose::External));
-    let advertised = own("advertisedListeners", "listeners.advertisedListeners")
-        .or_else(|| joined(advertised.map(|listener| listener.entry(OWN_ADDRESS))));
-    set("advertised.listeners", advertised.filter(|_| !is_alone));
+    if !is_alone {
+        let advertised = all
+            .iter()
+            .filter(|listener| !matches!(listener.purpose, Purpose::Controller | Purpose::External));
+        let advertised = own("advertisedListeners", "listeners.advertisedListeners")
+            .or_else(|| joined(advertised.map(|listener| listener.entry(OWN_ADDRESS))));
+        set("advertised.listeners", advertised);
+    }
 
     let knows_brokers = !is_alone || values.version < Version(32, 2, 7);
     let mapped = all.iter().filter(|listener| {

@@ -57,7 +57,8 @@ pub(super) fn read(
         install.has_passwords = reader.options.is_compared;
         slips::of_install(reader, &install);
         let mut release = release(&install);
-        // Helm has rendered it, with the chart itself.
+
+        // If Helm has rendered the chart itself, its objects already exist.
         let is_wanted = !install.is_rendered && release.has_all_values();
         if is_wanted && let Err(limit) = afford(&install, &release.versions, budget) {
             let what = "this release of Bitnami's chart was not checked";
@@ -73,6 +74,7 @@ pub(super) fn read(
                 Err(place) => release.lack = Some(Lack::Values(place)),
             }
         }
+
         for file in install.files.iter().filter(|file| noted.insert(**file)) {
             let name = reader.sources.name(*file).to_owned();
             reader.log.note(&name, true, "a release of Bitnami's chart, or its values");
@@ -83,7 +85,10 @@ pub(super) fn read(
                 reader.log.comments.extend(reader.yaml(*file).comments().to_vec());
             }
         }
-        release.lack = release.lack.filter(|_| !install.is_rendered);
+
+        if install.is_rendered {
+            release.lack = None;
+        }
         if let (Some(folder), Some(&newest)) = (&release.folder, release.versions.last()) {
             let input = ChartInput { version: install.version, newest, values: install.values };
             objects.chart_inputs.insert(folder.clone(), input);
@@ -173,7 +178,8 @@ fn afford(install: &Install, versions: &[Version], budget: &Budget) -> Result<()
     copies::afford(budget, most, || versions.len() * copies::BYTES_OF_NODE)
 }
 
-/// What all of these versions make of the values; `None` if not even the pods are the same. An error is a value that is needed, and unknown.
+/// The objects that all of these versions make from the values, or `None` if even their pods differ.
+/// The error is the place of a value that is needed but unknown.
 fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Option<Made>, Span> {
     let each: Vec<Values<'_>> = versions.iter().map(|version| Values::new(install, *version)).collect();
     let Some((newest, older)) = each.split_last() else { return Ok(None) };
@@ -195,6 +201,8 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
     if let Some(place) = each.iter().find_map(|values| values.undecided.get()) {
         return Err(place);
     }
+
+    let random_id = if install.is_synced && older.is_empty() { chart::random_id(newest) } else { None };
     let values = install.value_files.last().copied().unwrap_or(install.place.file);
     Ok(Some(Made {
         variant: Variant::new(
@@ -207,9 +215,6 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
         installers: Vec::from_iter(install.installer()),
         objects: all.into_iter().filter_map(Object::of).collect(),
         inputs: install.value_files.iter().copied().filter(|file| objects.of(*file).is_empty()).collect(),
-        redrawn: chart::random_id(newest)
-            .filter(|_| install.is_synced && older.is_empty())
-            .into_iter()
-            .collect(),
+        redrawn: random_id.into_iter().collect(),
     }))
 }

@@ -65,14 +65,18 @@ fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
         }
         write_quorum(values, lines);
     }
+
     // Beside KRaft, the chart only accepts ZooKeeper for a migration.
-    if let Some(servers) = zookeeper(values).filter(|_| !values.has_kraft() || is_migrating) {
+    if let Some(servers) = zookeeper(values)
+        && (!values.has_kraft() || is_migrating)
+    {
         lines.set("zookeeper.connect", &servers);
         if role == Role::Controller || values.is_on("broker.zookeeperMigrationMode") {
             lines.set("zookeeper.metadata.migration.enable", &made("true", servers.span()));
             lines.set("inter.broker.protocol.version", &Text::hole(servers.span()));
         }
     }
+
     if !values.has_roles() {
         for (key, setting, _) in SETTINGS_OF_22 {
             // An underscore keeps Helm from reading a large number as a float.

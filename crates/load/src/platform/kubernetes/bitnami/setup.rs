@@ -21,14 +21,19 @@ pub(super) fn export_variables(number: Option<usize>, process: &mut Process) {
 }
 
 fn exported(number: Option<usize>, process: &Process) -> Option<Vec<(&'static str, Text)>> {
-    process.words().map(Text::as_str).eq([SCRIPT]).then_some(())?;
+    if !process.words().map(Text::as_str).eq([SCRIPT]) {
+        return None;
+    }
     let mount = process.mounts.iter().find(|mount| mount.target.as_str() == SCRIPT)?;
     let MountSource::Content(script) = &mount.source else { return None };
+    if !script.as_str().trim_end().ends_with("exec /entrypoint.sh /run.sh") {
+        return None;
+    }
+
     let between = |before: &str, after: &str| {
         let start = script.as_str().find(before)? + before.len();
         Some(script.slice().range(start..start + script.as_str().get(start..)?.find(after)?))
     };
-    script.as_str().trim_end().ends_with("exec /entrypoint.sh /run.sh").then_some(())?;
     let written = between("KAFKA_CFG_NODE_ID=\"$((ID + ", ")")?;
     let first: u32 = written.as_str().parse().ok()?;
     let id = |number: usize| u64::from(first) + number as u64;

@@ -25,10 +25,18 @@ impl Umbrella {
                 chart.items("dependencies").iter().filter(|entry| is_bitnami_kafka(entry)).cloned(),
             )
         };
-        let dependencies = Some(of_bitnami(reader, file)).filter(|all| !all.is_empty())?;
+        let dependencies = of_bitnami(reader, file);
+        if dependencies.is_empty() {
+            return None;
+        }
+
         let folder = path::parent(reader.sources.name(file)).to_owned();
-        let lock = reader.open(&path::child(&folder, "Chart.lock")).ok().filter(|_| dependencies.len() == 1);
-        let locked = lock.and_then(|lock| of_bitnami(reader, lock).first()?.text("version"));
+        let locked = match reader.open(&path::child(&folder, "Chart.lock")) {
+            Ok(lock) if dependencies.len() == 1 => {
+                of_bitnami(reader, lock).first().and_then(|entry| entry.text("version"))
+            }
+            _ => None,
+        };
         let defaults = reader.open(&path::child(&folder, "values.yaml")).ok();
         Some(Umbrella { folder, file, dependencies, locked, defaults })
     }

@@ -179,11 +179,18 @@ impl<'v> Values<'v> {
         self.filled("nameOverride").map_or_else(|| own.to_owned(), |name| name.to_string())
     }
 
-    /// The name with which those of all objects begin.
+    /// The prefix of every object's name.
     pub(super) fn full_name(&self) -> String {
-        let by_voters = || self.in_voters().filter(|_| self.install.name.is_none()).map(|(name, _)| name);
-        let own = self.filled("fullnameOverride").and_then(|name| name.known().map(str::to_owned));
-        own.or_else(by_voters).unwrap_or_else(|| self.name_for(&self.chart_name()))
+        if let Some(own) = self.filled("fullnameOverride")
+            && let Some(name) = own.known()
+        {
+            return name.to_owned();
+        }
+
+        match self.in_voters() {
+            Some((name, _)) if self.install.name.is_none() => name,
+            _ => self.name_for(&self.chart_name()),
+        }
     }
 
     /// The same for a chart of this name in the release.

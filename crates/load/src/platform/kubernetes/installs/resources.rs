@@ -29,6 +29,7 @@ pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objec
     for (folder, object) in &all {
         named.entry((object.kind.as_str(), object.name())).or_default().push((folder, object));
     }
+
     let mut found = Vec::new();
     for (folder, object) in all {
         let first = found.len();
@@ -45,10 +46,13 @@ pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objec
             install.follows_its_file = object.is("Kustomization")
                 || (object.is("HelmRelease") && !object.root.has("spec.targetNamespace"));
         }
+        if object.is("Kustomization") {
+            continue;
+        }
 
         let patch =
             || overlays.of([object.file()]).into_iter().find(|overlay| overlay.may_edit(object))?.patches;
-        for install in found.iter_mut().skip(first).filter(|_| !object.is("Kustomization")) {
+        for install in found.iter_mut().skip(first) {
             install.hidden = install.hidden.or_else(patch).or(object.is_broken.then(|| object.kind.span()));
         }
     }
@@ -58,8 +62,10 @@ pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objec
 /// The object that a reference means: the one in the same folder, or else the only one.
 fn referred<'o>(named: &Named<'o>, folder: &str, reference: &'o Value) -> Option<&'o Object> {
     let all = named.get(&(reference.str("kind"), reference.str("name")))?;
-    let beside = all.iter().find(|(own, _)| *own == folder);
-    beside.or(all.first().filter(|_| all.len() == 1)).map(|(_, object)| *object)
+    if let [(_, only)] = all.as_slice() {
+        return Some(*only);
+    }
+    all.iter().find(|(own, _)| *own == folder).map(|(_, object)| *object)
 }
 
 fn of_flux<'o>(
@@ -218,12 +224,17 @@ pub(super) fn of_helmfile(reader: &mut Reader<'_>, file: FileId) -> Vec<Install>
     let documents = tree::document(&tree).map(|_| Value::documents(&tree)).unwrap_or_default();
     let all = |key: &'static str| documents.iter().flat_map(move |document| document.items(key));
     let install = |release: &Value| {
-        let name = release.text("chart").filter(|_| release.str("installed") != "false")?;
+        if release.str("installed") == "false" {
+            return None;
+        }
+
+        let name = release.text("chart")?;
         let (alias, rest) = name.as_str().split_once('/').unwrap_or_default();
         let chart = match all("repositories").find(|repository| repository.str("name") == alias) {
             Some(repository) => Chart::remote(repository.str("url"), rest)?,
             None => Chart::named("", name.as_str())?,
         };
+
         let mut install =
             Install::new(chart, name.span(), &folder).named(release.str("name"), release.str("namespace"));
         install.version = release.text("version");

@@ -111,7 +111,10 @@ fn install(
         [verb, name, chart, rest @ ..] => (verb, name.as_str(), chart, rest),
         _ => return None,
     };
-    matches!(verb.as_str(), "install" | "upgrade").then_some(())?;
+    if !matches!(verb.as_str(), "install" | "upgrade") {
+        return None;
+    }
+
     let which = match (call.all(&["--repo"]).last(), chart.as_str().split_once('/')) {
         (Some(address), _) => Chart::remote(address.as_str(), chart.as_str())?,
         (None, Some((alias, name))) if repositories.contains_key(alias) => {
@@ -123,6 +126,7 @@ fn install(
     let mut install =
         Install::new(which, chart.span(), folder).named(name, namespace.map_or("", Slice::as_str));
     install.version = call.all(&["--version"]).last().map(Slice::to_text);
+
     for file in call.all(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
         match &command.input {
             Some(Input::Text(text)) if file.as_str() == "-" => install.add(&scalar(text.clone())),
@@ -146,7 +150,8 @@ fn install(
     {
         install.set(key, Text::hole(value.span()).slice());
     }
-    // The values of the running release, or more options in a variable.
+
+    // Unseen values may come from the running release, or from more options in a variable.
     let more = call.all(&["--reuse-values", "--reset-then-reuse-values"]).chain(rest.iter().copied()).next();
     install.open_end = more.map(Slice::span);
     Some(install)

@@ -28,19 +28,21 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
             && quorum.as_ref().map_or(kafka.spec.has("dependencies.zookeeper"), |set| !set.spans_regions());
         firsts.push(members.add(Operator::Confluent, kafka, pods, is_whole));
     }
+
     for (_, found) in quorums.all.iter().enumerate().filter(|(at, _)| !used.contains(at)) {
         let quorum = Set::afford(found, None, members);
         members.add(Operator::Confluent, found, quorum.pods(Some(&quorum)), false);
     }
+
     for found in resources.iter().filter(|one| one.object.is("KafkaTopic")) {
-        let owner =
-            refer(&clusters, found, found.spec.at("kafkaClusterRef")).or_else(|| {
-                // Without a reference or a REST endpoint, it is for the only cluster of its namespace.
-                let is_beside = |kafka: &&Found<'_>| clusters.all.len() == 1 && kafka.at == found.at;
-                clusters.all.iter().position(is_beside).filter(|_| {
-                    !found.spec.entries().iter().any(|(key, _)| key.as_str().starts_with("kafka"))
-                })
-            });
+        let mut owner = refer(&clusters, found, found.spec.at("kafkaClusterRef"));
+        // Without a reference or a REST endpoint, a topic belongs to the only cluster of its namespace.
+        if owner.is_none()
+            && clusters.all.len() == 1
+            && !found.spec.entries().iter().any(|(key, _)| key.as_str().starts_with("kafka"))
+        {
+            owner = clusters.all.iter().position(|kafka| kafka.at == found.at);
+        }
         let owner = owner.and_then(|at| firsts.get(at)).copied();
         topics::add(found, Operator::Confluent, owner, members.model);
     }
@@ -147,6 +149,11 @@ impl<'r, 'm> Set<'r, 'm> {
         };
         let heap =
             spec.texts("configOverrides.jvm").into_iter().rfind(|option| option.as_str().starts_with("-Xmx"));
+        let memory = match spec.text("podTemplate.resources.limits.memory") {
+            Some(limit) if self.found.is_final() => Some(limit),
+            _ => None,
+        };
+
         Pod {
             anchor: name.clone(),
             pool: if self.is_quorum() { "controllers" } else { "brokers" }.to_owned(),
@@ -155,7 +162,7 @@ impl<'r, 'm> Set<'r, 'm> {
             is_many: self.size.is_none(),
             zero: spec.text("replicas").filter(|count| count.as_str() == "0" && self.found.is_final()),
             hosts: vec![format!("{}.{name}", self.pod_name(ordinal)), name.as_str().to_owned()],
-            memory: spec.text("podTemplate.resources.limits.memory").filter(|_| self.found.is_final()),
+            memory,
             heap: heap.as_ref().map(|option| option.slice().range(4..option.as_str().len()).to_text()),
             keeps_data: true,
             cluster_id: spec.text("clusterID"),

@@ -123,7 +123,7 @@ impl<'m> Members<'m> {
         false
     }
 
-    /// Adds the pods of a cluster, and returns the first node. `is_whole`: it has no others.
+    /// Adds the pods of a cluster, and returns the first node. `is_whole` means that it has no other pods.
     pub(super) fn add(
         &mut self,
         operator: Operator,
@@ -139,7 +139,10 @@ impl<'m> Members<'m> {
             let Some(deployment) = self.model.deployments.get_mut(cluster.at) else { continue };
             let at = ProcessRef { deployment: cluster.at, process: deployment.processes.len() };
             deployment.processes.push(process(cluster, &pod));
-            deployment.files.extend(deployment.files.is_empty().then(|| cluster.object.file()));
+            if deployment.files.is_empty() {
+                deployment.files.push(cluster.object.file());
+            }
+
             let Pod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
             let name = self.free_name(cluster, &pod.name.replace(HOLE, &format!("#{}", ordinal + 1)));
             let option = group.all.reader.options.at([group.folder]).kafka_version;
@@ -163,7 +166,10 @@ impl<'m> Members<'m> {
                 stack: model::Stack::Container,
                 ..Node::new(&name, anchor.span(), group.folder, option.unwrap_or(versions))
             };
-            if let Some(version) = version.filter(|_| option.is_none()) {
+
+            if option.is_none()
+                && let Some(version) = version
+            {
                 let (words, span) = (version.as_str().to_owned(), Some(version.span()));
                 node.conclude(Evidence { witness: Witness::Tag, words, span, named: Named::of(versions) });
             }
@@ -208,8 +214,12 @@ fn process(cluster: &Found<'_>, pod: &Pod) -> Process {
             network: None,
         }));
     }
-    // Its name stays the same if its id becomes known.
-    let name = pod.name.rsplit_once('-').filter(|_| !pod.pool.is_empty()).map_or(&*pod.name, |(set, _)| set);
+
+    // Leave out the id, so that the name stays the same if the id becomes known.
+    let name = match pod.name.rsplit_once('-') {
+        Some((set, _)) if !pod.pool.is_empty() => set,
+        _ => pod.name.as_str(),
+    };
     let plain =
         Process::named(Text::decoded(name, place), pod.anchor.file(), Arc::new(instance), Phase::Main);
     Process { memory: pod.memory.clone(), is_operated: true, ..plain }

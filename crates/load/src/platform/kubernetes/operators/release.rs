@@ -63,7 +63,7 @@ impl Installed {
     }
 }
 
-/// From a chart or a download.
+/// The operator release that a command installs from a chart or a download.
 fn of_command(names: &Names, command: &Command) -> Option<Text> {
     let mut words =
         command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.word));
@@ -71,11 +71,12 @@ fn of_command(names: &Names, command: &Command) -> Option<Text> {
         return Some(Text::decoded("latest", latest.span()));
     }
 
-    let downloaded = words.clone().find_map(|word| after(word, "/download/"));
-    let is_operator = words.any(|word| word.as_str().contains(names.chart));
+    if !words.clone().any(|word| word.as_str().contains(names.chart)) {
+        return None;
+    }
+    let downloaded = words.find_map(|word| after(word, "/download/"));
     downloaded
         .or_else(|| command.value("--version").map(|release| Text::decoded(release.as_str(), release.span())))
-        .filter(|_| is_operator)
 }
 
 /// From the operator's image, a download, or its chart in Flux, Argo CD, Kustomize, Helmfile or another chart.

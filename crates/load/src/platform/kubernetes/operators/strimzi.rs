@@ -135,7 +135,7 @@ impl<'m> Resource<'m> {
             cluster,
             folder: self.group.folder.to_owned(),
             object: fixed::name_of(self.group, object),
-            storage: fixed::of_pool(spec.at("storage")).filter(|_| !all.may_set(object, "storage")),
+            storage: if all.may_set(object, "storage") { None } else { fixed::of_pool(spec.at("storage")) },
             has_claims: spec.at("storage").texts_with("persistent-claim").next().is_some(),
             has_open_size: roles.is_empty()
                 || fixed::uniform(spec.at("roles"), &object.kind).known().is_none()
@@ -153,13 +153,14 @@ impl<'m> Resource<'m> {
 
     fn topic_or_user(&self) -> Option<TopicOrUser> {
         let spec = self.root.at("spec");
+        let has_acls = !spec.items("authorization.acls").is_empty();
         Some(TopicOrUser {
             name: spec.text("topicName").or_else(|| self.root.text("metadata.name"))?,
             cluster: self.owner()?,
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
             replicas: spec.text("replicas"),
-            acls: spec.text("authorization.type").filter(|_| !spec.items("authorization.acls").is_empty()),
+            acls: if has_acls { spec.text("authorization.type") } else { None },
             is_patched: self.is_patched,
         })
     }

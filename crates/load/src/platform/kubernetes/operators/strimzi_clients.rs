@@ -77,8 +77,12 @@ fn address_at(key: &str, text: &Text, end: usize) -> Option<StrimziClient> {
 
 /// The object, if it is a resource of Strimzi with these bootstrap servers.
 fn resource(root: &Value, servers: &Text) -> Option<Resource> {
+    if !root.str("apiVersion").starts_with("kafka.strimzi.io/") {
+        return None;
+    }
+
     let is_its = |part: &&Value| part.span("bootstrapServers") == Some(servers.place());
-    let spec = Some(root.at("spec")).filter(|_| root.str("apiVersion").starts_with("kafka.strimzi.io/"))?;
+    let spec = root.at("spec");
     let sources = spec.items("mirrors").iter().map(|mirror| mirror.at("source"));
     let part =
         [spec, spec.at("target")].into_iter().chain(spec.items("clusters")).chain(sources).find(is_its)?;

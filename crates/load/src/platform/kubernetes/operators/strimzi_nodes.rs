@@ -30,11 +30,14 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
     for (found, mut pools) in clusters.all.iter().zip(strimzi_pools::assign(resources, &clusters)) {
         let resource = Resource::new(found.group, found.object);
         let mut cluster = resource.cluster(found.name.clone());
-        if let Some(pool) = resource.implied_pool(&cluster).filter(|_| pools.all.is_empty()) {
+        if pools.all.is_empty()
+            && let Some(pool) = resource.implied_pool(&cluster)
+        {
             pools = Pools { all: vec![(*found, Arc::new(pool))], is_open: false };
         }
         cluster.pools = pools.all.iter().map(|(_, pool)| Arc::clone(pool)).collect();
         cluster.owns_pools = !pools.is_open;
+
         let pods = Maker::new(found, &cluster).pods(&pools, &running.ids(found), members);
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
@@ -88,10 +91,13 @@ impl<'c> Maker<'c> {
             .as_ref()
             .map(|version| (VersionSet::parse(version.as_str()), Some(version.clone())));
         let by_default = || {
-            let operator =
-                cluster.operator.as_ref().filter(|_| cluster.version.is_none() && cluster.is_final)?;
+            if cluster.version.is_some() || !cluster.is_final {
+                return None;
+            }
+            let operator = cluster.operator.as_ref()?;
             Some((VersionSet::parse(Release::named(operator.as_str())?.kafka().last()?), None))
         };
+
         let is_v1 = cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1");
         let any = if is_v1 { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
         let release = written.or_else(by_default).filter(|(all, _)| !all.is_empty()).unwrap_or((any, None));
@@ -201,12 +207,14 @@ impl<'c> Maker<'c> {
         self.listeners(place, &mut settings);
         directories(place, &mut settings);
         self.plugins(&mut settings);
+
         let mut hosts = vec![format!("{}.{name}-kafka-brokers", self.pod_name(place))];
         if pool.role("broker").is_some() {
             hosts.extend(["bootstrap", "brokers"].map(|service| format!("{name}-kafka-{service}")));
             let external = self.kafka.items("listeners").iter().filter(|one| one.str("type") != "internal");
             hosts.extend(external.map(|listener| format!("{name}-kafka-{}-bootstrap", listener.str("name"))));
         }
+
         // A pool has the resources and options of its cluster, unless it has its own.
         let part = |key: &str| if place.spec.has(key) { place.spec.at(key) } else { self.kafka.at(key) };
         let is_final = self.cluster.is_final && !pool.is_patched;
@@ -216,7 +224,7 @@ impl<'c> Maker<'c> {
             name: self.pod_name(place),
             is_many: strimzi_pools::size(pool).is_none(),
             hosts,
-            memory: part("resources").text("limits.memory").filter(|_| is_final),
+            memory: if is_final { part("resources").text("limits.memory") } else { None },
             heap: part("jvmOptions").text("-Xmx"),
             keeps_data: pool.keeps_data(),
             ..self.with_config(settings)
@@ -251,10 +259,12 @@ impl<'c> Maker<'c> {
             encrypt(REPLICATION, true, settings);
             settings.make("inter.broker.listener.name", REPLICATION);
         }
-        // KL643 reports those that Strimzi refuses.
+
+        // KL643 reports the listeners that Strimzi rejects.
         let mut ports = HashSet::from_iter([9090, 9091]);
         let is_known = self.cluster.listeners.is_some();
-        for listener in self.kafka.items("listeners").iter().filter(|_| is_broker && is_known) {
+        let listeners = if is_broker && is_known { self.kafka.items("listeners") } else { &[] };
+        for listener in listeners {
             let Some(port) = listener.port("port").filter(|port| ports.insert(*port)) else { continue };
             let name = format!("{}-{port}", listener.str("name").to_uppercase());
             let is_moved = listener.at("configuration").walk().any(|(key, _)| key.starts_with("advertised"));
@@ -265,12 +275,15 @@ impl<'c> Maker<'c> {
             });
             protocols.push(format!("{name}:{}", secure(&name, listener, settings)));
         }
+
         for (key, mut all) in [
             ("listeners", opened),
             ("advertised.listeners", advertised),
             ("listener.security.protocol.map", protocols),
         ] {
-            all.extend((is_broker && !is_known).then(|| HOLE.to_string()));
+            if is_broker && !is_known {
+                all.push(HOLE.to_string());
+            }
             if !all.is_empty() {
                 settings.make(key, all.join(","));
             }

@@ -99,9 +99,11 @@ impl Package {
             .zip(documents(second))
             .map(|(first, second)| random::with_holes(first, second))
             .collect();
-        let texts = texts
-            .filter(|_| documents(first).count() == documents(second).count())
-            .ok_or("it gives other manifests each time")?;
+        let texts = match texts {
+            Some(texts) if documents(first).count() == documents(second).count() => texts,
+            _ => return Err("it gives other manifests each time".to_owned()),
+        };
+
         let (mut made, variant) = (self.empty_set(reader, run, *own), run.file(&reader.sources));
         let mut by_template: BTreeMap<_, Vec<FileId>> = BTreeMap::new();
         let mut source = "";
@@ -113,8 +115,11 @@ impl Package {
             made.objects.extend(objects::in_file(&reader.sources, file));
             made.redrawn
                 .extend(text.match_indices(HOLE).map(|(at, hole)| Span::new(file, at..at + hole.len())));
-            template.into_iter().for_each(|template| by_template.entry(template).or_default().push(file));
+            if let Some(template) = template {
+                by_template.entry(template).or_default().push(file);
+            }
         }
+
         // With `lookup`, Helm keeps what the cluster has. An unknown value may also stay the same.
         if self.has_archives
             || run.has_holes()
@@ -191,8 +196,10 @@ impl Package {
 
     /// A pod in the values that is not named after the release, if its name is only a guess.
     pub(super) fn other_name(&self, reader: &Reader<'_>, run: &Run) -> Option<Span> {
-        (!run.is_named && self.templates().any(|file| reader.mentions(file, &[".Release.Name"])))
-            .then_some(())?;
+        if run.is_named || !self.templates().any(|file| reader.mentions(file, &[".Release.Name"])) {
+            return None;
+        }
+
         let is_other = |text: &&Text| {
             let mut words = text.as_str().split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.'));
             words.any(|host| {

@@ -24,13 +24,17 @@ pub(super) const FUNCTIONS: [&str; 14] = [
     "now",
 ];
 
-/// The `first` document with a hole for each word that the `second` has otherwise. `None` if more differs than their scalars.
+/// The `first` document with a hole for each word that differs in the `second`. Returns `None` if they
+/// differ in more than their scalars.
 pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
     if first == second {
         return Some(first.to_owned());
     }
     let (own, other) = (scalars(first), scalars(second));
-    (own.len() == other.len()).then_some(())?;
+    if own.len() != other.len() {
+        return None;
+    }
+
     let (mut text, mut done) = (String::new(), 0);
     for (own, other) in own.into_iter().zip(other) {
         let (written, other) = (first.get(own.range())?, second.get(other.range())?);
@@ -45,7 +49,9 @@ pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
             );
         } else {
             text.push(HOLE);
-            text.extend(written.ends_with('\n').then_some('\n'));
+            if written.ends_with('\n') {
+                text.push('\n');
+            }
         }
     }
     Some(text + first.get(done..)?)

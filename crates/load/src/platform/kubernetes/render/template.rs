@@ -21,7 +21,10 @@ pub(super) struct Part<'t> {
 
 impl<'t> Part<'t> {
     pub(super) fn word(&self) -> &'t str {
-        self.text.split_whitespace().next().filter(|_| self.is_action).unwrap_or("")
+        if !self.is_action {
+            return "";
+        }
+        self.text.split_whitespace().next().unwrap_or("")
     }
 
     /// Does it print nothing itself?
@@ -52,7 +55,7 @@ pub(super) fn lines(file: FileId, text: &str) -> Lines<'_> {
     while let Some(rest) = text.get(at..).filter(|rest| !rest.is_empty()) {
         let (length, part) = if rest.starts_with("{{") {
             let is_comment = rest.trim_start_matches(['{', '-', ' ']).starts_with("/*");
-            let from = rest.find("*/").filter(|_| is_comment).unwrap_or(0);
+            let from = if is_comment { rest.find("*/").unwrap_or(0) } else { 0 };
             let end =
                 rest.get(from..).and_then(|rest| rest.find("}}")).map_or(rest.len(), |end| from + end + 2);
             (end, rest.get(..end).unwrap_or("").trim_matches(['{', '}', '-']).trim())
@@ -66,6 +69,7 @@ pub(super) fn lines(file: FileId, text: &str) -> Lines<'_> {
             let span = Span::new(file, at..at + if is_action { length } else { part.len() });
             line.push(Part { text: part, span, is_action });
         }
+
         at += length;
         if rest.get(..length).is_some_and(|done| done.ends_with('\n')) || at == text.len() {
             lines.push(std::mem::take(&mut line));
@@ -198,6 +202,7 @@ impl<'o, 't> Outline<'o, 't> {
             ["not", _] => path.and_then(|path| self.values.truth(path)).map(|truth| !truth),
             _ => None,
         };
+
         match action.word() {
             "end" => _ = self.frames.pop(),
             "else" => {
@@ -210,8 +215,8 @@ impl<'o, 't> Outline<'o, 't> {
             word @ ("if" | "range" | "with" | "define" | "block") => self.frames.push(Frame {
                 is_dead: truth == Some(false),
                 is_taken: truth == Some(true),
-                scopes: action.paths().filter(|_| word != "if").collect(),
-                repeats_from: self.documents.last().map(Vec::len).filter(|_| word == "range"),
+                scopes: if word == "if" { Vec::new() } else { action.paths().collect() },
+                repeats_from: if word == "range" { self.documents.last().map(Vec::len) } else { None },
             }),
             _ => {}
         }
@@ -222,14 +227,17 @@ impl<'o, 't> Outline<'o, 't> {
             && action.paths().next().is_none()
             && depth < MAX_DEPTH
             && self.count < MOST_BLOCKS;
+
         self.continues = false;
-        match action.quoted().filter(|_| is_followed).and_then(|name| self.definitions.get(name)) {
-            Some(body) => {
-                let before = self.frames.len();
-                self.read(body, depth + 1);
-                self.frames.truncate(before);
-            }
-            None => self.start(Some(action)),
+        if is_followed
+            && let Some(name) = action.quoted()
+            && let Some(body) = self.definitions.get(name)
+        {
+            let before = self.frames.len();
+            self.read(body, depth + 1);
+            self.frames.truncate(before);
+        } else {
+            self.start(Some(action));
         }
         self.continues = false;
     }
@@ -251,6 +259,7 @@ impl<'o, 't> Outline<'o, 't> {
             let span = parts.drain(first..=last).map(|part| part.span).reduce(Span::cover);
             parts.splice(first..first, span.map(|span| Part { text: "", span, is_action: true }));
         }
+
         let mut indent = 0;
         if let Some(first) = parts.first_mut().filter(|part| !part.is_action) {
             indent = first.text.len() - first.text.trim_start().len();
@@ -258,18 +267,20 @@ impl<'o, 't> Outline<'o, 't> {
                 Span::new(first.span.file, first.span.range().start + indent..first.span.range().end);
             first.text = first.text.trim_start();
         }
-        parts
-            .last_mut()
-            .filter(|part| !part.is_action)
-            .into_iter()
-            .for_each(|last| last.text = last.text.trim_end());
+        if let Some(last) = parts.last_mut()
+            && !last.is_action
+        {
+            last.text = last.text.trim_end();
+        }
         parts.retain(|part| part.is_action || !part.text.is_empty());
+
         let Some(span) = parts.iter().map(|part| part.span).reduce(Span::cover) else { return };
         if !std::mem::replace(&mut self.continues, true) {
             self.start(None);
         }
         if let Some(block) = self.documents.last_mut().and_then(|blocks| blocks.last_mut()) {
-            block.lines.push(Line { parts, indent: Some(indent).filter(|_| depth == 0), span });
+            let indent = if depth == 0 { Some(indent) } else { None };
+            block.lines.push(Line { parts, indent, span });
         }
     }
 }

@@ -72,30 +72,33 @@ impl<'d> Document<'d> {
 
     /// How much of the lines from `at` on a block explains, if it may have printed them.
     fn weight(&self, at: usize, block: &Block<'_>) -> Option<usize> {
-        let rendered = self.lines.get(at..at + block.lines.len()).filter(|lines| !lines.is_empty())?;
-        let lines = block.lines.iter().zip(rendered).map(|(line, (indent, text))| {
-            line.indent.is_none_or(|own| own == *indent).then_some(())?;
-            let is_known = |(part, text): &(&Part<'_>, Slice<'_>)| {
-                !part.is_action
-                    || part.paths().any(|path| self.values.root.str(path) == unquoted(*text).as_str())
-            };
-            Some(
-                line.parts
-                    .iter()
-                    .zip(line.split(*text)?)
-                    .filter(is_known)
-                    .map(|(_, text)| text.as_str().len())
-                    .sum::<usize>(),
-            )
-        });
-        lines.sum::<Option<usize>>().filter(|weight| *weight > 0)
+        let rendered = self.lines.get(at..at + block.lines.len())?;
+
+        let mut weight = 0;
+        for (line, (indent, text)) in block.lines.iter().zip(rendered) {
+            if line.indent.is_some_and(|own| own != *indent) {
+                return None;
+            }
+            for (part, text) in line.parts.iter().zip(line.split(*text)?) {
+                let is_known = !part.is_action
+                    || part.paths().any(|path| self.values.root.str(path) == unquoted(text).as_str());
+                if is_known {
+                    weight += text.as_str().len();
+                }
+            }
+        }
+
+        if weight > 0 { Some(weight) } else { None }
     }
 
-    /// The best score, and the pairs that each way to reach it has.
+    /// The best score, and the pairs of line and block on which the best alignments agree.
     fn align(&self, blocks: &[Block<'_>]) -> Option<(usize, Alignment)> {
         let (rows, width) = (self.lines.len(), blocks.len() + 1);
-        (rows * width <= MOST_PAIRS).then_some(())?;
-        // The best score for the lines from one on with the blocks from one on, and the score if these two are a pair.
+        if rows * width > MOST_PAIRS {
+            return None;
+        }
+
+        // The cell for a line and a block holds the best score from there on, and the score if the two are paired.
         let mut table = vec![(0, 0); (rows + 1) * width];
         let cell = |table: &[(usize, usize)], line: usize, block: usize| {
             table.get(line * width + block).copied().unwrap_or_default()
@@ -109,9 +112,12 @@ impl<'d> Document<'d> {
                 *table.get_mut(line * width + at)? = (best, paired);
             }
         }
+
         let walk = |skips_lines: bool| {
             let (mut found, mut at): (Alignment, _) = (Vec::new(), 0);
-            while let Some(block) = blocks.get(at).filter(|_| found.len() < rows) {
+            while found.len() < rows
+                && let Some(block) = blocks.get(at)
+            {
                 let line = found.len();
                 let (best, paired) = cell(&table, line, at);
                 let (without_line, without_block) =
@@ -128,7 +134,9 @@ impl<'d> Document<'d> {
             found.resize(rows, None);
             found
         };
-        let agreed = walk(true).into_iter().zip(walk(false)).map(|(one, other)| one.filter(|_| one == other));
+
+        let both = walk(true).into_iter().zip(walk(false));
+        let agreed = both.map(|(one, other)| if one == other { one } else { None });
         Some((cell(&table, 0, 0).0, agreed.collect()))
     }
 
@@ -194,6 +202,7 @@ impl<'d> Document<'d> {
         if let Some(leaf) = only(self.values.equal_to(text.as_str()).iter().filter(|leaf| is_it(leaf))) {
             return vec![origin(text, leaf.text.span())];
         }
+
         // A variable may stand for any section of the values, as in `$pool.replicas`.
         let has_field = |leaf: &&Leaf<'_>| leaf.key.is_some_and(|key| Some(key.as_str()) == field);
         if is_local
@@ -203,6 +212,7 @@ impl<'d> Document<'d> {
         {
             return vec![origin(text, leaf.text.span())];
         }
+
         // The items of a list that is joined, or the key of a loop.
         let items = text.split(b',').filter_map(|item| {
             let leaves = self.values.equal_to(item.as_str()).iter();
@@ -211,34 +221,33 @@ impl<'d> Document<'d> {
             )?;
             Some(origin(item, leaf.text.span()))
         });
-        let keys = block
-            .scopes
-            .iter()
-            .filter(|_| is_local && field.is_none())
-            .flat_map(|scope| self.values.root.at(scope).entries());
-        let word = letters(text.as_str());
-        let key = only(keys.filter(|(key, _)| letters(key.as_str()) == word));
+        let key = if is_local && field.is_none() {
+            let keys = block.scopes.iter().flat_map(|scope| self.values.root.at(scope).entries());
+            let word = letters(text.as_str());
+            only(keys.filter(|(key, _)| letters(key.as_str()) == word))
+        } else {
+            None
+        };
+
         let mut found: Vec<Origin> = items.collect();
-        if let ([path], true) = (paths.as_slice(), found.len() == text.split(b',').count()) {
+        if let [path] = paths.as_slice()
+            && found.len() > 1
+            && found.len() == text.split(b',').count()
+        {
             let (above, last) = path
                 .rsplit_once('.')
                 .map_or((self.values.root, *path), |(above, last)| (self.values.root.at(above), last));
-            found.extend(
-                above
-                    .entries()
-                    .iter()
-                    .filter(|(key, _)| key.as_str() == last && found.len() > 1)
-                    .map(|(key, _)| origin(text, key.span()))
-                    .collect::<Vec<_>>(),
-            );
+            let keys = above.entries().iter().filter(|(key, _)| key.as_str() == last);
+            found.extend(keys.map(|(key, _)| origin(text, key.span())));
         }
         if let (Some((key, _)), Some((_, line))) = (key, self.lines.get(at)) {
             // With `KAFKA_` before it, the name still comes from this key.
-            found.extend([origin(
-                pair(*line)
-                    .map_or(text, |(own, value)| if own.span().contains(text.span()) { own } else { value }),
-                key.span(),
-            )]);
+            let printed = match pair(*line) {
+                Some((own, _)) if own.span().contains(text.span()) => own,
+                Some((_, value)) => value,
+                None => text,
+            };
+            found.push(origin(printed, key.span()));
         }
         found
     }
@@ -300,9 +309,13 @@ impl<'d> Document<'d> {
         leaf.key.is_none_or(|key| letters(name).ends_with(&letters(key.as_str())))
     }
 
-    /// Is the place in something that is named after the item of a list that has the value?
+    /// Whether `place` is inside something named after the list item that holds `leaf`. True without such an item.
     fn names_item(&self, place: Span, leaf: &Leaf<'_>) -> bool {
-        let Some(item) = leaf.item.filter(|_| leaf.is_in_list) else { return true };
+        if !leaf.is_in_list {
+            return true;
+        }
+        let Some(item) = leaf.item else { return true };
+
         let around = std::iter::successors(Some(self.root), |value: &&Value| {
             let below = value.list().iter().chain(value.entries().iter().map(|(_, value)| value));
             below.take_while(|one| one.place().is_some_and(|own| own.start <= place.start)).last()
@@ -314,7 +327,11 @@ impl<'d> Document<'d> {
 }
 
 fn only<T>(mut all: impl Iterator<Item = T>) -> Option<T> {
-    all.next().filter(|_| all.next().is_none())
+    let first = all.next()?;
+    if all.next().is_some() {
+        return None;
+    }
+    Some(first)
 }
 
 /// The same for `log.dirs` and `LOG_DIRS`.

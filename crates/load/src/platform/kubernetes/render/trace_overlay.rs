@@ -65,9 +65,10 @@ impl Patches {
                 .1
                 .push(number);
         }
+
         for Kustomization { folder, root, resources } in kustomizations {
             let mut add = |target: &Value, kind: &str, name: &str, path: Vec<String>, value: Value| {
-                let name = Regex::new(&format!("^(?:{name})$")).ok().filter(|_| !name.is_empty());
+                let name = if name.is_empty() { None } else { Regex::new(&format!("^(?:{name})$")).ok() };
                 let is_uncertain =
                     ["labelSelector", "annotationSelector", "namespace"].iter().any(|key| target.has(key));
                 found.all.push(Patch {
@@ -83,6 +84,7 @@ impl Patches {
                 Vec::from_iter(path.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")))
             };
             let file = |name: &str| reader.sources.find(&path::join(folder, name));
+
             for generator in root.items("configMapGenerator") {
                 for (key, value) in generated(reader, generator, &file) {
                     let name = format!(".*{}.*", regex::escape(generator.str("name")));
@@ -95,6 +97,7 @@ impl Patches {
                     );
                 }
             }
+
             for patch in ["patchesStrategicMerge", "patches", "patchesJson6902"]
                 .into_iter()
                 .flat_map(|key| root.items(key))
@@ -112,14 +115,15 @@ impl Patches {
                         Value::Missing => (body.str("kind"), body.str("metadata.name")),
                         _ => (target.str("kind"), target.str("name")),
                     };
-                    body.list().iter().for_each(|step| {
-                        add(target, kind, name, steps(step.str("path")), step.at("value").clone())
-                    });
+                    for step in body.list() {
+                        add(target, kind, name, steps(step.str("path")), step.at("value").clone());
+                    }
                     if !body.entries().is_empty() {
                         add(target, kind, name, Vec::new(), body.clone());
                     }
                 }
             }
+
             for one in root.items("replicas") {
                 add(&Value::Missing, "", one.str("name"), steps("/spec/replicas"), one.at("count").clone());
             }
@@ -236,7 +240,8 @@ impl Patches {
                         .is_some_and(|(name, tag)| [name, tag].contains(&new.as_str()))
                 };
                 let used: Vec<&Text> = self.images.iter().filter(is_used).collect();
-                used.first().copied().filter(|_| used.len() == 1)
+                let [only] = used.as_slice() else { return None };
+                Some(*only)
             }
             // A name has got a prefix or a suffix.
             [] if key.ends_with("ame") => {

@@ -143,8 +143,10 @@ impl<'v> Values<'v> {
     }
 }
 
-/// The same for `8388608` and `8.388608e+06`.
+/// Normalizes a value, so that `8388608` and `8.388608e+06` compare equal.
 fn printed(text: &str) -> String {
-    let number = text.parse::<f64>().ok().filter(|_| text.contains("e+"));
-    number.map_or_else(|| text.trim().to_owned(), |number| number.to_string())
+    match text.parse::<f64>() {
+        Ok(number) if text.contains("e+") => number.to_string(),
+        _ => text.trim().to_owned(),
+    }
 }
