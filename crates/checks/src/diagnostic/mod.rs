@@ -222,7 +222,7 @@ impl Diagnostic {
 
     /// What a change does to one cluster is never merged with what it does to another: each has its own steps.
     pub(crate) fn changed_cluster(&self) -> Option<ClusterRef> {
-        self.cluster.filter(|_| self.code.is_about_change())
+        if self.code.is_about_change() { self.cluster } else { None }
     }
 
     fn add_uses(&mut self, value: Slice<'_>) {

@@ -76,6 +76,7 @@ impl<'s> Secrets<'s> {
             let line = |n: usize| file.lines().get(n).map_or(file.bytes().len(), |s| *s as usize);
             let from = range.start.saturating_sub(NEAR).max(line(first));
             let to = range.end.saturating_add(NEAR).min(line(last)).max(from);
+
             let mut is_inside = false;
             for secret in self.touching(span.file, from..to).iter().take(SECRETS_PER_LABEL) {
                 let holds = secret.start < range.end.max(range.start + 1) && range.start < secret.end;
@@ -86,22 +87,30 @@ impl<'s> Secrets<'s> {
                 // The user `admin` of a login is no secret, although the password may be `admin-secret`.
                 users.extend(user_names(&text).filter(|user| !parts.contains(user)).map(str::to_owned));
             }
+
             // A text may quote a whole value, although it is about one of its options.
             let line = file.text(from..to);
             for token in mask::tokens(&line).into_iter().take(SECRETS_PER_LABEL) {
                 let is_subject = (from + token.start..from + token.end).contains(&range.start);
-                near.whole.extend(line.get(token).filter(|_| !is_subject).map(str::to_owned));
+                if !is_subject {
+                    near.whole.extend(line.get(token).map(str::to_owned));
+                }
             }
             if !is_inside {
                 outside.push((span.file, from.max(range.start)..range.end.min(to)));
             }
         }
+
         // Text that is also in other places is not secret.
-        for (file, range) in outside.into_iter().filter(|_| !near.words.is_empty()).collect::<Vec<_>>() {
+        for (file, range) in outside {
+            if near.words.is_empty() {
+                break;
+            }
             let text = self.sources.file(file).text(range);
             words(&text).for_each(|word| _ = near.words.remove(word));
         }
         users.iter().flat_map(|user| words(user)).for_each(|word| _ = near.words.remove(word));
+
         // The longest first: replacing part of a secret would prevent the whole from being found.
         near.whole.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         near.whole.dedup();
@@ -124,7 +133,8 @@ fn user_names(login: &str) -> impl Iterator<Item = &str> {
     let own = login.split_once("username=").and_then(|(_, rest)| {
         rest.trim_start_matches(['\\', '"', '\'']).split(['\\', '"', '\'', ' ', ';']).next()
     });
-    let options = login.split_whitespace().filter(|_| login.contains("LoginModule"));
+    let options = if login.contains("LoginModule") { login } else { "" };
+    let options = options.split_whitespace();
     own.into_iter().chain(options.filter_map(|option| Some(option.strip_prefix("user_")?.split_once('=')?.0)))
 }
 

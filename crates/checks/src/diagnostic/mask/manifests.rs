@@ -81,10 +81,14 @@ fn in_blocks(text: &str) -> Vec<Range<usize>> {
         let rest = |part: &str| start + line.len() - part.len()..start + line.len();
         let pair = body.trim_start_matches("- ").split_once(':');
         let pair = pair.map(|(key, value)| (key.trim_matches(['"', '\'', ' ']), value.trim_start()));
+
         if body.is_empty() || body.starts_with('#') {
             values.extend(data.map(|_| rest(body)));
         } else if data.is_some_and(|data| column > data) {
-            match pair.filter(|_| column <= *keys.get_or_insert(column)) {
+            // A line that is indented deeper than the keys continues a value.
+            let has_key = pair.is_some() && column <= *keys.get_or_insert(column);
+            let pair = if has_key { pair } else { None };
+            match pair {
                 Some((key, value)) if is_open(key) && !value.contains(['@', '#']) => {}
                 Some((_, value)) if announces_block(value) => {}
                 Some((_, value)) => values.push(rest(value)),

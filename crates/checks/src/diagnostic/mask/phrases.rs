@@ -23,7 +23,10 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
     // Nothing is read twice: a key starts no earlier than where the previous one ended.
     let mut floor = 0;
     let mut bracket: Option<usize> = None;
-    out.extend(piped(text).filter(|_| !prose).map(|password| at + password.start..at + password.end));
+    if !prose && let Some(password) = piped(text) {
+        out.push(at + password.start..at + password.end);
+    }
+
     let mut i = 0;
     while i < bytes.len() {
         let b = byte(i);
@@ -76,11 +79,10 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
                         value.end = extent(text, value.end + 1, false).end;
                     }
                     // `Environment="A_PASSWORD=a b"`
-                    let head = text
-                        .get(..i.saturating_sub(key.len()))
-                        .filter(|_| (b == b'=' || is_header) && !prose);
-                    if let Some(quote) =
-                        ["\"", "'"].into_iter().find(|q| head.is_some_and(|head| head.ends_with(q)))
+                    if (b == b'=' || is_header)
+                        && !prose
+                        && let Some(head) = text.get(..i.saturating_sub(key.len()))
+                        && let Some(quote) = ["\"", "'"].into_iter().find(|q| head.ends_with(q))
                         && value.start == start
                     {
                         value.end = value.end.max(start + closing(text.get(start..).unwrap_or(""), quote));
@@ -181,12 +183,17 @@ fn after_user(text: &str, from: usize) -> Option<Range<usize>> {
     if !is_attached && option != "--user" && (option.starts_with("--") || !option.ends_with('u')) {
         return None;
     }
+
     let word = rest.trim_start_matches([' ', '"', '\'', ',', '=']);
     let (name, rest) =
         word.split_at_checked(word.bytes().take(LONGEST_KEY).position(|b| matches!(b, b':' | b' '))?)?;
+
     // `docker run --user 1000:1000`
-    let is_number = option == "--user" && name.parse::<u32>().is_ok();
-    let password = rest.strip_prefix(':').filter(|_| !is_number)?;
+    if option == "--user" && name.parse::<u32>().is_ok() {
+        return None;
+    }
+
+    let password = rest.strip_prefix(':')?;
     let start = text.len() - password.len();
     Some(start..start + password.find(' ').unwrap_or(password.len()))
 }

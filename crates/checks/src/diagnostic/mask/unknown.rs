@@ -290,12 +290,12 @@ impl<'t> Word<'t> {
 
     /// Is it the name of a variable, a function or a YAML anchor?
     fn is_name(&self) -> bool {
-        let name = self.text.strip_prefix('*').filter(|_| self.before.ends_with(": "));
-        let is_name = name.is_some()
+        let alias = if self.before.ends_with(": ") { self.text.strip_prefix('*') } else { None };
+        let is_name = alias.is_some()
             || self.is_variable()
             || self.after.starts_with('(')
             || self.before.ends_with(": &");
-        is_name && name.unwrap_or(self.text).chars().all(|c| is_name_part(c) || ".-#%*".contains(c))
+        is_name && alias.unwrap_or(self.text).chars().all(|c| is_name_part(c) || ".-#%*".contains(c))
     }
 
     /// The length of what follows without a space: a password may have any punctuation in it.

@@ -56,6 +56,7 @@ impl<'m> Look<'_, 'm> {
         if address::is_wildcard(host) || own == 0 {
             return None;
         }
+
         // Reserved, so that no name server ever knows such a name (RFC 2606).
         if host.to_ascii_lowercase().ends_with(".invalid") {
             let message = format!("{} advertises the host {host}, which never resolves", node.title());
@@ -65,19 +66,25 @@ impl<'m> Look<'_, 'm> {
             );
             return Some(finding);
         }
+
         if address::is_loopback(host) {
-            return self
+            let found = self
                 .loopback(node, advertised, between)
                 .or_else(|| self.callers.sent_astray(self.cx, node, advertised))
-                .or_else(|| self.machine(node, advertised, false, (port, own)))
-                .or_else(|| unopened_port(node, advertised, (port, own)).filter(|_| between));
+                .or_else(|| self.machine(node, advertised, false, (port, own)));
+            if found.is_none() && between {
+                return unopened_port(node, advertised, (port, own));
+            }
+            return found;
         }
+
         if let Some(finding) = self.callers.sent_astray(self.cx, node, advertised) {
             return Some(finding);
         }
         if let Some(finding) = unopened_port(node, advertised, (port, own)) {
             return Some(finding);
         }
+
         match self.cx.model.resolve(node, host) {
             Resolved::Own => self
                 .own_name(node, advertised, between, (port, own))
@@ -209,7 +216,12 @@ impl<'m> Look<'_, 'm> {
             };
             return Some(finding);
         }
-        let (voters, _) = node.voters().filter(|_| between && node.is_for_each_voter())?;
+
+        let (voters, _) = node.voters()?;
+        if !between || !node.is_for_each_voter() {
+            return None;
+        }
+
         Some(
             Finding::at(Code::KL221, entry, format!("each machine of {node} advertises {host} to the other brokers"))
                 .label("each broker reads this as itself")
@@ -243,6 +255,7 @@ impl<'m> Look<'_, 'm> {
         if node.stack != Stack::Container {
             return None;
         }
+
         let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
@@ -309,6 +322,7 @@ impl<'m> Look<'_, 'm> {
         if is_forwarded(self.cx, node, (host, port), published) {
             return None;
         }
+
         let peer = self.deployments.other(node).filter(|p| between && p.id() != node.id());
         let code = if peer.is_some() { Code::KL241 } else { Code::KL226 };
         let message = match peer {
@@ -344,6 +358,7 @@ impl<'m> Look<'_, 'm> {
                 .related_value(advertised.listener.entry, "the address that other brokers connect to")
                 .key("ports");
         }
+
         // Another service has the advertised port on the host, or another broker may want it.
         let is_taken = |at: ProcessRef| {
             let others = || {
@@ -367,9 +382,12 @@ impl<'m> Look<'_, 'm> {
             }
             None => format!("Publish the port that is advertised: \"{port}:{own}\"."),
         };
+
         finding = finding.related_value(advertised.opened.entry, "the listener");
-        if let Some(caller) =
-            self.callers.on_host(port).filter(|_| to_machine && port == own && entry.is_none())
+        if to_machine
+            && port == own
+            && entry.is_none()
+            && let Some(caller) = self.callers.on_host(port)
         {
             finding = finding.related_value(caller.asked, format!("{} connects to this port", caller.caller));
         }
@@ -379,6 +397,7 @@ impl<'m> Look<'_, 'm> {
                 publish = format!("{remark} {publish}");
             }
         }
+
         Some(if peer.is_some() {
             finding.help(format!(
                 "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated. {publish}"
@@ -422,11 +441,15 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Finding> {
         let process =
             self.cx.model.process(node.process?).filter(|process| !process.instance.ports_incomplete)?;
+
         let listeners = node.advertised_listeners();
         let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
         let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
-        let (inner, entry) = published.next().filter(|_| published.next().is_none())?;
-        inner.host().filter(|host| process.is_called(host))?;
+        let (inner, entry) = published.next()?;
+        if published.next().is_some() || !process.is_called(inner.host()?) {
+            return None;
+        }
+
         let message = format!(
             "{} advertises {}, but only the port of {} is published",
             node.title(),

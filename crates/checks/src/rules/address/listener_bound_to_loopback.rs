@@ -25,6 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 );
             out.push(finding);
         }
+
         if !node.is_broker() {
             continue;
         }
@@ -64,9 +65,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             } else {
                 continue;
             };
-            // Otherwise the node would advertise no host.
+
+            // Without an advertised address, the fix would leave the node with no host to advertise.
             let is_advertised = node.advertised().is_some_and(|(_, all)| all.named(listener.name).is_some());
-            out.push(found.fix_if(Fix::replace(listener.entry, &unbound).filter(|_| is_advertised)));
+            let fix = if is_advertised { Fix::replace(listener.entry, &unbound) } else { None };
+            out.push(found.fix_if(fix));
         }
     }
 }
@@ -111,7 +114,11 @@ fn is_used_by_peers(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
 
 /// The `ports` entry that publishes a container's listener.
 fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m Port> {
-    let at: ProcessRef = node.process.filter(|_| node.stack == Stack::Container)?;
+    if node.stack != Stack::Container {
+        return None;
+    }
+
+    let at: ProcessRef = node.process?;
     let port = listener.port()?;
     cx.model.process(at)?.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
 }

@@ -12,11 +12,11 @@ pub(super) fn publish(
     finding: Finding,
 ) -> Finding {
     let is_taken = node.process.is_none_or(|at| cx.model.may_publish(at.deployment, port));
-    match new_lines::port(cx, process, port, target).filter(|_| !is_taken) {
-        Some(edit) => {
-            let message = format!("publish port {port} of {node}");
-            finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
-        }
-        None => finding,
+    if is_taken {
+        return finding;
     }
+
+    let Some(edit) = new_lines::port(cx, process, port, target) else { return finding };
+    let message = format!("publish port {port} of {node}");
+    finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
 }

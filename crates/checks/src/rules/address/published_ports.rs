@@ -8,11 +8,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let meet = meet_inside(cx, cluster);
     for node in cx.nodes(cluster) {
-        let Some(at) = node.process.filter(|_| node.stack == Stack::Container) else { continue };
+        let Some(at) = node.process else { continue };
         let Some(process) = cx.model.process(at) else { continue };
-        if cx.model.maps_ports(at) == Some(false) {
+        if node.stack != Stack::Container || cx.model.maps_ports(at) == Some(false) {
             continue;
         }
+
         // Compose turns a range into one entry per port.
         for entry in process.instance.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
             let idle = idle(cx, node, process, entry);

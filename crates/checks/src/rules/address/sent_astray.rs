@@ -68,7 +68,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         })
     }
 
-    /// A program that is told this address and does not get to the broker with it.
+    /// Reports a program that is sent to this address, but cannot reach the broker there.
     pub(super) fn sent_astray(
         &self,
         cx: &Context<'m>,
@@ -86,6 +86,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 .then_some((caller, onward))
         });
         let (caller, onward) = astray.next()?;
+
         let (name, told) = (caller.caller, advertised.listener.entry.as_str());
         let address = told.split_once("://").map_or(told, |(_, address)| address);
         let host = advertised.listener.host.as_str();
@@ -99,6 +100,7 @@ impl<'c, 'm> Callers<'c, 'm> {
             (None, _) => None,
         };
         let runner = process.map(|process| process.name.as_str());
+
         let (code, end, label) = match onward {
             Onward::Itself => (
                 Code::KL221,
@@ -121,6 +123,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 "the broker does not open this port there".to_owned(),
             ),
         };
+
         let message = format!("{name} connects to {} and is sent to {address}, {end}", caller.asked);
         let mut finding = Finding::at(code, advertised.listener.entry, message)
             .label(label)
@@ -131,15 +134,17 @@ impl<'c, 'm> Callers<'c, 'm> {
         for (other, _) in astray.filter(|(other, _)| other.caller != name).take(3) {
             finding = finding.related_value(other.asked, format!("{} is sent there, too", other.caller));
         }
+
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
         let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
         if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.iter().all(is_far))
         {
             finding = finding.severity(Severity::Info);
         }
+
         if let Place::Container(at) = caller.place
-            && let Some(space) =
-                cx.model.missing_namespace(at, broker, host).filter(|_| onward == Onward::UnknownName)
+            && onward == Onward::UnknownName
+            && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
             return Some(finding.help(format!(
                 "A short name only counts in its own namespace. Advertise {host}.{space} instead."
@@ -152,19 +157,19 @@ impl<'c, 'm> Callers<'c, 'm> {
                 broker.name
             )));
         }
+
         let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
         if let Some(other) = self.better_address(cx, broker, caller) {
             // The finding stays as long as another program is sent there, and becomes KL226 if the listener is of no use on the host either.
             let is_published = |port| matches!(cx.model.through(broker, port), Through::To(_, target) if Some(target) == advertised.opened.port());
             let is_enough = !has_others
                 && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
-            return Some(
-                finding.help(format!("{ONLY_FIRST} Let {name} connect to {other} instead.")).fix_if(
-                    Fix::replace(caller.asked, &other)
-                        .filter(|_| !caller.asked.as_str().contains('/') && is_enough),
-                ),
-            );
+            let can_fix = is_enough && !caller.asked.as_str().contains('/');
+            let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
+            let help = format!("{ONLY_FIRST} Let {name} connect to {other} instead.");
+            return Some(finding.help(help).fix_if(fix));
         }
+
         if let Place::Container(at) = caller.place
             && onward == Onward::Itself
             && let Some(service) = default_host(cx.model, broker).and_then(Text::known)
@@ -183,14 +188,10 @@ impl<'c, 'm> Callers<'c, 'm> {
             } else {
                 format!("Then let {name} connect to {service}:{own}.")
             };
-            return Some(
-                finding
-                    .help(ONLY_FIRST)
-                    .advise(lines)
-                    .advise(then)
-                    .fix_if(fix.filter(|_| is_direct && is_alone)),
-            );
+            let fix = if is_direct && is_alone { fix } else { None };
+            return Some(finding.help(ONLY_FIRST).advise(lines).advise(then).fix_if(fix));
         }
+
         let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
         let asks_it = matches!(caller.place, Place::Container(at)
             if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
@@ -202,6 +203,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 address::host_of(caller.asked.as_str())
             )));
         }
+
         Some(finding.help(match caller.place {
             Place::Container(_) => format!(
                 "{ONLY_FIRST} Give the broker a listener that advertises {} and the port that it opens, \

@@ -7,20 +7,33 @@ use model::connections::{Answer, way_in};
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();
     cx.each().for_each(|node| published(&node, out));
-    if out.len() == start {
-        let mut seen = HashSet::default();
-        let callers = cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on));
-        out.extend(callers.filter_map(|c| asked(c).filter(|_| seen.insert(c.caller))));
+    if out.len() != start {
+        return;
+    }
+
+    let mut seen = HashSet::default();
+    for connection in cx.connections().iter() {
+        if connection.call().is_none_or(|call| call.goes_on)
+            && let Some(finding) = asked(connection)
+            && seen.insert(connection.caller)
+        {
+            out.push(finding);
+        }
     }
 }
 
 /// The setting that should have this listener, and lacks it.
 fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
-    let (setting, advertised) = node.advertised().filter(|_| node.is_broker())?;
-    // Then one of its listeners is meant for the quorum, and must not be advertised to clients.
+    if !node.is_broker() {
+        return None;
+    }
+
+    let (setting, advertised) = node.advertised()?;
+    // If no controller listener is known, this one may be meant for the quorum and must not be advertised.
     if node.is_controller() && node.controller_listeners().is_none_or(|of_quorum| of_quorum.is_empty()) {
         return None;
     }
+
     // Without a value, all listeners are advertised.
     let is_whole = !advertised.incomplete
         && advertised.faults.is_empty()

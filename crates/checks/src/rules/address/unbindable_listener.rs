@@ -7,13 +7,18 @@ use reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(at) = node.process.filter(|_| node.stack == Stack::Container) else { return };
+    if node.stack != Stack::Container {
+        return;
+    }
+
+    let Some(at) = node.process else { return };
     let (Some(deployment), Some(process)) = (cx.model.deployment_of(at), cx.model.process(at)) else {
         return;
     };
     if !cx.model.has_own_container(at) {
         return;
     }
+
     let listeners = node.listeners().map(|(_, all)| all).unwrap_or_default();
     for listener in listeners.iter() {
         let Some(host) =

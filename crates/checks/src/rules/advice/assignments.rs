@@ -33,11 +33,13 @@ pub(crate) struct Assignments<'m> {
 }
 
 impl<'m> Assignments<'m> {
-    /// None yet, unless the first variable would cost the node the configuration that it has from its image.
+    /// Starts empty, unless the first variable would discard the image's defaults. Then it starts with those.
     pub(crate) fn of(node: &'m Node) -> Assignments<'m> {
         let is_stock = image_facts(node).default_file.is_some()
             && node.settings.iter().all(|setting| setting.origin == Origin::Image);
-        let kept = DEFAULTS_OF_IMAGE.iter().filter(|_| is_stock).filter_map(|key| node.settings.get(key));
+
+        let keys: &[&str] = if is_stock { &DEFAULTS_OF_IMAGE } else { &[] };
+        let kept = keys.iter().filter_map(|key| node.settings.get(key));
         let values = kept.map(|s| (s.key().to_owned(), s.value.as_str().to_owned())).collect();
         Assignments { node, values, has_blank: false, moved: None }
     }
@@ -114,6 +116,7 @@ impl<'m> Assignments<'m> {
         if self.has_blank || self.values.iter().any(|(_, value)| value.has_hole()) {
             return None;
         }
+
         let sample = Sample::of_node(cx, self.node);
         let (mut edits, mut new) = (Vec::new(), Vec::new());
         for (key, value) in &self.values {
@@ -128,8 +131,13 @@ impl<'m> Assignments<'m> {
         if !new.is_empty() {
             edits.push(sample?.insert(&new)?);
         }
+
         if let Some((published, target)) = self.moved {
-            let old = published.text.slice().rsplit_once(b':').filter(|_| published.long.is_none())?.1;
+            if published.long.is_some() {
+                return None;
+            }
+
+            let (_, old) = published.text.slice().rsplit_once(b':')?;
             old.known()?.parse::<u16>().ok()?;
             edits.push(published.text.edit(old.bounds(), &target.to_string())?);
         }

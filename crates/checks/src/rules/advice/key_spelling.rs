@@ -7,7 +7,11 @@ use model::{Node, image_facts};
 pub(crate) fn spelled(node: &Node, key: &str) -> String {
     let names = || node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     let has_variables = node.entry.is_some() && names().next().is_some();
-    let style = style::of_container(image_facts(node), names()).filter(|_| has_variables);
-    let variable = style.and_then(|style| style.variable(key, node.versions));
-    variable.unwrap_or_else(|| key.to_owned())
+    if has_variables
+        && let Some(style) = style::of_container(image_facts(node), names())
+        && let Some(variable) = style.variable(key, node.versions)
+    {
+        return variable;
+    }
+    key.to_owned()
 }

@@ -23,10 +23,13 @@ impl Entry {
 
     /// `None` if a part of the list is unknown or invalid.
     fn all(listeners: &Listeners<'_>) -> Option<Vec<Entry>> {
-        let is_whole = !listeners.incomplete && listeners.faults.is_empty();
+        if listeners.incomplete || !listeners.faults.is_empty() {
+            return None;
+        }
+
         let entry =
             |listener: Listener<'_>| Some(Entry::new(listener.name, listener.host()?, listener.port()?));
-        listeners.iter().map(entry).collect::<Option<_>>().filter(|_| is_whole)
+        listeners.iter().map(entry).collect()
     }
 }
 
@@ -127,6 +130,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let own = opened.port;
         let old = self.advertised.as_mut()?.iter_mut().find(|entry| entry.name == name)?;
         let old = std::mem::replace(old, Entry::new(name, host, own));
+
         let Some(process) = self.cx.process_of(self.node).filter(|process| process.is_called(host)) else {
             return Some(());
         };
@@ -135,8 +139,13 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         else {
             return Some(());
         };
+
         let is_plain = self.node.protocol_of(name).unwrap_or(name) == "PLAINTEXT";
-        let mut names = ["HOST", "LOCAL"].into_iter().filter(|_| is_plain && published.target.start == own);
+        if !is_plain || published.target.start != own {
+            return None;
+        }
+
+        let mut names = ["HOST", "LOCAL"].into_iter();
         let new = names.find(|new| self.opened.iter().all(|entry| entry.name != *new))?;
         let port = self.free_port(29092);
         self.opened.push(Entry::new(new, "", port));

@@ -41,14 +41,14 @@ impl Health {
                     && d.refused_by != Some(RefusedBy::Compose);
                 let nodes = d.nodes.iter().filter_map(|at| model.node(*at));
                 for name in nodes.map(|node| &node.name).chain(client) {
-                    health
-                        .refused
-                        .entry(name.clone())
-                        .or_default()
-                        .extend(d.keys.first().filter(|_| is_certain).cloned());
+                    let keys = health.refused.entry(name.clone()).or_default();
+                    if is_certain {
+                        keys.extend(d.keys.first().cloned());
+                    }
                 }
             }
         }
+
         for finding in found.iter().filter(|finding| finding.severity == Severity::Error) {
             for node in &finding.nodes {
                 health.wrong_keys.entry(*node).or_default().extend(finding.keys.first().cloned());

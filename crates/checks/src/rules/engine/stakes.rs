@@ -47,9 +47,11 @@ fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
 
 /// The cluster of a warning about durability.
 fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
-    finding
-        .cluster
-        .filter(|_| finding.code.meta().is_about_durability && finding.severity == Severity::Warning)
+    if finding.code.meta().is_about_durability && finding.severity == Severity::Warning {
+        finding.cluster
+    } else {
+        None
+    }
 }
 
 /// Only looks at the clusters that have a warning about durability.

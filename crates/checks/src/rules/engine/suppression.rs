@@ -37,6 +37,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
             add(unreasoned(suppression));
             continue;
         }
+
         // A comment is only known to be unused if its rules ran. One that has accepted a change may stay as a record.
         let is_idle = |i: usize| {
             suppression.rules.get(i).is_some_and(|n| {
@@ -53,6 +54,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                             && !codes.iter().all(|c| c.is_about_change()))
             })
         };
+
         let whole = (0..suppression.rules.len()).all(is_idle);
         for (i, named) in suppression.rules.iter().enumerate() {
             let name = sources.text(named.span).into_owned();
@@ -63,9 +65,14 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                 add(unknown(&name, named.span, near));
             } else if is_idle(i) {
                 let file = sources.file(named.span.file);
-                let edit = if whole { comment(file, suppression.comment) } else { entry(suppression, i) };
-                // One edit removes the whole comment.
-                let edit = Some(edit).filter(|_| !whole || i == 0);
+                let edit = if !whole {
+                    Some(entry(suppression, i))
+                } else if i == 0 {
+                    // One edit removes the whole comment.
+                    Some(comment(file, suppression.comment))
+                } else {
+                    None
+                };
                 add(unused(&name, named.span, edit));
             }
         }

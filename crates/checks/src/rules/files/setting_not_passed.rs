@@ -29,11 +29,15 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
     let is_passed = |name: &str| {
         deployment.processes.iter().flat_map(|s| &s.environment).any(|v| v.name.as_str() == name)
     };
+
     let unused = entries.iter().filter(|entry| entry.is_unused).map(|entry| &entry.name);
-    let mut lost = unused
-        .filter_map(|name| Some((name, sets_kafka(name.as_str()).filter(|_| !is_passed(name.as_str()))?)));
+    let mut lost = unused.filter_map(|name| {
+        let key = sets_kafka(name.as_str())?;
+        if is_passed(name.as_str()) { None } else { Some((name, key)) }
+    });
     let (name, key) = lost.next()?;
     let is_costly = cost::matters(&key) || lost.clone().any(|(_, key)| cost::matters(&key));
+
     let (place, own) = (name.span(), name.as_str());
     let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Finding::new(Code::KL018, place, message)

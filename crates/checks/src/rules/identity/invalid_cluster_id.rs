@@ -11,9 +11,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             judge(cx, Some(node), node.versions, id, out);
         }
     }
+
     let versions = cx.versions();
     for id in &cluster.ids {
-        let only = cx.nodes(cluster).next().filter(|_| cluster.nodes.len() == 1);
+        let only = if cluster.nodes.len() == 1 { cx.nodes(cluster).next() } else { None };
         judge(cx, only, versions, id, out);
     }
 }
@@ -80,15 +81,21 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &Cl
     if let Some(finding) = left_placeholder(cx, value, versions) {
         out.push(node.into_iter().fold(finding, Finding::node));
     }
+
     let Some(known) = value.known().filter(|v| !is_blanked(v)) else { return };
     let why = match cluster_id::canonical(known) {
         Err(why) => why,
         Ok(stored) => {
-            let node = node.filter(|_| stored != known && id.source == IdSource::Variable);
-            out.extend(node.and_then(|node| stored_otherwise(cx, node, value, &stored)));
+            if stored != known
+                && id.source == IdSource::Variable
+                && let Some(node) = node
+            {
+                out.extend(stored_otherwise(cx, node, value, &stored));
+            }
             return;
         }
     };
+
     let message = format!("the cluster id `{known}` is not a base64 UUID: it {why}");
     let checking = cluster_id::checking_releases();
     // While a later release is possible, the id may work.
@@ -106,6 +113,7 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &Cl
              that is already formatted. For a new cluster, kafka-storage random-uuid generates an id that all releases accept."
         })
         .key("cluster.id");
+
     if !is_refused {
         let finding = node.map_or(finding.clone(), |n| finding.node(n));
         out.push(finding.severity(Severity::Info).effect(Effect::Hygiene, None));

@@ -27,6 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             })
             .collect()
     };
+
     let id = OnceCell::new();
     let set = |nodes: &[&Node], finding: Finding| {
         let Some(id) = id.get_or_init(|| id_for(cx)) else { return finding };
@@ -41,6 +42,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let message = format!("set the cluster id {id}");
         finding.fix(Fix { safety: Safety::Unsafe, message, edits })
     };
+
     for node in lacking(MissingId::Refused) {
         let name = variable(node);
         let message = format!("{node} has no {name}, and its image does not start without one");
@@ -55,6 +57,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         );
         out.push(set(&[node], finding.help(help)));
     }
+
     for node in lacking(MissingId::Empty) {
         let name = variable(node);
         let others = cx.nodes(cluster).filter(|other| *other != node);
@@ -69,11 +72,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             with_misnamed(node, finding).label(format!("{name} is not set")).node(node).key("cluster.id"),
         ));
     }
+
     let random = lacking(MissingId::Random);
     let voters = || random.iter().filter_map(|node| node.voters()).map(|(_, voters)| voters);
     let is_sure = cluster.nodes.len() > 1 || voters().any(|voters| voters.len() > 1);
     let several = is_sure || voters().any(|voters| voters.incomplete);
-    let Some(first) = random.first().filter(|_| several && cluster.ids.is_empty()) else { return };
+    if !several || !cluster.ids.is_empty() {
+        return;
+    }
+
+    let Some(first) = random.first() else { return };
     let variable = variable(first);
     let names: Vec<&str> = random.iter().map(|n| n.name.as_str()).collect();
     let message = format!(
@@ -157,6 +165,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
     if is_hidden && !is_settled {
         return None;
     }
+
     let mut ids = nodes().filter_map(effective).chain(&cx.cluster.ids).map(|id| match &id.value {
         IdValue::Known(text) => text.known().map(str::trim).filter(|id| !id.is_empty()),
         _ => None,
@@ -165,7 +174,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
         let files = nodes().flat_map(|node| &node.files);
         return Some(cluster_id::made_from(files.map(|file| cx.sources.file(*file).bytes())));
     };
-    first.filter(|_| ids.all(|id| id == first)).map(str::to_owned)
+    if ids.all(|id| id == first) { first.map(str::to_owned) } else { None }
 }
 
 /// The variable from which its image reads the id.

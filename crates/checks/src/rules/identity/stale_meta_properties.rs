@@ -16,9 +16,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             two(node, other, meta, out);
         }
     }
+
     // A format command with --ignore-formatted formats the missing directories.
     let completes = node.formats.iter().any(|f| f.ignore_formatted.is_some());
-    for dir in node.unformatted.iter().filter(|_| !completes) {
+    if completes {
+        return;
+    }
+
+    for dir in &node.unformatted {
         missing(node, dir, out);
     }
 }
@@ -37,6 +42,7 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
     if !node.is_kraft() {
         return;
     }
+
     let start = Span { file: meta.file, start: 0, end: 0 };
     let help = "The directory was formatted for another node or cluster. Point the node to its own directory, or correct the setting. \
                 Empty and reformat the directory only if it holds no data.";
@@ -53,6 +59,7 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 .key("cluster.id"),
         );
     }
+
     let v0 = is_v0(meta);
     let stored = if v0 { meta.broker_id.as_ref().or(meta.node_id.as_ref()) } else { meta.node_id.as_ref() };
     if let (Some(stored), Some(setting)) = (stored, node.id_setting())
@@ -79,6 +86,7 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
         );
         return;
     }
+
     // A broker migrated from ZooKeeper keeps its version 0 file, which 3.4 and later accept.
     if v0 && meta.broker_id.is_some() && node.roles().is_some() {
         let span = meta.version.as_ref().map_or(start, Text::span);
@@ -95,9 +103,13 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 .key("version"),
         );
     }
-    let configured = node.cluster_ids.iter().find(|id| id.source == IdSource::Variable);
+
     // Bitnami's scripts use the id on the disk and ignore the variable.
-    let configured = configured.filter(|_| node.image.family != knowledge::image::Family::Bitnami);
+    if node.image.family == knowledge::image::Family::Bitnami {
+        return;
+    }
+
+    let configured = node.cluster_ids.iter().find(|id| id.source == IdSource::Variable);
     if let (Some(stored), Some(id)) = (&meta.cluster_id, configured)
         && let (Some(a), IdValue::Known(value)) = (stored.known(), &id.value)
     {

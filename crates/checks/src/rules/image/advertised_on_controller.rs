@@ -6,19 +6,21 @@ use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let only = node.roles().is_some_and(|r| r.controller && !r.broker);
-    let Some(setting) = node.settings.get("advertised.listeners").filter(|_| only) else { return };
+    let is_only_controller = node.roles().is_some_and(|r| r.controller && !r.broker);
+    if !is_only_controller {
+        return;
+    }
+
+    let Some(setting) = node.settings.get("advertised.listeners") else { return };
     // A value that is empty only because a variable is unknown is not a finding.
     if setting.value.slice().is_all_hole() && !setting.value.as_str().is_empty() {
         return;
     }
-    let by_image = by_image(node, setting).filter(|_| !is_blank(&setting.value));
-    let found = by_image.or_else(|| by_kafka(node, setting));
-    out.extend(
-        found.map(|finding| {
-            finding.fix_if(new_lines::removal(cx, node, setting).filter(|_| !is_demanded(node)))
-        }),
-    );
+
+    let by_image = if is_blank(&setting.value) { None } else { by_image(node, setting) };
+    let Some(finding) = by_image.or_else(|| by_kafka(node, setting)) else { return };
+    let fix = if is_demanded(node) { None } else { new_lines::removal(cx, node, setting) };
+    out.push(finding.fix_if(fix));
 }
 
 fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {

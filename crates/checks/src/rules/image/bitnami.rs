@@ -60,7 +60,11 @@ fn both_modes(node: &Node) -> Option<Finding> {
 fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let process = cx.process_of(node)?;
     let is_own_user = process.user.as_ref().is_none_or(|u| u.known().is_some_and(|u| !is_root(u)));
-    let (setting, listeners) = node.listeners().filter(|_| is_own_user)?;
+    if !is_own_user {
+        return None;
+    }
+
+    let (setting, listeners) = node.listeners()?;
     let low = listeners.iter().find(|l| l.port().is_some_and(|port| (1..1024).contains(&port)))?;
     let message = format!("the Bitnami image refuses port {} of {node}", low.port()?);
     let finding = Finding::at(Code::KL612, low.entry, message)
@@ -100,6 +104,7 @@ fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
     if OTHERS.iter().any(|name| node.variable(name).is_some()) {
         return None;
     }
+
     let [users, passwords] = LISTS.map(|name| node.variable(name).filter(|(_, value)| !is_blank(value)));
     // Without a value, there is one user with one password.
     let count = |list: Option<(&Text, &Text)>| match list {
@@ -109,7 +114,11 @@ fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
         None => entry.complete.then_some(1),
     };
     let (names, words) = (count(users)?, count(passwords)?);
-    let (_, place) = passwords.or(users).filter(|_| names != words)?;
+    if names == words {
+        return None;
+    }
+
+    let (_, place) = passwords.or(users)?;
     let message = format!(
         "the Bitnami image reads {} and {} for {node}",
         crate::english::count(names, "user"),

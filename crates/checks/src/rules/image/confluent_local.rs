@@ -13,9 +13,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
 }
 
-/// The start script has no part for JMX.
+/// The start script does not set up JMX.
 fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
-    let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
+    let (name, port) = node.variable("KAFKA_JMX_PORT")?;
+    if node.variable("JMX_PORT").is_some() {
+        return None;
+    }
+
     let message = format!("{name} has no effect: confluent-local reads JMX_PORT");
     let port = port.as_str().trim();
     let is_used = cx.model.deployment_of(node.process)?.processes.iter().any(|process| {
@@ -23,6 +27,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         let texts = others.filter_map(|v| v.value.as_ref()).chain(process.actions().operands());
         texts.chain(process.instance.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
     });
+
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .severity(if is_used { Severity::Warning } else { Severity::Info })
         .label("read by Confluent's other images")

@@ -44,7 +44,8 @@ fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str
     };
     let is = if lacking.len() == 1 { "is" } else { "are" };
     let why = format!("{image} uses its own server.properties only if no variable becomes a setting.");
-    let whole = whole_node::settings(cx, node).filter(|_| count > 0);
+
+    let whole = if count > 0 { whole_node::settings(cx, node) } else { None };
     let help = match &whole {
         Some(all) => Advice::from(why).then(all.advice_after(format!("To run {node} as a single node,"))),
         None if count == 0 => {
@@ -63,6 +64,7 @@ fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str
             .into()
         }
     };
+
     let message =
         format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking));
     let mut finding = Finding::new(Code::KL604, first.span(), message)

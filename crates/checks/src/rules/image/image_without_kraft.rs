@@ -6,13 +6,12 @@ use crate::rules::prelude::*;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
-    let Some(roles) = node.settings.get("process.roles").filter(|_| has(node, "process.roles")) else {
-        return;
-    };
-    let Some(image) = cx.image_of(node).filter(|_| entry.pristine && entry.complete) else { return };
-    if has(node, "zookeeper.connect") {
+    let Some(roles) = node.settings.get("process.roles") else { return };
+    if !has(node, "process.roles") || !entry.pristine || !entry.complete || has(node, "zookeeper.connect") {
         return;
     }
+
+    let Some(image) = cx.image_of(node) else { return };
     let reference = Reference::parse(image.as_str());
     let Some((what, help, severity)) = judge(node, &reference) else { return };
     out.push(finding(node, roles, what, help, severity, image));

@@ -152,9 +152,10 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     let image = image_facts(node).title;
     let listed = join_names(&names);
     let are = if names.len() == 1 { "is" } else { "are" };
+
     let zookeeper = |demand: &Demand| {
         let is_lost = demand.key == "process.roles" && demand.others.iter().all(|o| !o.contains("ZOOKEEPER"));
-        node.settings.get("zookeeper.connect").filter(|_| is_lost)
+        if is_lost { node.settings.get("zookeeper.connect") } else { None }
     };
     let message = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
         Some(_) => {
@@ -162,6 +163,7 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
         }
         None => format!("{node} has no value for {listed}, which {image} needs to start"),
     };
+
     let mut finding =
         Finding::new(Code::KL603, node.anchor, message).label(format!("{listed} {are} not set"));
     for demand in &missing.demands {
@@ -206,8 +208,11 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
         let name = node.controller_names()?.1.iter().next()?.known()?;
         let wanted = own_voter_port(cx, node);
         let port = plan.open_controller(name, wanted);
-        wanted.is_none_or(|wanted| wanted == port).then_some(())?;
+        if wanted.is_some_and(|wanted| wanted != port) {
+            return None;
+        }
     }
+
     let mut all = Assignments::of(node);
     plan.assign(&mut all);
     Some(all)

@@ -19,19 +19,26 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 continue;
             }
         }
+
         let Some(text) = cx.image_of(node) else { continue };
         let built = cx.process_of(node).is_some_and(|s| s.build.is_some());
         let reference = Reference::parse(text.as_str());
         if built || !image_facts(node).is_kafka() {
             continue;
         }
+
         // An image that cannot be pulled needs another name anyway, so its missing version does not matter.
         let pulled =
             unavailable(cx, node, node.image.family, text, &reference).or_else(|| unpinned(text, &reference));
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
         let is_kept = || cx.process_of(node).is_some_and(|process| keeper::may_keep_data(node, process));
-        let broken = broken(text, &reference)
-            .filter(|_| node.entry.is_some() && (is_kept() || is_among_others(cx, node)));
+        let broken = match broken(text, &reference) {
+            Some(finding) if node.entry.is_some() && (is_kept() || is_among_others(cx, node)) => {
+                Some(finding)
+            }
+            _ => None,
+        };
+
         for finding in [pulled, broken] {
             let Some(mut finding) = finding else { continue };
             cx.blame(node, &mut finding);
@@ -97,6 +104,7 @@ fn unavailable(
     if !reference.is_of_docker_hub() || reference.digest || text.as_str().starts_with(HOLE) {
         return None;
     }
+
     let numbers = reference.numbers();
     let before = |first: [u32; 2]| numbers.len() >= 2 && numbers.get(..2).is_some_and(|n| n < &first[..]);
     let (mut fix, mut for_chart) = (None, None);
@@ -124,8 +132,10 @@ fn unavailable(
                 None => LAST_OF_BITNAMI,
             });
             for_chart = legacy_image(cx, node, (tag != Some(last)).then_some(last));
-            // Another release than the node has run may not read its data.
-            fix = Fix::replace(text.slice(), format!("bitnamilegacy/kafka:{last}")).filter(|_| tag == Some(last));
+            // A different release may not be able to read the node's data.
+            if tag == Some(last) {
+                fix = Fix::replace(text.slice(), format!("bitnamilegacy/kafka:{last}"));
+            }
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
@@ -137,6 +147,7 @@ fn unavailable(
         }
         _ => return None,
     };
+
     let help = for_chart.unwrap_or(help.into());
     Some(Finding::at(Code::KL606, text.slice(), message).label("cannot be pulled").help(help).fix_if(fix))
 }

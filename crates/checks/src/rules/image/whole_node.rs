@@ -25,6 +25,7 @@ pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Assignmen
     if !is_alone {
         return None;
     }
+
     let id = node.id().or_else(|| voters.first()?.id).unwrap_or(1);
     let names = node.controller_names().and_then(|(_, names)| names.iter().next());
     let name = names.map_or(Some("CONTROLLER"), Slice::known)?;
@@ -39,10 +40,14 @@ pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Assignmen
         // Other containers may be clients, too.
         let has_others = cx.model.deployment_of(node.process?)?.processes.len() > 1;
         let first = plan.opened.first()?.name.clone();
-        if let Some(host) = own_name(cx, node).filter(|_| has_others && first != name) {
+        if has_others
+            && first != name
+            && let Some(host) = own_name(cx, node)
+        {
             plan.advertise(&first, host)?;
         }
     }
+
     let mut all = Assignments::of(node);
     for (key, value) in [
         ("node.id", id.to_string()),

@@ -61,14 +61,18 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Finding> {
     ];
     let name = variable.name.as_str();
     // An env file may have variables for other programs.
-    let plain = Some(name.replacen("_CFG_", "_", 1))
-        .filter(|_| !variable.from_file && !OWN.contains(&name.trim()))?;
+    if variable.from_file || OWN.contains(&name.trim()) {
+        return None;
+    }
+
+    let plain = name.replacen("_CFG_", "_", 1);
     let right = OWN.into_iter().find(|own| is_slip(&plain, own) && cx.node.variable(own).is_none())?;
     // A command or a health check may use it.
     let process = cx.process_of(cx.node)?;
     if process.actions().expands(name) || process.health_script().is_some_and(|test| test.expands(name)) {
         return None;
     }
+
     let finding = Finding::at(
         Code::KL601,
         variable.name.slice(),
@@ -101,13 +105,18 @@ fn plain<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
     // Bitnami's scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
     const COPIED: [&str; 2] = ["AUTO_CREATE_TOPICS_ENABLE", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"];
     let is_copied = |name: &str| node.image.family == Family::Bitnami && COPIED.contains(&name);
-    let others = entry.rest.iter().filter(|v| !v.name.as_str().starts_with(prefix));
-    let plain = others.filter_map(|v| {
-        let name = without_prefix(v.name.as_str())?;
-        let value = v.value.as_ref().filter(|_| !is_copied(name))?;
-        lost(node, &v.name, value, format!("{prefix}{name}"))
-    });
-    plain.collect()
+
+    let mut found = Vec::new();
+    for variable in &entry.rest {
+        if !variable.name.as_str().starts_with(prefix)
+            && let Some(name) = without_prefix(variable.name.as_str())
+            && let Some(value) = &variable.value
+            && !is_copied(name)
+        {
+            found.extend(lost(node, &variable.name, value, format!("{prefix}{name}")));
+        }
+    }
+    found
 }
 
 /// `kafka_cfg_listeners`, `KAFKA_CFG_NODE.ID`, `node.id`: the images only know names with their prefix, in
@@ -121,8 +130,11 @@ fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>>
         }
 
         let right = v.name.as_str().to_ascii_uppercase().replace(['.', '-'], "_");
-        let is_other = right != v.name.as_str() && right.starts_with(prefix);
-        lost(node, &v.name, v.value.as_ref().filter(|_| is_other)?, right)
+        if right == v.name.as_str() || !right.starts_with(prefix) {
+            return None;
+        }
+
+        lost(node, &v.name, v.value.as_ref()?, right)
     });
     lost.collect()
 }

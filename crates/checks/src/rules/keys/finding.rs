@@ -30,14 +30,15 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
     if owner.settings.get(key).is_some() || is_overruled || is_guess {
         return None;
     }
+
     let name = &setting.name;
-    match owner.node.filter(|_| setting.mapped.is_some()) {
-        Some(node) => {
-            let names = std::iter::once(name.as_str());
-            let style = style::of_container(image_facts(node), names).unwrap_or(style::usual());
-            let new = style.variable(key, node.versions)?;
-            name.edit(0..name.as_str().len(), &new)
-        }
-        None => name.edit(0..name.as_str().len(), key),
+    if setting.mapped.is_some()
+        && let Some(node) = owner.node
+    {
+        let names = std::iter::once(name.as_str());
+        let style = style::of_container(image_facts(node), names).unwrap_or(style::usual());
+        let new = style.variable(key, node.versions)?;
+        return name.edit(0..name.as_str().len(), &new);
     }
+    name.edit(0..name.as_str().len(), key)
 }

@@ -75,15 +75,23 @@ pub(super) fn containers(log: &str) -> Vec<Container> {
         let line = without_colours(line);
         let (name, text) = split_name(&line).unwrap_or(("", &line));
         let container = open.entry(name.to_owned()).or_default();
+
         let (head, is_first) = (text.get(..HEAD).unwrap_or(text), container.entries.is_empty());
-        let level = level(head).filter(|_| is_first || !text.starts_with('\t'));
-        if let Some(level) = level.or(is_first.then_some(Level::Unstated)) {
+        let level = if is_first {
+            Some(level(head).unwrap_or(Level::Unstated))
+        } else if text.starts_with('\t') {
+            None
+        } else {
+            level(head)
+        };
+        if let Some(level) = level {
             let entry = Entry { level, time: time(head), line: number, start: 0 };
             if container.is_left_by(&entry) {
                 all.push(std::mem::take(container));
             }
             container.entries.push(Entry { start: container.letters.len(), ..entry });
         }
+
         container.lines.push((container.letters.len(), number));
         push_letters(text, &mut container.letters);
     }

@@ -192,7 +192,8 @@ impl Judge<'_> {
     fn hits(&self, log: &Container) -> Vec<Hit> {
         let (mut hits, mut longest): (Vec<Hit>, _) = (Vec::new(), (0..0, 0));
         for Match { range, same, pattern } in self.patterns.find(log) {
-            match hits.last_mut().filter(|_| range.end <= longest.0.end) {
+            let enclosing = if range.end <= longest.0.end { hits.last_mut() } else { None };
+            match enclosing {
                 Some(hit) if (&range, same) == (&longest.0, longest.1) => {
                     hit.rules.extend(&pattern.rules);
                     if pattern.kind > hit.kind {
@@ -222,10 +223,13 @@ impl Judge<'_> {
             Some(Severity::Info) => hit.kind == Kind::Cause && hit.rules.contains(rule),
             found => found.is_some(),
         };
+
         let is_about_joining = NO_CONTROLLER.iter().all(|rule| hit.rules.contains(rule));
-        let keep_out = self.findings.keep_out.iter().filter(|_| is_about_joining);
-        let all = distinct(hit.rules.union(&hit.others).filter(is_found).chain(keep_out));
-        all.into_iter().copied().collect()
+        let mut rules: Vec<&Code> = hit.rules.union(&hit.others).filter(is_found).collect();
+        if is_about_joining {
+            rules.extend(&self.findings.keep_out);
+        }
+        distinct(rules).into_iter().copied().collect()
     }
 }
 

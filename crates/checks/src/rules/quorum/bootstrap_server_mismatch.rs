@@ -29,6 +29,7 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let is_elsewhere =
         servers.iter().all(|s| s.address.as_ref().and_then(|a| is_local(a.host)) == Some(true))
             && voters.iter().all(|v| is_local(v.address.host) == Some(false));
+
     let has_own_address = |host: Slice<'_>| {
         host.known().is_some_and(|host| {
             !host.is_empty() && !address::is_wildcard(host) && !address::is_loopback(host)
@@ -39,7 +40,11 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
             && cx.model.may_share_host(node, other)
             && !other.controller_listeners().is_some_and(|all| all.iter().all(|l| has_own_address(l.host)))
     };
-    let first = servers.first().filter(|_| is_elsewhere && !cx.members().any(may_answer))?.entry;
+    let first = servers.first()?.entry;
+    if !is_elsewhere || cx.members().any(may_answer) {
+        return None;
+    }
+
     let message = format!("{} looks for the controllers at {first} instead of at its voters", node.title());
     let help = format!(
         "Unless a controller listens there, the broker never finds the leader and shuts down. Remove {}.",

@@ -62,12 +62,16 @@ fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
     if nodes.is_empty() {
         nodes.extend(cx.model.claimed(&host).iter().filter_map(|at| cx.model.node(*at)));
     }
+
     // On this machine, any of the nodes here may answer.
     if address::is_loopback(&host) {
         nodes = cx.nodes_near(asked.place.span().file).collect();
         // A published port may lead to another one, and the script may be for the machine of a controller that is not here.
-        nodes.iter().all(|node| node.process.is_none() && node.is_controller()).then_some(())?;
+        if nodes.iter().any(|node| node.process.is_some() || !node.is_controller()) {
+            return None;
+        }
     }
+
     // Projects may have services of the same name.
     let for_clients = nodes.iter().map(|node| listener_for_clients(node, port));
     let listeners: Option<Vec<_>> = for_clients.collect();

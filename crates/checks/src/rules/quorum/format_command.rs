@@ -182,28 +182,28 @@ fn directories(node: &Node) -> (Vec<Directory<'_>>, Vec<&Meta>) {
     paths.extend(metadata.map(str::trim));
     paths.order();
     paths.dedup();
-    let mut metas = Vec::new();
+
+    let (mut directories, mut metas) = (Vec::new(), Vec::new());
     let only = paths.len() == 1 && node.metas.len() == 1;
-    let directories = paths
-        .iter()
-        .map(|dir| {
-            let named = |m: &&Meta| path::file_name(&m.folder) == path::file_name(dir.trim_end_matches('/'));
-            let alone = paths.iter().filter(|p| path::file_name(p) == path::file_name(dir)).count() == 1;
-            let meta = node.metas.iter().find(|m| only || may_be(&m.folder, dir));
-            let meta = meta.or_else(|| node.metas.iter().find(named).filter(|_| alone));
-            metas.extend(meta);
-            Directory {
-                path: dir,
-                meta: meta.map(|m| Stored {
-                    version: m.version.as_ref(),
-                    cluster_id: m.cluster_id.as_ref(),
-                    node_id: m.node_id.as_ref(),
-                    broker_id: m.broker_id.as_ref(),
-                    directory_id: m.directory_id.as_ref(),
-                }),
-            }
-        })
-        .collect();
+    for dir in &paths {
+        let mut meta = node.metas.iter().find(|m| only || may_be(&m.folder, dir));
+        let has_unique_name =
+            paths.iter().filter(|p| path::file_name(p) == path::file_name(dir)).count() == 1;
+        if meta.is_none() && has_unique_name {
+            let name = path::file_name(dir.trim_end_matches('/'));
+            meta = node.metas.iter().find(|m| path::file_name(&m.folder) == name);
+        }
+        metas.extend(meta);
+
+        let stored = meta.map(|m| Stored {
+            version: m.version.as_ref(),
+            cluster_id: m.cluster_id.as_ref(),
+            node_id: m.node_id.as_ref(),
+            broker_id: m.broker_id.as_ref(),
+            directory_id: m.directory_id.as_ref(),
+        });
+        directories.push(Directory { path: dir, meta: stored });
+    }
     (directories, metas)
 }
 

@@ -17,6 +17,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if format.host.is_some() || start.host.is_some() || formatted.as_str() == started.as_str() {
             continue;
         }
+
         let folder = path::parent(cx.sources.name(script.file));
         let Some(node) = node_of(cx.model, folder, started).filter(|node| node.formatted_dirs.is_none())
         else {
@@ -29,7 +30,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             None if formatted.as_str().contains("config/kraft/") => SAMPLES.to_vec(),
             None => continue,
         };
-        let Some(lost) = own.iter().find(|d| !others.contains(&d.path)).filter(|_| !others.is_empty()) else {
+        if others.is_empty() {
+            continue;
+        }
+
+        let Some(lost) = own.iter().find(|d| !others.contains(&d.path)) else {
             continue;
         };
         let message = format!(
@@ -53,11 +58,16 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     else {
         return;
     };
+    if before.contains(['$', '{', '%', '@']) {
+        return;
+    }
+
     let Some(setting) = node.settings.get("log.dirs") else { return };
     let is_formatted =
         |dir: &str| before.split(',').any(|other| path::normalise(other.trim()) == path::normalise(dir));
-    let mut dirs = list::filled(setting.value.slice()).filter(|_| !before.contains(['$', '{', '%', '@']));
+    let mut dirs = list::filled(setting.value.slice());
     let Some(lost) = dirs.find(|dir| dir.known().is_some_and(|dir| !is_formatted(dir))) else { return };
+
     let message = format!(
         "the storage of {} is not formatted: the script formats {}, not {lost}",
         node.title(),

@@ -44,7 +44,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     // Whoever runs an image by hand may format its volume in the same way.
     let is_by_hand = cx.model.deployment_of(node.process).is_some_and(|p| p.platform.starts_one_by_one());
-    let built = node.built.as_deref().filter(|_| !is_by_hand && node.metas.is_empty())?;
+    if is_by_hand || !node.metas.is_empty() {
+        return None;
+    }
+
+    let built = node.built.as_deref()?;
     let installs = |script: &Script| script.mentions("kafka_") && script.may_run(&["tar", "bsdtar", "unzip"]);
     let install = &built.runs.iter().find(|run| installs(run.actions()))?.text;
     let words = built.entrypoint.as_ref().or(built.command.as_ref())?;
@@ -56,6 +60,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     if has_own || !is_kraft || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
     }
+
     let message = format!("nothing formats the storage of {node} before its first start");
     let finding = Finding::at(Code::KL137, start.slice(), message)
         .label("starts Kafka")

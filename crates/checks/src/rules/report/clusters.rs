@@ -130,6 +130,7 @@ fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detai
     if wanted == Detail::Names {
         return named;
     }
+
     let unknown = constructor::judge(client).unknown;
     let starts = |releases: VersionSet| {
         if releases.within(stopped) {
@@ -140,7 +141,7 @@ fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detai
     };
     let one = |release: Release| starts(VersionSet::from(release));
     report::Client {
-        starts: starts(client.versions).filter(|_| !client.versions.is_empty()),
+        starts: if client.versions.is_empty() { None } else { starts(client.versions) },
         verdicts: client.versions.iter().map(|release| (release.name(), one(release))).collect(),
         ..named
     }

@@ -22,6 +22,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     if !cluster.complete && !cluster.declared {
         return None;
     }
+
     let mut nodes: Vec<&Node> = Vec::new();
     for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
         nodes.extend(std::iter::repeat_n(node, usize::from(u8::try_from(model.copies(node)?).ok()?)));
@@ -29,6 +30,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     if nodes.iter().any(|n| n.roles().is_none()) {
         return None;
     }
+
     let controllers: Vec<&Node> = nodes.iter().copied().filter(|n| n.is_controller()).collect();
     // From 4.1 on, their min.insync.replicas counts; see KL317.
     let is_new = !controllers.is_empty()
@@ -37,6 +39,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     if brokers.is_empty() {
         return None;
     }
+
     let state = cluster.state.as_deref();
     let observers = match state.and_then(|state| state.quorum.as_ref()) {
         Some(quorum) => real_observers(quorum, &controllers),
@@ -46,6 +49,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     // Without a quorum, nobody replaces the leaders that have failed.
     let combined = brokers.iter().filter(|n| n.is_controller()).count();
     let most = if combined > controllers_may_fail { controllers_may_fail } else { brokers.len() };
+
     // A topic never has more replicas than there are brokers.
     let may_fail = |replicas: i64, in_sync: i64| {
         let replicas = usize::try_from(replicas).unwrap_or(0).min(brokers.len());
@@ -56,13 +60,15 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         let value = number(deciding.first()?, key)?.value;
         deciding.iter().all(|n| number(n, key).is_some_and(|n| n.value == value)).then_some(value)
     };
+
     let uses = USES.iter().filter_map(|(what, replicas, in_sync)| {
+        let mut least = known(replicas)?;
         // For a topic that a tool creates, the default of the controllers counts; see KL314.
-        let of_controllers = controllers.iter().filter(|_| *replicas == "default.replication.factor");
-        let least = of_controllers
-            .filter_map(|n| Some(number(n, replicas)?.value))
-            .chain([known(replicas)?])
-            .min()?;
+        if *replicas == "default.replication.factor" {
+            for factor in controllers.iter().filter_map(|n| number(n, replicas)) {
+                least = least.min(factor.value);
+            }
+        }
         Some(MayFail { what: (*what).to_owned(), number: may_fail(least, known(in_sync)?) })
     });
     let topics = cluster.topics.iter().filter_map(|t| model.topics.get(*t)).filter_map(|topic| {
@@ -78,6 +84,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         let number = may_fail(fewest_replicas(program)?, known("min.insync.replicas")?);
         Some(MayFail { what: format!("the topics of {}", program.name), number })
     });
+
     let mut uses: Vec<MayFail> = uses.chain(topics).chain(programs).collect();
     uses.dedup();
     if let Some(state) = state {
@@ -154,7 +161,8 @@ fn fewest_replicas(program: &Neighbour) -> Option<i64> {
     });
     let factors = topics.filter_map(|topic| match program.get(topic.key) {
         Some(setting) => setting.value.number(),
-        None => topic.default.filter(|_| program.is_complete).map(i64::from),
+        None if program.is_complete => topic.default.map(i64::from),
+        None => None,
     });
     factors.filter(|factor| *factor > 0).min()
 }

@@ -18,6 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if clients.into_iter().any(|client| is_off(&client.settings)) {
         return;
     }
+
     for node in cx.members().filter(|node| node.is_broker() && !is_off(&node.settings)) {
         let Some(store) = node.settings.get("ssl.keystore.location") else { continue };
         let file = path::file_name(store.value.as_str().trim());
@@ -30,12 +31,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             (None, Some(made), None) => (made, "-ext SAN"),
             _ => continue,
         };
+
         let found = node.advertised_listeners().into_iter().find_map(|advertised| {
             let protocol = node.protocol_of(advertised.listener.name)?;
-            let host = advertised.listener.host().filter(|_| protocol.ends_with("SSL"))?;
+            if !protocol.ends_with("SSL") {
+                return None;
+            }
+
+            let host = advertised.listener.host()?;
             Some((advertised, host, certificate.names.refusal(host)?))
         });
         let Some((advertised, host, says)) = found else { continue };
+
         let kind = if host.parse::<IpAddr>().is_ok() { "IP" } else { "DNS" };
         let advice = match certificate.signed_at {
             Some(_) => format!(

@@ -10,10 +10,13 @@ const RULES: &str = "ssl.principal.mapping.rules";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(setting) = node.settings.get("super.users").filter(|_| standard_authorizer(node).is_some())
-    else {
+    let Some(setting) = node.settings.get("super.users") else {
         return;
     };
+    if standard_authorizer(node).is_none() {
+        return;
+    }
+
     let finding = |entry: Slice<'_>, message: String, label: &'static str| {
         Finding::at(Code::KL705, entry, message).label(label).key(setting.key())
     };
@@ -80,6 +83,10 @@ fn renamed<'n>(node: &'n Node, entry: &str, all: &Text) -> Option<(&'n Setting, 
     let has_others = node.settings.iter().any(|s| {
         s.key().ends_with(RULES) && s.key() != RULES || s.key().ends_with("principal.builder.class")
     });
-    let user = principal::mapped(rules.value.known().filter(|_| !has_others)?, name)?;
+    if has_others {
+        return None;
+    }
+
+    let user = principal::mapped(rules.value.known()?, name)?;
     (!principal::is_among(&user, all)).then_some((rules, user))
 }

@@ -39,6 +39,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !node.is_broker() || !node.is_complete() {
         return;
     }
+
     // KL712 finds a node that cannot log in at itself.
     let own = node.inter_broker().map(|b| b.name().to_owned());
     let listeners = node.broker_listeners().unwrap_or_default();
@@ -47,11 +48,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let found = MECHANISMS.iter().filter(|m| uses_sasl && enables(node, listener.name, m));
         out.extend(found.filter_map(|mechanism| other_module(node, listener, mechanism)).next());
     }
+
     for listener in listeners.iter().filter(|l| own.as_deref() != Some(l.name)) {
         let takes_plain = node.protocol_of(listener.name).is_some_and(|p| p.starts_with("SASL_"))
             && enables(node, listener.name, "PLAIN");
-        let module = node.module_without_users(listener.name).filter(|_| takes_plain);
-        out.extend(module.map(|module| finding(node, listener, &module)));
+        if takes_plain && let Some(module) = node.module_without_users(listener.name) {
+            out.push(finding(node, listener, &module));
+        }
     }
 }
 

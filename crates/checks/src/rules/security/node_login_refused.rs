@@ -122,10 +122,18 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
 /// A module that only lists the users of others.
 fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
     let node = call.node;
-    let module = node.module(&call.listener, mechanism).filter(|_| node.is_complete())?;
+    let module = node.module(&call.listener, mechanism)?;
+    if !node.is_complete() {
+        return None;
+    }
+
     let is_elsewhere = node.settings.iter().any(|s| s.key().ends_with("callback.handler.class"))
         || module.key.is_none() && node.jaas.as_ref()?.section(&call.listener)?.entries.len() > 1;
-    let option = module.entry.lacks().filter(|_| !is_elsewhere)?;
+    if is_elsewhere {
+        return None;
+    }
+
+    let option = module.entry.lacks()?;
     let message = format!(
         "{} logs in at other nodes on {}, but its login module there has no {option}",
         node.title(),

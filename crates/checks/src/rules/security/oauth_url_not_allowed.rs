@@ -16,16 +16,21 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !is_new {
         return;
     }
+
     // Without this handler, the broker checks tokens by itself.
     let asks = node
         .settings
         .iter()
         .any(|s| s.value.as_str().trim().ends_with(".OAuthBearerValidatorCallbackHandler"));
+    if !asks {
+        return;
+    }
+
     let url = node.settings.iter().find(|s| {
         s.key().ends_with("sasl.oauthbearer.jwks.endpoint.url")
             && s.value.known().is_some_and(|v| v.trim().starts_with("http"))
     });
-    let Some(setting) = url.filter(|_| asks) else { return };
+    let Some(setting) = url else { return };
     let address = setting.value.as_str().trim();
     // Otherwise, the property may be set where no file shows it.
     let Some(variables) = jvm::all_options(cx) else { return };
@@ -44,6 +49,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     {
         return;
     }
+
     let is_chosen =
         |s: &Setting| s.key().ends_with(VALIDATOR) && !s.value.as_str().contains(".DefaultJwtValidator");
     let careless = match node.settings.iter().any(is_chosen) {

@@ -13,23 +13,27 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     let (Some(users), Some(listeners)) = (guard.users, node.broker_listeners()) else { return };
     let protocol = |name: &str| node.protocol_of(name).unwrap_or_default();
+
     // Without any login, there are no users to tell apart.
     let has_logins = listeners.iter().any(|l| protocol(l.name).starts_with("SASL_"));
-    let open = listeners.iter().find(|l| protocol(l.name) == "PLAINTEXT" && is_reachable(cx, l));
-    if let Some(open) = open.filter(|_| has_logins) {
-        let message = format!(
-            "whoever connects to {} of {} may do everything, whatever the ACLs say",
-            open.name,
-            node.title()
-        );
-        let finding = Finding::at(Code::KL720, users.place(), message)
-                .label("User:ANONYMOUS is a super user")
-                .related_value(open.entry, "needs no login, so the user is ANONYMOUS")
-                .help(
-                    "If the nodes need this listener themselves, let nobody else reach it, or give it a login, too. Then take \
-                     User:ANONYMOUS out of super.users.",
-                )
-                .keys([users.key(), "listeners"]);
-        out.push(finding);
+    if !has_logins {
+        return;
     }
+
+    let open = listeners.iter().find(|l| protocol(l.name) == "PLAINTEXT" && is_reachable(cx, l));
+    let Some(open) = open else { return };
+    let message = format!(
+        "whoever connects to {} of {} may do everything, whatever the ACLs say",
+        open.name,
+        node.title()
+    );
+    let finding = Finding::at(Code::KL720, users.place(), message)
+        .label("User:ANONYMOUS is a super user")
+        .related_value(open.entry, "needs no login, so the user is ANONYMOUS")
+        .help(
+            "If the nodes need this listener themselves, let nobody else reach it, or give it a login, too. Then take \
+             User:ANONYMOUS out of super.users.",
+        )
+        .keys([users.key(), "listeners"]);
+    out.push(finding);
 }

@@ -11,12 +11,16 @@ use knowledge::kafka::placeholder;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
         let several = cx.members().filter(|n| n.is_broker()).count() > 1;
-        let calls = cx.calls(side).iter();
-        let found = calls.filter(|_| side == Side::Controllers || several).find_map(|call| {
+        if side == Side::Brokers && !several {
+            continue;
+        }
+
+        let found = cx.calls(side).iter().find_map(|call| {
             let (mechanism, by) = call.mechanism().filter(|(m, _)| m.starts_with("SCRAM-"))?;
             Some((call, mechanism, by?))
         });
         let Some((call, mechanism, by)) = found else { continue };
+
         let formats = call.node.formats.iter().chain(&cx.cluster.formats);
         let place = match formats.clone().next() {
             Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.open) => format.span,
@@ -26,6 +30,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if !cx.cluster.scram_users.is_empty() || cx.is_in_doubt(Aspect::Settings, mechanism) {
             continue;
         }
+
         let user = call.login().map(|login| login.user);
         let message = format!(
             "{} logs in at other nodes with {mechanism}, but nothing creates its user{}",
@@ -50,19 +55,26 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let several = cx.members().filter(|n| n.is_broker()).count() > 1;
-    let to_brokers = cx.calls(Side::Brokers).iter().filter(|_| several);
-    out.extend(cx.calls(Side::Controllers).iter().chain(to_brokers).find_map(|call| refused(cx, call)));
+    let mut found = cx.calls(Side::Controllers).iter().find_map(|call| refused(cx, call));
+    if found.is_none() && several {
+        found = cx.calls(Side::Brokers).iter().find_map(|call| refused(cx, call));
+    }
+    out.extend(found);
 }
 
 fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
-    let (mechanism, _) = call
-        .mechanism()
-        .filter(|(m, _)| m.starts_with("SCRAM-") && !image_facts(call.node).creates_scram_users)?;
+    let (mechanism, _) = call.mechanism()?;
+    if !mechanism.starts_with("SCRAM-") || image_facts(call.node).creates_scram_users {
+        return None;
+    }
+
     let login = call.login().filter(|login| !placeholder::is_in(&login.user))?;
     let formats = || call.node.formats.iter().chain(&cx.cluster.formats);
-    let format = formats()
-        .find(|format| !format.add_scram.is_empty())
-        .filter(|_| formats().all(|format| !format.open))?;
+    let format = formats().find(|format| !format.add_scram.is_empty())?;
+    if formats().any(|format| format.open) {
+        return None;
+    }
+
     let (user, node) = (login.user.as_str(), call.node.title());
     let (message, command, label, advice) =
         match scram_users::difference(cx, user, mechanism, login.password.as_deref()) {

@@ -211,7 +211,7 @@ fn is_in_loop_over_files(topic: &Topic) -> bool {
 
 /// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.
 fn add_files<'m>(topics: &mut BTreeMap<&'m str, Option<Cap<'m>>>, files: &'m [TopicFile]) {
-    let only = topics.keys().next().copied().filter(|_| topics.len() == 1);
+    let only = if topics.len() == 1 { topics.keys().next().copied() } else { None };
     for file in files {
         let own = file.limit.as_ref().map(|limit| written(Holder::TopicFile, limit));
         let known = topics.entry(file.name.as_deref().or(only).unwrap_or(ANY_TOPIC)).or_default();

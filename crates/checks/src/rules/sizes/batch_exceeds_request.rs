@@ -18,9 +18,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for (key, default) in [("max.request.size", REQUEST), ("buffer.memory", BUFFER)] {
             let cap = written(&producer, key);
             let limit = cap.map_or(default, |c| c.0);
-            let Some(setting) = batch.map(|b| b.1).or(cap.map(|c| c.1)).filter(|_| bytes > limit) else {
+            if bytes <= limit {
                 continue;
-            };
+            }
+
+            let Some((_, setting)) = batch.or(cap) else { continue };
             let mut f = finding(setting, producer.name, bytes, limit, key);
             // Only the default batch size exceeds the limit.
             if batch.is_none() {
@@ -31,6 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             out.push(f);
         }
+
         let topics = topic_limits(cx, cluster);
         let (Some((_, setting)), Some((node, l))) = (batch, smallest(&brokers, "message.max.bytes")) else {
             continue;

@@ -41,8 +41,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Finding> {
     let beat = number(node, BEAT)?;
-    let setting =
-        beat.setting.or(session.setting).filter(|_| beat.value.saturating_mul(2) > session.value)?;
+    if beat.value.saturating_mul(2) <= session.value {
+        return None;
+    }
+
+    let setting = beat.setting.or(session.setting)?;
     let is_sure = beat.value >= session.value;
     let message = format!(
         "{node} sends a heartbeat every {} ms, but {} waits only {} ms for it",
@@ -72,7 +75,11 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Find
 /// No session timeout is allowed at all.
 fn no_session(node: &Node) -> Option<Finding> {
     let (least, most) = (number(node, MIN_SESSION)?, number(node, MAX_SESSION)?);
-    let setting = least.setting.or(most.setting).filter(|_| least.value > most.value)?;
+    if least.value <= most.value {
+        return None;
+    }
+
+    let setting = least.setting.or(most.setting)?;
     let message = format!("{node}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", least.value, most.value);
     let finding = Finding::at(Code::KL405, setting.place(), message)
         .label("no value is between the two")
@@ -88,9 +95,13 @@ fn no_session(node: &Node) -> Option<Finding> {
 /// The leader of the quorum holds a fetch back for up to 500 ms if it has nothing new (`KafkaRaftClient.MAX_FETCH_WAIT_MS`).
 fn short_fetch(node: &Node) -> Option<Finding> {
     const KEY: &str = "controller.quorum.fetch.timeout.ms";
-    let setting = node.settings.get(KEY).filter(|_| node.is_controller())?;
+    let setting = node.settings.get(KEY)?;
     let timeout = number(node, KEY).filter(|timeout| (1..500).contains(&timeout.value))?.value;
-    node.voters().filter(|(_, voters)| voters.iter().nth(1).is_some())?;
+    let (_, voters) = node.voters()?;
+    if !node.is_controller() || voters.iter().nth(1).is_none() {
+        return None;
+    }
+
     let message = format!("{node} gives up the leader of the quorum after {timeout} ms without an answer");
     let finding = Finding::at(Code::KL405, setting.place(), message)
         .label("the leader may take 500 ms to answer")

@@ -49,7 +49,11 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Finding> {
     let node = cx.node;
     let found = number(node, limit.key)?;
     let rejects = if limit.is_minimum { found.value > limit.default } else { found.value < limit.default };
-    let setting = found.setting.filter(|_| rejects)?;
+    if !rejects {
+        return None;
+    }
+
+    let setting = found.setting?;
     let word = if limit.is_minimum { "below" } else { "above" };
     let message = format!(
         "{node} sets {} to {}, but the clients' default is {word} that: {}",
@@ -60,6 +64,7 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Finding> {
         .help(limit.effect)
         .advise(Assignments::one(node, limit.key, limit.default).advice())
         .key(limit.key);
+
     // Whoever sets it in a client here knows about the limit.
     let clients = cx.model.clients.iter().filter(|client| cx.concerns(client.anchor.file, node));
     let is_known =

@@ -18,7 +18,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn oversized(node: &Node) -> Option<Finding> {
     let found = limit(node, KEY)?;
-    let setting = found.setting.filter(|_| found.bytes >= TLS_HELLO)?;
+    if found.bytes < TLS_HELLO {
+        return None;
+    }
+
+    let setting = found.setting?;
     let (_, listeners) = node.listeners()?;
     // With SASL, the first request has a limit of its own (`sasl.server.max.receive.size`).
     let plain =

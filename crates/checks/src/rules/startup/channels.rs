@@ -37,13 +37,18 @@ impl<'n> Channel<'n> {
 
     /// The same for any node, as far as its files show them.
     pub(super) fn written(node: &'n Node) -> Vec<Channel<'n>> {
-        let Some((_, listeners)) = node.listeners().filter(|_| !node.is_plaintext()) else {
+        if node.is_plaintext() {
+            return Vec::new();
+        }
+
+        let Some((_, listeners)) = node.listeners() else {
             return Vec::new();
         };
         let names = node.controller_names().map(|(_, names)| names).unwrap_or_default();
         if !listeners.names_known() || names.iter().any(Slice::has_hole) {
             return Vec::new();
         }
+
         let first = names.iter().next();
         let mut out: Vec<Channel<'n>> = Vec::new();
         for listener in listeners.iter() {
@@ -57,8 +62,10 @@ impl<'n> Channel<'n> {
                 to_controllers,
             }));
         }
+
         // A broker does not open the controller listener; the protocol map has its protocol.
-        if let Some(first) = first.filter(|_| !out.iter().any(|c| c.to_controllers))
+        if let Some(first) = first
+            && !out.iter().any(|c| c.to_controllers)
             && let Some((_, map)) = node.protocols()
             && let Some(entry) = map.get(&first.as_str().to_uppercase())
             && let Some(protocol) = entry.protocol.known()

@@ -73,11 +73,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// The setting that the help of `finding` says to remove.
 fn superfluous<'n>(node: &'n Node, finding: &Finding) -> Option<&'n Setting> {
-    let is_superfluous = match (finding.code, finding.keys.first()?.as_str()) {
+    let key = finding.keys.first()?;
+    let is_superfluous = match (finding.code, key.as_str()) {
         (Code::KL234, "control.plane.listener.name") => node.is_kraft(),
         (code, _) => code == Code::KL231,
     };
-    node.settings.get(finding.keys.first()?).filter(|_| is_superfluous)
+    if is_superfluous { node.settings.get(key) } else { None }
 }
 
 /// Adds a finding, or adds `releases` to the same finding of other releases.
@@ -397,11 +398,13 @@ fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
         }
         return;
     }
+
     let opened = &era.opened;
     let own = |name: &&str| era.controllers.iter().any(|c| c.as_str().trim().eq_ignore_ascii_case(name));
-    let listeners = era.written.listeners.iter().flat_map(Listeners::iter);
-    let foreign = listeners.into_iter().find(|l| !own(&l.name));
-    match foreign.filter(|_| opened.iter().any(|name| era.is_controller(name))) {
+    let mut listeners = era.written.listeners.iter().flat_map(Listeners::iter);
+    let opens_controller = opened.iter().any(|name| era.is_controller(name));
+    let foreign = if opens_controller { listeners.find(|l| !own(&l.name)) } else { None };
+    match foreign {
         // Up to 3.8, if listeners are advertised, Kafka refuses that instead.
         Some(listener) if era.since >= (3, 9, 0) || matches!(era.written.advertised, Some(None)) => {
             say(say::foreign_listener(node, &listener));

@@ -10,7 +10,11 @@ use crate::rules::prelude::*;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // KL505 says how to take the number from the name.
-    out.extend(id(node).filter(|_| !cx.model.has_name_as_id(node)));
+    if let Some(finding) = id(node)
+        && !cx.model.has_name_as_id(node)
+    {
+        out.push(finding);
+    }
     for judge in [roles, missing_roles, two_ids, quorum] {
         out.extend(judge(node));
     }
@@ -206,6 +210,7 @@ fn quorum(node: &Node) -> Option<Finding> {
     if !is_kraft(node) {
         return None;
     }
+
     let set = |key: &str| match node.lookup(key) {
         Lookup::Set(s) => Some(list::filled(s.value.slice()).next().is_some() || s.value.slice().has_hole()),
         _ if !node.is_complete() => None,
@@ -214,6 +219,7 @@ fn quorum(node: &Node) -> Option<Finding> {
     if set("controller.quorum.voters")? {
         return None;
     }
+
     let servers = set("controller.quorum.bootstrap.servers")?;
     let refusing = if servers { VersionSet::before((3, 9, 0)) } else { VersionSet::all() };
     let mut finding = match node.settings.get("controller.quorum.voters") {
@@ -226,13 +232,10 @@ fn quorum(node: &Node) -> Option<Finding> {
             Finding::new(Code::KL110, node.anchor, message).label("controller.quorum.voters is not set")
         }
     };
-    finding = finding.related_if(
-        node.settings
-            .get("controller.quorum.bootstrap.servers")
-            .filter(|_| servers)
-            .map(|servers| servers.value.slice().trim()),
-        "only Kafka 3.9 and later read this",
-    );
+    if servers && let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
+        finding = finding.related_value(setting.value.slice().trim(), "only Kafka 3.9 and later read this");
+    }
+
     let help = format!(
         "Kafka refuses to start if it does not know the controllers. List them all in {} as \
          <id>@<host>:<port>, or set {} for a dynamic quorum (Kafka 3.9 and later).",

@@ -103,9 +103,12 @@ pub(super) fn unmapped_default(node: &Node) -> Finding {
 
 /// KL215.
 pub(super) fn unmapped_controller(cx: &Context<'_>, node: &Node, name: Slice<'_>) -> Finding {
-    if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
+    if name.is_empty()
+        && let Some(setting) = node.settings.get(CONTROLLERS)
+    {
         return with_map(empty_name(Code::KL215, node, setting).keys([MAP, ROLES]), node);
     }
+
     let message = format!("the controller listener {name} has no security protocol on {node}");
     let finding = Finding::at(Code::KL215, name, message)
         .label("not in listener.security.protocol.map")
@@ -191,9 +194,12 @@ fn with_opened(finding: Finding, node: &Node) -> Finding {
 /// KL211.
 pub(super) fn not_opened(cx: &Context<'_>, node: &Node, name: Slice<'_>) -> Finding {
     let name = name.trim();
-    if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
+    if name.is_empty()
+        && let Some(setting) = node.settings.get(CONTROLLERS)
+    {
         return with_opened(empty_name(Code::KL211, node, setting).keys([LISTENERS, ROLES]), node);
     }
+
     let message = format!("{node} does not open the controller listener {name}");
     let (advice, fix) = opening(cx, node, name.as_str()).unwrap_or_else(|| {
         (
@@ -217,12 +223,13 @@ fn opening(cx: &Context<'_>, node: &Node, name: &str) -> Option<(Advice, Option<
     let mut all = Assignments::of(node);
     let is_first = node.controller_names()?.1.iter().next()?.as_str() == name;
     let upper = name.to_ascii_uppercase();
-    let wanted = own_voter_port(cx, node).filter(|_| is_first);
+    let wanted = if is_first { own_voter_port(cx, node) } else { None };
     let port = plan.open_controller(&upper, wanted);
     plan.assign(&mut all);
     if upper != name {
         all.set(CONTROLLERS, node.settings.get(CONTROLLERS)?.value.as_str().trim().to_ascii_uppercase());
     }
+
     Some(match wanted.filter(|old| *old != port) {
         None => (all.advice(), all.fix(cx)),
         Some(old) => {
@@ -269,12 +276,19 @@ fn without(listener: &Listener<'_>) -> Option<Fix> {
     let others = Vec::from_iter(
         list::filled(whole).filter(|entry| entry.bounds() != listener.entry.bounds()).map(Slice::as_str),
     );
-    let fix = Fix::replace(whole, others.join(",")).filter(|_| !others.is_empty())?;
+    if others.is_empty() {
+        return None;
+    }
+
+    let fix = Fix::replace(whole, others.join(","))?;
     Some(Fix { message: format!("remove {}", listener.entry), ..fix.safe() })
 }
 
 /// KL212.
 pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Finding {
+    let is_advertised = node.advertised().is_some_and(|(_, all)| all.named(listener.name).is_some());
+    let fix = if is_advertised { None } else { without(listener) };
+
     let message = format!("{node} is only a broker, but opens the controller listener {}", listener.name);
     Finding::at(Code::KL212, listener.entry, message)
         .label("only for controllers")
@@ -284,7 +298,7 @@ pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Finding
              controller.listener.names: the broker needs it to reach the controllers.",
         )
         .keys([LISTENERS, CONTROLLERS, ROLES])
-        .fix_if(without(listener).filter(|_| node.advertised().is_none_or(|(_, all)| all.named(listener.name).is_none())))
+        .fix_if(fix)
 }
 
 /// KL213.
@@ -424,6 +438,7 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
             join_names(offered)
         ),
     };
+
     let (finding, key) = match (inter, advertised.or_else(|| node.settings.get(LISTENERS))) {
         (InterBroker::Named(s, _), _) => (
             Finding::at(Code::KL230, s.place(), message).label("no broker listener has this name"),
@@ -439,6 +454,7 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
         }
         (InterBroker::Default, None) => (Finding::new(Code::KL230, node.anchor, message), LISTENERS),
     };
+
     let finding = finding
         .help("Kafka refuses to start if a broker does not advertise its inter-broker listener.")
         .advise(choose_inter_broker(node, inter, offered))
@@ -446,8 +462,10 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
     let other = if advertised.is_some() { ADVERTISED } else { LISTENERS };
     let finding =
         ["inter.broker.listener.name", other].into_iter().filter(|k| *k != key).fold(finding, Finding::key);
-    finding
-        .related_if(advertised.filter(|_| !matches!(inter, InterBroker::Default)), "the advertised listeners")
+    if matches!(inter, InterBroker::Default) {
+        return finding;
+    }
+    finding.related_if(advertised, "the advertised listeners")
 }
 
 /// KL234.

@@ -96,12 +96,17 @@ fn several(node: &Node) -> Option<Finding> {
 /// `cordoned.log.dirs` lists directories of a broker, or is `*` for all of them (`KafkaConfig.validateCordonedLogDirs`, KIP-1066).
 fn cordoned(node: &Node) -> Option<Finding> {
     const KEY: &str = "cordoned.log.dirs";
-    let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
+    let setting = node.settings.get(KEY)?;
+    if !node.is_broker() {
+        return None;
+    }
+
     let directories = node.settings.log_dirs();
     if directories.is_none() && !node.is_complete() || directories.is_some_and(|d| d.value.slice().has_hole())
     {
         return None;
     }
+
     let known: Vec<&str> = match directories {
         Some(setting) => list::filled(setting.value.slice()).map(Slice::as_str).collect(),
         None => vec!["/tmp/kafka-logs"],
@@ -118,6 +123,7 @@ fn cordoned(node: &Node) -> Option<Finding> {
             (*foreign, format!("`{foreign}` is not a log directory of {node}"))
         }
     };
+
     let finding = Finding::at(Code::KL301, place, message)
         .label(if all.is_some() { "must be the only entry" } else { "not in log.dirs" })
         .help(

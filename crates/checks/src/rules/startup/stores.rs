@@ -87,10 +87,16 @@ fn no_key_store(channel: &Channel<'_>) -> Option<Finding> {
 
 /// Java only reads private keys in PKCS#8.
 fn old_key_format(channel: &Channel<'_>) -> Option<Finding> {
-    let key = channel.setting("ssl.keystore.key").filter(|_| channel.opened)?;
-    ["BEGIN RSA PRIVATE KEY", "BEGIN EC PRIVATE KEY"]
-        .iter()
-        .find(|head| key.value.as_str().contains(**head))?;
+    if !channel.opened {
+        return None;
+    }
+
+    let key = channel.setting("ssl.keystore.key")?;
+    let old_headers = ["BEGIN RSA PRIVATE KEY", "BEGIN EC PRIVATE KEY"];
+    if !old_headers.iter().any(|header| key.value.as_str().contains(*header)) {
+        return None;
+    }
+
     let then =
         if channel.setting("ssl.key.password").is_some() { ". Then remove ssl.key.password." } else { "" };
     let finding = Finding::at(Code::KL703, key.name.slice(), format!("{} is not in PKCS#8 format", key.key()))
@@ -103,11 +109,16 @@ fn old_key_format(channel: &Channel<'_>) -> Option<Finding> {
 
 /// A key store that is called a trust store.
 fn mixed_up_stores(channel: &Channel<'_>) -> Option<Finding> {
-    let location = channel.setting("ssl.keystore.location").filter(|_| channel.opened)?;
+    if !channel.opened {
+        return None;
+    }
+
+    let location = channel.setting("ssl.keystore.location")?;
     let name = path::file_name(location.value.known()?).to_ascii_lowercase();
     if !name.contains("truststore") || name.contains("key") {
         return None;
     }
+
     let finding = Finding::at(Code::KL703, location.place(), format!("{} names a trust store", location.key()))
         .label("such a file has no private key")
         .related_value(channel.place, format!("used by the listener {}", channel.name))

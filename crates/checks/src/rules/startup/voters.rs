@@ -124,6 +124,7 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
     if voters.incomplete || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
         return;
     }
+
     let Some(id_setting) = node.id_setting() else { return };
     let listed = voters.get(id);
     if roles.controller && listed.is_none() {
@@ -141,7 +142,11 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
-    if let Some(voter) = listed.filter(|_| roles.broker && !roles.controller) {
+
+    if roles.broker
+        && !roles.controller
+        && let Some(voter) = listed
+    {
         let message = format!("{node} is only a broker, but its id {id} is in its voter list");
         let finding = Finding::at(Code::KL115, voter.entry, message)
             .label(format!("{id} is the id of a voter"))

@@ -43,7 +43,9 @@ fn flag(node: &Node) -> Option<&Setting> {
 }
 
 fn kraft_mode(node: &Node, out: &mut Found) {
-    if let Some(flag) = flag(node).filter(|_| node.settings.get("zookeeper.connect").is_none()) {
+    if let Some(flag) = flag(node)
+        && node.settings.get("zookeeper.connect").is_none()
+    {
         let message = format!("{node} is set to migrate from ZooKeeper, but has no zookeeper.connect");
         let finding = Finding::at(Code::KL850, flag.place(), message)
             .label("zookeeper.connect is not set")
@@ -54,6 +56,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
             .keys([FLAG, "zookeeper.connect"]);
         out.push((migrating(), finding));
     }
+
     for key in ["create.topic.policy.class.name", "alter.config.policy.class.name"] {
         let Some(setting) = node.settings.get(key) else { continue };
         let finding =
@@ -63,6 +66,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
                 .key(key);
         out.push((VersionSet::before((3, 1, 0)), finding));
     }
+
     if let Some(setting) = node.settings.get(PROTOCOL) {
         let refusing = below(node, setting, "3.0-IV1").and(VersionSet::between((3, 3, 0), (4, 0, 0)));
         let text = setting.value.as_str().trim();
@@ -196,6 +200,7 @@ fn broker_id(node: &Node, out: &mut Found) {
     else {
         return;
     };
+
     let generates = node
         .settings
         .get("broker.id.generation.enable")
@@ -207,6 +212,7 @@ fn broker_id(node: &Node, out: &mut Found) {
         };
         finding.help(help).key("broker.id")
     };
+
     let all = VersionSet::before((4, 0, 0));
     if value < 0 && flag(node).is_some() {
         let message = format!("{node} is set to migrate from ZooKeeper, but has no fixed broker.id");
@@ -218,7 +224,10 @@ fn broker_id(node: &Node, out: &mut Found) {
         let help = "Kafka refuses to start. Set broker.id to a number from 0 up that no other broker has.";
         out.push((all, missing(format!("{node} has no valid broker.id"), help)));
     }
-    if let Some(setting) = id.filter(|_| generates && value > most) {
+    if generates
+        && value > most
+        && let Some(setting) = id
+    {
         let message =
             format!("the broker.id {value} of {node} is above reserved.broker.max.id, which is {most}");
         let finding = Finding::at(Code::KL404, setting.place(), message)

@@ -14,7 +14,11 @@ pub(crate) const HELP: &str = "A broker takes every folder in log.dirs for a par
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(dirs) = dirs(node).filter(|_| node.is_broker()) else { return };
+    if !node.is_broker() {
+        return;
+    }
+
+    let Some(dirs) = dirs(node) else { return };
     out.extend(judge(cx, node, &dirs).map(|finding| finding.key("log.dirs")));
 }
 
@@ -77,14 +81,18 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding
             MountSource::Bind(..) => !mount.target.as_str().rsplit('/').next().unwrap_or("").contains('.'),
             _ => false,
         };
-        let is_folder = is_folder && matches!(mount.kind, MountKind::Volume(_));
-        let target = mount.target.known().filter(|_| is_folder)?.trim_end_matches('/');
+        if !is_folder || !matches!(mount.kind, MountKind::Volume(_)) {
+            return None;
+        }
+
+        let target = mount.target.known()?.trim_end_matches('/');
         dirs.iter().find_map(|dir| Some((mount, dir, foreign(target, dir.path)?)))
     })?;
     // Inside its own volume: `log.dirs` may also be a folder further down.
     if dirs.iter().any(|d| is_at_or_below(d.path, mount.target.as_str())) {
         return None;
     }
+
     let message = format!(
         "{} is mounted inside {}, where {} keeps its partitions",
         mount.target,

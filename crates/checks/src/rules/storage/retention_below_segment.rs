@@ -13,7 +13,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn finding(node: &Node) -> Option<Finding> {
-    let setting = node.settings.get(RETENTION).filter(|_| node.is_broker())?;
+    let setting = node.settings.get(RETENTION)?;
+    if !node.is_broker() {
+        return None;
+    }
+
     let number = |text: &str| text.parse::<i64>().ok();
     let limit = setting.value.known().and_then(|v| number(v.trim())).filter(|n| *n > 0)?;
     let segment = node.lookup(SEGMENT).known().and_then(number)?;
@@ -21,6 +25,7 @@ fn finding(node: &Node) -> Option<Finding> {
     if limit > segment / 2 {
         return None;
     }
+
     let message = format!(
         "{RETENTION} of {node} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each"
     );

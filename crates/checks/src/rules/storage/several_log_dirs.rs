@@ -9,15 +9,16 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn several(node: &Node) -> Option<Finding> {
-    let setting = node
-        .settings
-        .get("log.dirs")
-        .or_else(|| node.settings.get("log.dir"))
-        .filter(|_| node.is_broker())?;
+    if !node.is_broker() {
+        return None;
+    }
+
+    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
     let count = list::filled(setting.value.slice()).count();
     if count < 2 {
         return None;
     }
+
     let finding = |message: String| {
         Finding::at(Code::KL305, setting.place(), message).label("several directories").key(setting.key())
     };
@@ -38,6 +39,7 @@ fn several(node: &Node) -> Option<Finding> {
             _ => is_later.then(|| old.severity(Severity::Warning)),
         };
     }
+
     let message =
         format!("{node} has {count} log directories, which KRaft mode does not support before Kafka 3.7");
     let help = "If one disk fails, the controller does not learn that its partitions are gone, and they stay without a leader. Upgrade to 3.7 \

@@ -18,10 +18,15 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
-    let image = process.image.as_ref().filter(|_| process.build.is_none() && process.has_command())?;
+    if process.build.is_some() || !process.has_command() {
+        return None;
+    }
+
+    let image = process.image.as_ref()?;
     if !image::identify(image, &cx.settings_of_process(process).images).is_kafka() {
         return None;
     }
+
     let own = [&process.entrypoint, &process.command].into_iter().flatten();
     let words: Vec<&Text> = own.flat_map(|w| &w.words).collect();
     let name = process.name.as_str();
@@ -50,6 +55,7 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
         );
         return Some(finding);
     }
+
     let help = format!(
         "{} starts the first word as a program. To run several commands, write a list: \
          [\"sh\", \"-c\", \"the whole text\"].",
@@ -63,12 +69,10 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
             .help(help);
         return Some(finding);
     }
+
     let sign = words.iter().find(|w| matches!(w.as_str(), "&&" | "||" | "|" | ";"));
-    let again = words
-        .iter()
-        .filter(|w| is_tool(w.as_str()))
-        .nth(1)
-        .filter(|_| words.first().is_some_and(|w| is_tool(w.as_str())));
+    let starts_with_tool = words.first().is_some_and(|w| is_tool(w.as_str()));
+    let again = if starts_with_tool { words.iter().skip(1).find(|w| is_tool(w.as_str())) } else { None };
     let (sign, what) = match (sign, again) {
         (Some(sign), _) => (sign, "only a shell understands this"),
         (None, Some(again)) => (again, "taken as an argument of the first command"),
@@ -86,7 +90,11 @@ fn cut_by_quote(name: &str, command: &Text, rest: &[&Text]) -> Option<Finding> {
             || rest.first().is_some_and(|word| matches!(word.as_str(), "_" | "--"));
     let is_for_kafka = |word: &str| is_tool(word) || mentions_entrypoint(word);
     let has_more = rest.iter().flat_map(|word| word.as_str().split_whitespace()).any(is_for_kafka);
-    let next = rest.first().filter(|_| has_more && !takes_them)?;
+    if !has_more || takes_them {
+        return None;
+    }
+
+    let next = rest.first()?;
     Some(
         Finding::at(
             Code::KL627,

@@ -89,10 +89,15 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
         built.filter(|b| !b.runs.iter().any(|run| converts(run.actions()))).map_or(&[][..], |b| &b.files);
     let inside = |mount: &Mount| {
         let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
-        let below = file.strip_prefix(source.as_str()).filter(|_| path::is_below(file, source))?;
+        let below = file.strip_prefix(source.as_str())?;
+        if !path::is_below(file, source) {
+            return None;
+        }
+
         Some(path::join(mount.target.as_str(), below.trim_start_matches('/')))
     };
     let path = process.mounts.iter().chain(copied).find_map(inside)?;
+
     let entrypoint = process.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
     let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
     let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();

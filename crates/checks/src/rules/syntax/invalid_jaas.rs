@@ -55,6 +55,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     {
         return Vec::new();
     }
+
     let finding = |mistake: jaas_section::Mistake| {
         let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
         Finding::new(Code::KL860, Span::new(file, mistake.at), message)
@@ -68,9 +69,11 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             .help("Java reads nothing of the file. Write `KafkaClient {` above it for a client, or `KafkaServer {` for a node.")
             .key("sasl.jaas.config")
     });
+
     let is_own_file =
         [".conf", ".config", ".jaas"].iter().any(|end| source.name().ends_with(end)) && !text.contains("{{");
-    let comment = jaas_section::hash_comment(text).filter(|_| is_own_file).map(|at| {
+    let comment = if is_own_file { jaas_section::hash_comment(text) } else { None };
+    let comment = comment.map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "# does not begin a comment in a JAAS file")
             .label("Java takes this for the name of a section")
             .help("Java reads nothing of the file, and stops with \"Configuration Error\". Begin each comment with // instead.")
@@ -96,9 +99,11 @@ fn is_final(login: &str) -> bool {
 
 /// Spring has a key for the module alone: `jaas.login-module`.
 fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
-    let is_it =
-        setting.value.as_str().contains("LoginMod") && bare(setting.key()).ends_with("jaasloginmodule");
-    let meant = class::meant(setting.value.known().filter(|_| is_it)?.trim())?;
+    if !setting.value.as_str().contains("LoginMod") || !bare(setting.key()).ends_with("jaasloginmodule") {
+        return None;
+    }
+
+    let meant = class::meant(setting.value.known()?.trim())?;
     let message = format!("{} names a login module that does not exist", neighbour.title());
     let finding = Finding::at(Code::KL860, setting.place(), message)
         .label("no such class")
@@ -133,8 +138,11 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
 /// KL815: a login without its user or password. A callback handler may bring them, and so may the code of an application.
 fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<Finding> {
     let entry = jaas::parse(setting.value.as_str()).ok().filter(|entry| !entry.options.is_empty())?;
-    let option =
-        entry.lacks().filter(|_| !settings.iter().any(|s| s.key().ends_with("callback.handler.class")))?;
+    let option = entry.lacks()?;
+    if settings.iter().any(|s| s.key().ends_with("callback.handler.class")) {
+        return None;
+    }
+
     let message = format!("the login of {who} has no option {option}");
     let finding = Finding::at(Code::KL815, setting.name.slice(), message)
         .label("incomplete")

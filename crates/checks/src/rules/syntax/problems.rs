@@ -237,7 +237,9 @@ fn unreadable(span: Span, path: &str, reason: &ReadError) -> Finding {
 fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sink) {
     match problem {
         Problem::Unreadable { asked, path, reason } => {
-            if let Some(span) = asked.filter(|_| !matches!(reason, ReadError::Outside | ReadError::NotRegular)) {
+            if let Some(span) = *asked
+                && !matches!(reason, ReadError::Outside | ReadError::NotRegular)
+            {
                 out.push(unreadable(span, path, reason));
             }
         }

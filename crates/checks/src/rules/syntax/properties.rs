@@ -164,6 +164,7 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
     if document.kind == DocumentKind::Meta || is_free_text(key) || !is_known(document.kind, key) {
         return;
     }
+
     let note = property.value.slice().range(at..value.trim_end().len());
     let node = document.node.and_then(|n| cx.model.nodes.get(n)).map(|n| n.versions);
     let client = document.client.and_then(|c| cx.model.clients.get(c)).map(|c| c.versions);
@@ -172,6 +173,7 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
     let refusing = refuses(document.kind, key, value, versions);
     let refused = formed || refusing.is_some();
     let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };
+
     let result = if refused { ", which makes the value invalid" } else { "" };
     let message = format!("this comment is part of the value of {key}{result}");
     let mut finding = Finding::at(Code::KL006, note, message)
@@ -182,7 +184,10 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
         .fix_if(comment_above(cx, property, at));
     if refused {
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
-        finding.refused_in = refusing.filter(|_| !formed).unwrap_or(VersionSet::NONE);
+        finding.refused_in = match refusing {
+            Some(releases) if !formed => releases,
+            _ => VersionSet::NONE,
+        };
     }
     out.push(finding);
 }
@@ -243,7 +248,11 @@ fn quoted(document: &Document, property: &Property, out: &mut Sink) {
 pub(super) fn without_quotes(finding: Finding, value: Slice<'_>) -> Finding {
     let text = value.as_str();
     let inner = text.get(1..text.len().saturating_sub(1)).unwrap_or("");
-    let Some(edit) = value.text().edit(value.bounds(), inner).filter(|_| !inner.is_empty()) else {
+    if inner.is_empty() {
+        return finding;
+    }
+
+    let Some(edit) = value.text().edit(value.bounds(), inner) else {
         return finding;
     };
     finding.fix(Fix { safety: Safety::Safe, message: "remove the quotes".to_owned(), edits: vec![edit] })

@@ -60,10 +60,16 @@ pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeM
 fn env_file_with(deployment: &Deployment, name: &str) -> Option<FileId> {
     let variables =
         deployment.processes.iter().flat_map(|s| &s.environment).filter(|v| v.name.as_str() == name);
-    let mut places = variables.flat_map(|v| {
-        v.overrides.iter().copied().chain(v.value.as_ref().filter(|_| v.from_file).map(|_| v.name.span()))
-    });
-    places.find(|place| !deployment.files.contains(&place.file)).map(|place| place.file)
+    for variable in variables {
+        let own =
+            if variable.from_file && variable.value.is_some() { Some(variable.name.span()) } else { None };
+        for place in variable.overrides.iter().copied().chain(own) {
+            if !deployment.files.contains(&place.file) {
+                return Some(place.file);
+            }
+        }
+    }
+    None
 }
 
 /// `${FOLDER}:-./plugins}`

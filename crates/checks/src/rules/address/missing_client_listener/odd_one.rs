@@ -152,7 +152,11 @@ const MACHINES: &str = "other machines";
 /// Who can use the advertised address.
 fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>> {
     let host = own.listener.host()?;
-    let process = node.process.filter(|_| node.stack == Stack::Container).and_then(|at| cx.model.process(at));
+    let process = match node.process {
+        Some(at) if node.stack == Stack::Container => cx.model.process(at),
+        _ => None,
+    };
+
     let who = match process {
         _ if address::stays_on_machine(host) => "the local machine",
         Some(process) if host.is_empty() && process.instance.hostname().is_none() => "containers",

@@ -25,13 +25,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn background(unit: &ScriptFile) -> Option<Finding> {
     let mut deciding = ["ExecStart", "Type", "RemainAfterExit"].into_iter().flat_map(|key| unit.values(key));
     // A drop-in file may have changed them.
-    deciding.all(|value| value.file() == unit.file).then_some(())?;
+    if deciding.any(|value| value.file() != unit.file) {
+        return None;
+    }
+
     let start =
         unit.values("ExecStart").filter(|value| value.as_str().contains("kafka-server-start")).last()?;
     let (command, kind) = (start.as_str(), unit.values("Type").last());
     let type_of = kind.map_or("simple", Text::as_str);
     let remains =
         unit.values("RemainAfterExit").any(|value| ["yes", "true", "on", "1"].contains(&value.as_str()));
+
     let finding = match (type_of, command.find(" -daemon")) {
         ("simple" | "exec" | "idle", Some(_)) if remains => return None,
         ("simple" | "exec" | "notify" | "idle", Some(at)) => {

@@ -36,7 +36,10 @@ pub(crate) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn emptied(edit: &Edit) -> Option<Finding> {
-    edit.empties_its_source.then_some(())?;
+    if !edit.empties_its_source {
+        return None;
+    }
+
     let message = format!("this command empties {}, because it writes to the file that it reads", edit.file);
     let finding = Finding::new(Code::KL017, edit.file.place(), message).label("emptied before it is read");
     Some(finding.help("All settings in the file are lost. Write to another file, and then move that one over it with mv.").effect(Effect::RefusesStart, None))

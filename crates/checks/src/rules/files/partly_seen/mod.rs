@@ -57,8 +57,10 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             if supply::has_operator_defaults(cx, node) || !reported.insert(gap.span) {
                 continue;
             }
-            let image = cx.process_of(node).and_then(|process| process.image.as_ref());
-            if let Some(image) = image.filter(|_| gap.span == node.anchor) {
+            if gap.span == node.anchor
+                && let Some(process) = cx.process_of(node)
+                && let Some(image) = &process.image
+            {
                 implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }

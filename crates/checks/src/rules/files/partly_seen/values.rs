@@ -47,7 +47,7 @@ fn not_known(cx: &Context<'_>, node: &Node, first: &Setting, rest: &[&Setting]) 
     let message = format!("{} of {node} {are} not known", join_names(&keys));
 
     let is_rendered = node.host.is_some() && trace::is_rendered(node.anchor, cx.sources);
-    let hole = supply::holes(&first.value).next().filter(|_| is_rendered);
+    let hole = if is_rendered { supply::holes(&first.value).next() } else { None };
     let mut advice = all().map(|setting| supply::value(cx, node, setting));
     let advice = advice.find(|advice| *advice != supply::VARIABLES).unwrap_or(supply::VARIABLES);
 

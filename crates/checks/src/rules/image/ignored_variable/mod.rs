@@ -128,7 +128,11 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 /// Variables next to a mounted file, where the node reads only the file.
 fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
     let image = image_facts(node);
-    let file = entry.file.filter(|_| image.file_replaces_variables)?;
+    let file = entry.file?;
+    if !image.file_replaces_variables {
+        return None;
+    }
+
     let has_variables = !image.is_file_only();
     let styles: &[&Facts] =
         if has_variables { &[image] } else { &[of_family(Family::Bitnami), style::usual()] };
@@ -147,6 +151,7 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
     let lost: Vec<(&Variable, String)> =
         entry.rest.iter().filter_map(|v| key(v).map(|k| (v, k))).filter(|(v, k)| differs(k, v)).collect();
     let ((first, key), more) = lost.split_first()?;
+
     let name = first.name.as_str();
     let what = match more.len() {
         0 => format!("{name} has no effect"),
@@ -163,6 +168,7 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
     } else {
         "A setting in two places misleads whoever changes it. Move the settings into the file and remove the variables."
     };
+
     let mut finding = Finding::at(Code::KL602, first.name.slice(), message)
         .label("ignored")
         .severity(severity(node, &lost))
@@ -173,7 +179,9 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
         finding = finding.related(variable.name.span(), "ignored too");
     }
     for (variable, key) in std::iter::once((first, key)).chain(more.iter().map(|(v, k)| (v, k))).take(5) {
-        if let Some(set) = node.settings.get(key).filter(|_| variable.value.is_some()) {
+        if variable.value.is_some()
+            && let Some(set) = node.settings.get(key)
+        {
             finding = finding.related_text(&set.value, "the value that the node uses");
         }
     }

@@ -13,23 +13,30 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// KAFKA-19760. `CoordinatorRuntime` is correct in 4.0.2, 4.1.1 and all later releases.
 fn compressed_offsets(node: &Node) -> Option<Finding> {
-    let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
+    let setting = node.settings.get(KEY)?;
+    if !node.is_broker() {
+        return None;
+    }
+
     let codec: u8 = setting.value.number().filter(|codec| *codec > 0)?;
     let affected =
         ["4.0.0", "4.0.1", "4.1.0"].map(VersionSet::parse).into_iter().fold(VersionSet::NONE, VersionSet::or);
     let hit = node.versions.and(affected);
-    let is_likely = !hit.is_empty() && node.is_release_told();
-    is_likely.then(|| {
-        let message = format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
-        Finding::at(Code::KL613, setting.place(), message)
-            .label("KAFKA-19760")
-            .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
-            .help(
-                "The broker overfills compressed batches, and consumers cannot commit their offsets (RecordTooLargeException). Remove the setting, or \
-                 upgrade to 4.0.2, 4.1.1 or later.",
-            )
-            .key(KEY)
-    })
+    if hit.is_empty() || !node.is_release_told() {
+        return None;
+    }
+
+    let message =
+        format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
+    let finding = Finding::at(Code::KL613, setting.place(), message)
+        .label("KAFKA-19760")
+        .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
+        .help(
+            "The broker overfills compressed batches, and consumers cannot commit their offsets \
+             (RecordTooLargeException). Remove the setting, or upgrade to 4.0.2, 4.1.1 or later.",
+        )
+        .key(KEY);
+    Some(finding)
 }
 
 /// KAFKA-19584, which was still open when 4.2.0 was the newest release (apache/kafka#22023).

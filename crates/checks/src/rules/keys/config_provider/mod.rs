@@ -19,6 +19,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     {
         return None;
     }
+
     let providers = owner.settings.get("config.providers");
     // If none is configured, `${host:9092}` is a template that Spring, Maven or a shell fills in before Kafka sees it.
     let mut found = provider::references(setting.value.slice())
@@ -39,6 +40,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         (Some(_), true) if owner.is_incomplete => return None,
         (Some(_), true) => format!("{class} is not set"),
     };
+
     let message = format!("Kafka does not resolve ${{{name}:…}} in {}: {why}", shown(setting));
     let finding = Finding::at(Code::KL509, slice, message)
         .key(setting.key())
@@ -47,6 +49,9 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
             "Kafka uses the text itself as the value. Name the provider in config.providers and set {class} to {}; or write the \
              value here.",
             provider::usual_class(name)
-        )).related_if(providers.filter(|_| !listed).map(|list| &list.value), "the configured providers");
-    Some(finding)
+        ));
+    if listed {
+        return Some(finding);
+    }
+    Some(finding.related_if(providers.map(|list| &list.value), "the configured providers"))
 }

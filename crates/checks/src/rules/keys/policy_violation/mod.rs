@@ -14,7 +14,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for policy in policies(cx.settings_of(node)) {
         let Some(key) = key_of_nodes(&policy.key) else { continue };
-        let of_strimzi = cx.model.strimzi_cluster(node).filter(|_| node.roles().is_none());
+        let of_strimzi = if node.roles().is_none() { cx.model.strimzi_cluster(node) } else { None };
         // Without its pools, one node stands for a cluster of Strimzi, which leaves most defaults alone.
         let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
@@ -25,6 +25,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
             }
             lookup => lookup,
         };
+
         let wanted = policy.roles;
         let has_role = |own: Roles| wanted.broker && own.broker || wanted.controller && own.controller;
         if !wanted.broker && !wanted.controller || roles.is_some_and(has_role) {
@@ -60,10 +61,19 @@ fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
         let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
         // A program may set more in its code.
         let is_whole = client.kind == kind && client.incomplete.is_none();
-        let default = || is_whole.then(|| Lookup::default_of(scope, key, client.releases()));
-        let found = client.settings_as(kind).filter_map(|own| own.get(key).map(Lookup::Set).or_else(default));
-        let values = found.filter(|_| !client.is_to_fill(key)).filter_map(|found| Value::of(key, found));
-        out.extend(values.filter_map(|value| judge(policy, &client.name, client.anchor, value)));
+
+        for settings in client.settings_as(kind) {
+            let found = match settings.get(key) {
+                Some(setting) => Lookup::Set(setting),
+                None if is_whole => Lookup::default_of(scope, key, client.releases()),
+                None => continue,
+            };
+            if !client.is_to_fill(key)
+                && let Some(value) = Value::of(key, found)
+            {
+                out.extend(judge(policy, &client.name, client.anchor, value));
+            }
+        }
     }
 }
 

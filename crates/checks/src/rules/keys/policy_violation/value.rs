@@ -93,20 +93,23 @@ pub(super) fn protocols<'m>(node: &'m Node, key: &str) -> Option<Vec<Value<'m>>>
     let listeners = match key {
         "advertised.listeners" if !node.lookup(key).is_unset() => node.advertised(),
         "advertised.listeners" | "listeners" => node.listeners(),
-        _ => is_map.then(|| node.listeners())?,
+        _ if is_map => node.listeners(),
+        _ => return None,
     };
+
     let mut used: Vec<_> =
         listeners.iter().flat_map(|(_, all)| all.iter()).map(|l| (l.name, Some(l.entry))).collect();
     if listeners.is_none() && node.lookup("listeners").is_unset() {
         used.push(("PLAINTEXT", None));
     }
-    if let Some((_, names)) = node.controller_names().filter(|_| is_map) {
+    if is_map && let Some((_, names)) = node.controller_names() {
         used.extend(names.iter().map(|name| (name.as_str(), Some(name))));
     }
+
     let value = |(name, place): (&str, Option<Slice<'m>>)| {
         let name = upper(name);
         let protocol = node.protocol_of(&name)?;
-        let mapped = node.protocols().and_then(|(_, map)| map.get(&name)).filter(|_| is_map);
+        let mapped = if is_map { node.protocols().and_then(|(_, map)| map.get(&name)) } else { None };
         let origin = Some(format!("the protocol of the listener {name} is {protocol}"));
         Some(Value { text: protocol.to_owned(), place: mapped.map(|entry| entry.entry).or(place), origin })
     };

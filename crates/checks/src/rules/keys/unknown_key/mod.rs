@@ -134,7 +134,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
 
 /// Most settings of topics are called `log.…` on a broker, but `segment.ms` is `log.roll.ms` there.
 fn of_topic_name(owner: &Owner<'_>, key: &str) -> Option<Nearest> {
-    let key = catalog::broker_default(key.strip_prefix("log.").filter(|_| owner.node.is_some())?)?;
+    let (Some(_), Some(topic_key)) = (owner.node, key.strip_prefix("log.")) else { return None };
+    let key = catalog::broker_default(topic_key)?;
     let is_known = catalog::known_in(Scope::Server, key) & owner.versions.bits() != 0;
     is_known.then_some(Nearest { key, scope: Scope::Server, only_case: false })
 }

@@ -206,8 +206,12 @@ fn name_for_peers<'m>(cx: &Context<'m>, node: &'m Node, peer: &Node) -> Option<&
 /// A client that lists several nodes as one cluster, although each of them is its own only voter.
 fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) -> Option<Finding> {
     let listed = voter::bootstrap_servers(servers.slice());
+    if listed.len() < 2 {
+        return None;
+    }
+
     let mut nodes: Vec<&Node> = Vec::new();
-    for server in listed.iter().filter(|_| listed.len() > 1) {
+    for server in &listed {
         let found = match cx.model.resolve_from(client.process, server.address?.host.known()?) {
             Resolved::Node(node) => Some(node),
             Resolved::Outside(host) => match cx.model.claimed(&host) {
@@ -218,10 +222,12 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
         };
         nodes.extend(found.filter(|node| !nodes.contains(node)));
     }
-    let first = nodes.first().filter(|_| nodes.len() > 1)?;
+
+    let [first, _, ..] = nodes.as_slice() else { return None };
     if !nodes.iter().all(|node| is_own_quorum(node)) {
         return None;
     }
+
     let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let (setting, _) = first.voters()?;
     let message = format!(
@@ -250,6 +256,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             alike.add(key, node);
         }
     }
+
     for group in alike.into_values().filter(|g| g.len() > 1) {
         let Some(first) = group.first() else { continue };
         let Some((setting, _)) = first.voters() else { continue };
@@ -265,6 +272,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
                 known.unwrap_or_else(|| "none".to_owned())
             })
             .collect();
+
         let message = format!(
             "{} look like copies for several hosts, but each forms its own cluster: node id {}, voters {}, {}",
             count(group.len(), "node"),
@@ -286,7 +294,9 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .key("controller.quorum.voters");
         for (i, node) in group.iter().enumerate() {
             finding = finding.node(node);
-            if let Some((setting, _)) = node.voters().filter(|_| i > 0) {
+            if i > 0
+                && let Some((setting, _)) = node.voters()
+            {
                 finding =
                     finding.related_value(setting.value.slice().trim(), format!("{node} has the same list"));
             }

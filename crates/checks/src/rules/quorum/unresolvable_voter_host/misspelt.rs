@@ -16,8 +16,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             own.port().is_some_and(|port| !matches!(cx.model.through(node, port), Through::No))
                 || cx.model.on_shared_network(node)
         };
-        let found = judge(cx, Code::KL119, node, own.address.host, is_together).filter(|_| may_be_machine());
-        out.extend(found.map(|finding| finding.node(node).key("controller.quorum.voters")));
+        if let Some(finding) = judge(cx, Code::KL119, node, own.address.host, is_together)
+            && may_be_machine()
+        {
+            out.push(finding.node(node).key("controller.quorum.voters"));
+        }
     }
 }
 
@@ -43,15 +46,16 @@ pub(crate) fn judge(
 
 fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: bool) -> Option<&'m str> {
     let host = host.known().filter(|host| host.len() > 2 && !host.contains(['.', ':']))?;
-    let process = node
-        .process
-        .filter(|_| is_together && node.stack == Stack::Container)
-        .and_then(|at| cx.model.process(at));
+    let process = match node.process {
+        Some(at) if is_together && node.stack == Stack::Container => cx.model.process(at),
+        _ => None,
+    };
     let own = process.into_iter().flat_map(|process| {
         let aliases = process.instance.aliases();
         aliases.chain(process.instance.container_name()).chain(default_host(cx.model, node))
     });
     let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
+
     let is_free = node.process.is_none_or(|at| cx.model.is_nobodys(at.deployment, host));
     (is_free && matches!(cx.model.resolve(node, host), Resolved::Outside(_))).then_some(right)
 }

@@ -130,6 +130,7 @@ fn finding(
         },
         voter.id_text
     );
+
     // On a shared network, a proxy of another project may have the name.
     let is_certain = !cx.model.on_shared_network(list.node);
     // A voter whose own list is right can win an election, and these nodes then have no leader.
@@ -146,16 +147,17 @@ fn finding(
     } else {
         format!("Use the service name {process} in controller.quorum.voters on every node.")
     };
+
     let mut finding = Finding::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")
         .related(process.name.span(), format!("node {} is here", voter.id_text))
         .severity(if (stopped || may_lead) && is_certain { Severity::Error } else { Severity::Warning })
         .help(format!("The name cannot be resolved (UnknownHostException), so {outcome} {advice}"))
-        .key("controller.quorum.voters")
-        .fix_if(
-            Fix::replace_all(entries.iter().map(|(_, voter)| (voter.address.host, process)))
-                .filter(|_| !is_apart),
-        );
+        .key("controller.quorum.voters");
+    if !is_apart {
+        let hosts = entries.iter().map(|(_, voter)| (voter.address.host, process));
+        finding = finding.fix_if(Fix::replace_all(hosts));
+    }
     for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
         finding = finding.related_text(name, "another name of this service");
     }

@@ -74,7 +74,11 @@ impl<'m> Mismatch<'m> {
     /// A node of another cluster with the same list, if it is the only one at the first address that differs.
     fn controller_of_other_cluster<'c>(&self, cx: &Context<'c>) -> Option<&'c Node> {
         let node = self.list.node;
-        let voter = self.differences.first()?.actual().filter(|_| !self.changes_voters())?;
+        let voter = self.differences.first()?.actual()?;
+        if self.changes_voters() {
+            return None;
+        }
+
         let Resolved::Outside(host) = leads_to(cx.model, node, &voter) else { return None };
         let [only] = cx.model.claimed(&host) else { return None };
 

@@ -38,8 +38,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn home<'m>(cx: &WholeRun<'m>, at: ClusterRef, cluster: &'m Cluster) -> Option<Home<'m>> {
+    if !cluster.complete {
+        return None;
+    }
+
     let mut controllers = cx.nodes(cluster).filter(|node| quorum::is_meant_as_controller(node));
-    let controller = controllers.next().filter(|_| cluster.complete)?;
+    let controller = controllers.next()?;
     let folder =
         controllers.fold(controller.folder.as_str(), |folder, node| path::common(folder, &node.folder));
     Some(Home { at, cluster, controller, folder })

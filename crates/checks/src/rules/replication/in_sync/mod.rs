@@ -274,7 +274,11 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
             (numbers?.into_iter().min()?, replicas.slice().trim())
         }
     };
-    let relation = Relation::of(factor, in_sync, versions).filter(|_| !versions.is_empty())?;
+    if versions.is_empty() {
+        return None;
+    }
+
+    let relation = Relation::of(factor, in_sync, versions)?;
     let name = topic.name.as_str();
     let (code, severity, message, help) = match relation {
         Relation::Fails => (
@@ -293,14 +297,16 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
         ),
         _ => return None,
     };
+
     let nodes = join_names(&brokers.iter().map(|n| n.name.as_str()).collect::<Vec<_>>());
     let finding =
         Finding::at(code, place, message).label(label(relation)).severity(severity).help(help).key(KEY);
-    let set = brokers.iter().find_map(|n| n.settings.get(KEY)).filter(|_| own.is_none());
-    Some(match set {
-        Some(setting) => finding.related_value(setting.place(), format!("{KEY} of {nodes}")),
-        None => finding.related_value(replicas.slice().trim(), "the number of replicas"),
-    })
+    if own.is_none()
+        && let Some(setting) = brokers.iter().find_map(|n| n.settings.get(KEY))
+    {
+        return Some(finding.related_value(setting.place(), format!("{KEY} of {nodes}")));
+    }
+    Some(finding.related_value(replicas.slice().trim(), "the number of replicas"))
 }
 
 fn raise_stored_value(cx: &OneCluster<'_>, node: &Node) -> Advice {

@@ -64,20 +64,25 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         if *key == DEFAULT {
             // Topics that clients create without a factor get that of the controllers.
             let controllers = cx.members().filter(|n| n.is_controller() && !n.is_broker());
-            set.extend(controllers.filter_map(|node| {
-                let Number { value, setting } = number(node, key)?;
-                Some((node, setting?, value)).filter(|_| value > i64::from(brokers.count))
-            }));
+            for node in controllers {
+                if let Some(Number { value, setting: Some(setting) }) = number(node, key)
+                    && value > i64::from(brokers.count)
+                {
+                    set.push((node, setting, value));
+                }
+            }
         }
         out.extend(too_high(cx, brokers, i, &set));
         if !by_default.is_empty() {
             unset.push((i, by_default));
         }
     }
+
     out.extend(not_set(cx, brokers, &unset, || transactions::user(cx)).map(|finding| {
         let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
         if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
+
     let topics = || cx.topics();
     let factor = |topic: &Topic| topic.replication.as_ref()?.known()?.trim().parse::<u32>().ok();
     // A script may choose between two commands for a topic, one of them for a larger cluster.

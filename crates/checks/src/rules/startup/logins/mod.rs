@@ -115,8 +115,12 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Finding> {
 
 /// Nobody chose a mechanism, and the JAAS file has nothing for the default one.
 fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Finding> {
+    if wanted.by.is_some() {
+        return None;
+    }
+
     let node = channel.node;
-    let section = node.jaas.as_deref().filter(|_| wanted.by.is_none())?.section(channel.name)?;
+    let section = node.jaas.as_deref()?.section(channel.name)?;
     let has_service =
         |entry: &jaas::Entry| entry.options.iter().any(|(key, _)| key.as_deref() == Some("serviceName"));
     if section.entries.iter().any(|entry| entry.module.contains("Krb5") || has_service(entry))
@@ -124,6 +128,7 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Fin
     {
         return None;
     }
+
     let key = wanted.key;
     let message = format!(
         "{node} uses GSSAPI on the listener {}, but its JAAS file has no login for that",

@@ -16,6 +16,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !(node.is_broker() || node.is_controller()) {
         return;
     }
+
     let mut found: Sink = Vec::new();
     for channel in Channel::of(node).iter().filter(|c| matches!(&*c.protocol, "SSL" | "SASL_SSL")) {
         if channel.setting("ssl.engine.factory.class").is_some() {
@@ -25,7 +26,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             ["ssl.enabled.protocols", "ssl.cipher.suites", "ssl.keystore.type", "ssl.truststore.type", RULES];
         for setting in faults.iter().filter_map(|key| channel.setting(key)) {
             let is_read = channel.opened && (channel.protocol == "SSL" || !setting.key().ends_with(RULES));
-            let Some(fault) = fault(setting).filter(|_| is_read) else { continue };
+            if !is_read {
+                continue;
+            }
+
+            let Some(fault) = fault(setting) else { continue };
             let finding = invalid(setting, fault.place)
                 .related_value(channel.place, "used by this listener")
                 .help(fault.help);
@@ -36,6 +41,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 refusal(node, VersionSet::all(), RefusedBy::Broker, finding)
             });
         }
+
         // The side that connects checks the name of the other.
         let connects = node.is_broker() && (channel.to_controllers || channel.is_between_brokers());
         if let Some(setting) = channel
@@ -51,6 +57,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             );
         }
     }
+
     // Several listeners may share a setting.
     found.order_by_key(|d| d.primary.span);
     found.dedup_by_key(|d| d.primary.span);
@@ -65,14 +72,17 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
             let uses_tls = settings
                 .get("security.protocol")
                 .is_some_and(|s| s.value.as_str().to_uppercase().contains("SSL"));
-            let setting = settings
-                .get(IDENTIFICATION)
-                .filter(|s| uses_tls && s.value.known().is_some_and(is_no_algorithm));
-            // In librdkafka, `none` is right.
-            let is_java =
+            let Some(setting) = settings.get(IDENTIFICATION) else { continue };
+            if !uses_tls || !setting.value.known().is_some_and(is_no_algorithm) {
+                continue;
+            }
+
+            // Only Java clients are affected: in librdkafka, `none` is right.
+            let java_keys =
                 ["ssl.truststore.location", "sasl.jaas.config", "key.serializer", "key.deserializer"];
-            let setting = setting.filter(|_| is_java.iter().any(|key| settings.get(key).is_some()));
-            out.extend(setting.map(|setting| of_client(*i, client, setting)));
+            if java_keys.iter().any(|key| settings.get(key).is_some()) {
+                out.push(of_client(*i, client, setting));
+            }
         }
     }
 }

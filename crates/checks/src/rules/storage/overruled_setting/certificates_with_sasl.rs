@@ -12,15 +12,17 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn unread(node: &Node) -> Option<Finding> {
-    let setting = node
-        .settings
-        .get(KEY)
-        .filter(|s| s.origin != Origin::Image && s.value.as_str().trim() == "required")?;
-    let (_, listeners) = node.listeners().filter(|_| node.is_complete())?;
+    let setting = node.settings.get(KEY)?;
+    if setting.origin == Origin::Image || setting.value.as_str().trim() != "required" || !node.is_complete() {
+        return None;
+    }
+
+    let (_, listeners) = node.listeners()?;
     let has_own = node.settings.iter().any(|s| s.key() != KEY && s.key().ends_with(KEY));
     if has_own || listeners.names().any(|name| matches!(node.protocol_of(name), None | Some("SSL"))) {
         return None;
     }
+
     let name = listeners.names().find(|name| node.protocol_of(name) == Some("SASL_SSL"))?;
     let message =
         format!("{KEY} has no effect, because the listener {name} of {} uses SASL_SSL", node.title());

@@ -32,9 +32,14 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// A script that writes to a host folder that Docker has to create.
 fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
-    let image = process.image.as_ref().filter(|_| process.has_command() && !process.mounts.is_empty())?;
+    if !process.has_command() || process.mounts.is_empty() {
+        return None;
+    }
+
+    let image = process.image.as_ref()?;
     let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
     let contents = known.facts.contents(image.as_str(), known.image.versions)?;
+
     let own = process.actions();
     let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();
     let mounted = called.iter().filter_map(|word| Some(&*mounted_script(cx, process, word)?.actions));
@@ -43,17 +48,22 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     written.filter(|file| file.known().is_some()).find_map(|file| {
         let mount = process.mount_at(file.as_str())?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };
+        if !cx.model.paths.new_folders.contains(folder) {
+            return None;
+        }
+
         let user = contents.user;
-        let message = format!("on Linux, {process} cannot write {file}, because Docker creates the host folder {source} for root");
-        cx.model.paths.new_folders.contains(folder).then(|| {
-            Finding::at(Code::KL306, source.slice(), message)
-                .label("does not exist yet")
-                .related_text(file, "written here")
-                .help(format!(
-                    "This image runs commands as user {user}. Before the first start, run `mkdir -p {0} && sudo chown {user} {0}`.",
-                    source.as_str()
-                ))
-                .key("volumes")
-        })
+        let message = format!(
+            "on Linux, {process} cannot write {file}, because Docker creates the host folder {source} for root"
+        );
+        let finding = Finding::at(Code::KL306, source.slice(), message)
+            .label("does not exist yet")
+            .related_text(file, "written here")
+            .help(format!(
+                "This image runs commands as user {user}. Before the first start, run `mkdir -p {0} && sudo chown {user} {0}`.",
+                source.as_str()
+            ))
+            .key("volumes");
+        Some(finding)
     })
 }
