@@ -199,7 +199,7 @@ impl Tool {
 
     /// The settings in its file. Those on its command line may be for librdkafka, which has other names.
     pub fn file(&self) -> Option<&KafkaSettings> {
-        self.settings.as_deref().filter(|_| self.call.file.is_some())
+        if self.call.file.is_some() { self.settings.as_deref() } else { None }
     }
 }
 

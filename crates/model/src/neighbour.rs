@@ -91,8 +91,10 @@ impl Neighbour {
                 let base = neighbour::base(connection.servers, servers.key())?;
                 // One of several parts may be for another system: `type: redis`.
                 let is_other = |s: &Setting| s.value.known().is_some_and(|kind| !kind.contains("kafka"));
-                let kind = self.settings.get(&format!("{base}type")).filter(|_| !base.is_empty());
-                (!kind.is_some_and(is_other)).then_some(Link { connection, servers, base })
+                if !base.is_empty() && self.settings.get(&format!("{base}type")).is_some_and(is_other) {
+                    return None;
+                }
+                Some(Link { connection, servers, base })
             })
         })
     }

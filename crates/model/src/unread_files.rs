@@ -9,12 +9,16 @@ use reading::source::path;
 impl Model {
     /// The mount with such a file, or the copy in the node's Dockerfile.
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
-        node.entry.as_ref().filter(|entry| entry.pristine && entry.file.is_none())?;
-        let writes_own = image_facts(node).ignores_other_files;
-        let is_plain = |s: &&Process| {
-            s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings())
-        };
-        let process = self.process(node.process.filter(|_| writes_own)?).filter(is_plain)?;
+        let entry = node.entry.as_ref()?;
+        if !entry.pristine || entry.file.is_some() || !image_facts(node).ignores_other_files {
+            return None;
+        }
+
+        let process = self.process(node.process?)?;
+        if process.build.is_some() && !node.built.as_ref().is_some_and(|built| built.only_has_settings()) {
+            return None;
+        }
+
         let copied = node.built.iter().flat_map(|built| &built.files);
         process.mounts.iter().chain(copied).find(|mount| is_config(mount) && !is_named(process, mount))
     }

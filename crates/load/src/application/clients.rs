@@ -18,7 +18,11 @@ pub(super) fn of_process(
     name: &str,
     bootstrap: Vec<(Text, Text)>,
 ) -> Option<Client> {
-    let place = model.deployment_of(at).zip(model.process(at)).filter(|_| !bootstrap.is_empty())?;
+    if bootstrap.is_empty() {
+        return None;
+    }
+
+    let place = (model.deployment_of(at)?, model.process(at)?);
     Some(Client::of_process(name.to_owned(), at, place, bootstrap))
 }
 

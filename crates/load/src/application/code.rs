@@ -114,6 +114,7 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     if !model.nodes.iter().any(|node| is_broker(&node)) {
         return found;
     }
+
     let processes = || model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let contexts = processes()
         .filter(|s| s.build.is_some() && !passes_on(reader, s))
@@ -125,6 +126,7 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
         !path::upwards(file).any(|folder| inside.contains(folder))
             && is_own(file, reader.names.top(model, file))
     });
+
     for name in about_kafka(reader, files) {
         let Some(text) = read(reader, &name).filter(|text| speaks_of_kafka(text.as_str())) else { continue };
         // It hands the address to a tool in a container.
@@ -144,7 +146,9 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
                     .any(|node| model.is_machine_port(node, port) || advertises(node, port))
         };
         let asked = addresses_in(model, &name, &text).find(is_published);
-        if let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, reader.names.top(model, &name))) {
+        if let Some(asked) = asked
+            && !has_own_image(reader, &name, reader.names.top(model, &name))
+        {
             let key = Text::decoded(path::file_name(&name), asked.span());
             found.push(clients::of_file(reader, text.file(), vec![(key, asked)]));
         }
@@ -236,9 +240,12 @@ fn in_code(
     let name = |file: &str, address: &Text| Text::decoded(path::file_name(file), address.span());
     if let [main] = started.as_slice() {
         let text = read(main)?;
-        if let Some(found) = address(main, &text).filter(|_| speaks_of_kafka(text.as_str())) {
+        if let Some(found) = address(main, &text)
+            && speaks_of_kafka(text.as_str())
+        {
             return Some((name(main, &found), found));
         }
+
         let imported = |file: &&&String| {
             let stem = path::file_name(file).split('.').next().unwrap_or_default();
             file != &main && stem.len() > 2 && imports(text.as_str(), stem)
@@ -249,29 +256,34 @@ fn in_code(
             .take(SMALL_PROGRAM)
             .filter_map(|file| Some((*file, read(file)?)))
             .collect();
+
         // Programs that have nothing to do with Kafka may share a file of settings with those that do.
         let loads_client =
             |code: &Text| code.as_str().lines().any(|line| loads(line) && speaks_of_kafka(line));
-        let mut others =
-            files.iter().take(SMALL_PROGRAM).filter(|_| !is_shared).filter_map(|file| read(file));
-        if !speaks_of_kafka(text.as_str())
-            && !imported.iter().any(|(_, code)| loads_client(code))
-            && !others.any(|code| loads_client(&code))
-        {
+        let mut others = files.iter().take(SMALL_PROGRAM).filter_map(|file| read(file));
+        let uses_kafka = speaks_of_kafka(text.as_str())
+            || imported.iter().any(|(_, code)| loads_client(code))
+            || (!is_shared && others.any(|code| loads_client(&code)));
+        if !uses_kafka {
             return None;
         }
+
         return imported.iter().find_map(|(file, code)| {
             let found = address(file, code)?;
             Some((name(file, &found), found))
         });
     }
+
     if words.iter().any(|word| word.contains("http.server")) {
         return None;
     }
     let files = about_kafka(reader, files.to_vec());
     let mut found = files.iter().filter_map(|file| {
         let text = self::read(reader, file)?;
-        let found = address(file, &text).filter(|_| speaks_of_kafka(text.as_str()))?;
+        let found = address(file, &text)?;
+        if !speaks_of_kafka(text.as_str()) {
+            return None;
+        }
         Some((name(file, &found), found))
     });
     let first = found.next()?;

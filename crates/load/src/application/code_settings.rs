@@ -62,11 +62,12 @@ pub(super) fn find(text: &Text) -> CodeSettings {
     if is_js {
         found.extend(tokens.of_kafkajs());
     }
+
     let mut settings = KafkaSettings::default();
     let is_shared = tokens.has_several_clients(&found);
     for first in found.iter().filter(|f| f.key != SWITCH) {
         let is_one = found.iter().all(|f| f.key != first.key || f.value == first.value);
-        let value = first.value.as_deref().filter(|_| is_one && !is_shared);
+        let value = if is_one && !is_shared { first.value.as_deref() } else { None };
         if settings.get(first.key).is_none() {
             settings.set(setting(text, first, value));
         }
@@ -74,6 +75,7 @@ pub(super) fn find(text: &Text) -> CodeSettings {
     if settings.get(PROTOCOL).is_none() {
         implied(text, &tokens, is_js, &found, &mut settings);
     }
+
     // The login of sarama is set up here, but nothing turns it on.
     let lacks_switch = has(&["Net.SASL.User"]) && !has(&["SASL.Enable", "TLS.Enable"]);
     let is_plain_by_default = !is_shared
@@ -248,9 +250,8 @@ impl Tokens<'_> {
     fn found(&self, key: &'static str, name: usize, value: usize) -> Option<Found> {
         let token = self.all.get(value)?;
         let is_plain = matches!(token.kind, Kind::Quoted | Kind::Word) && self.ends_after(value);
-        let text = self.str(value);
-        let value = Some(text).filter(|_| is_plain && !self.is_conditional(token.at.start));
-        let value = value.and_then(|text| known(key, text, token.kind));
+        let is_certain = is_plain && !self.is_conditional(token.at.start);
+        let value = if is_certain { known(key, self.str(value), token.kind) } else { None };
         Some(Found { key, name: self.all.get(name)?.at.clone(), at: token.at.clone(), value })
     }
 
@@ -349,9 +350,11 @@ impl Tokens<'_> {
         let all: Vec<usize> = (0..self.all.len()).filter(|i| is_it(self.str(*i))).collect();
         let Some(last) = all.last() else { return (None, true) };
         let is_only = all.len() == 1 && (!is_js || self.is_of_kafkajs(*last));
-        let Some(value) = self.value_after(*last, false).filter(|_| is_only) else {
+        if !is_only {
             return (None, false);
-        };
+        }
+
+        let Some(value) = self.value_after(*last, false) else { return (None, false) };
         let place = self.all.get(value).map(|token| token.at.clone());
         match self.str(value) {
             _ if place.as_ref().is_none_or(|place| self.is_conditional(place.start)) => (None, false),

@@ -36,6 +36,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     if homes.is_empty() {
         return (clients, all);
     }
+
     let used: HashSet<FileId> =
         model.clients.iter().flat_map(|client| client.files.iter().copied()).collect();
     let editing =
@@ -58,10 +59,14 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
             .iter()
             .filter(|(script, edits)| !edits.is_empty() && may_send(reader, model, script, file));
         let edits: Vec<&Edit> = sending.flat_map(|(_, edits)| edits).collect();
-        let Some(worker) = worker.filter(|_| !is_archived(reader.names.below_root(name))) else {
-            all.extend(connectors(&code, is_json, &edits, None));
-            continue;
+        let worker = match worker {
+            Some(worker) if !is_archived(reader.names.below_root(name)) => worker,
+            _ => {
+                all.extend(connectors(&code, is_json, &edits, None));
+                continue;
+            }
         };
+
         // In another folder, it may be for a worker elsewhere, and only the usual names count.
         let Some(deployment) = model.deployment_of(worker) else { continue };
         let is_linked = || {
@@ -72,6 +77,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         if !path::is_below(name, &deployment.folder) && !is_linked() {
             continue;
         }
+
         let own = connectors(&code, is_json, &edits, Some(worker));
         let is_read =
             |key: &Text| own.is_empty() || own.iter().any(|connector| connector.reads(key.as_str()));

@@ -97,13 +97,21 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
 
 /// The settings in the code for each kind of client, if nothing else has any.
 fn parts(client: &Client, code: &CodeSettings) -> Vec<(ClientKind, KafkaSettings)> {
-    let of_kind = OF_PARTS.iter().filter(|_| client.parts.is_empty()).map(|(kind, keys)| {
+    if !client.parts.is_empty() {
+        return Vec::new();
+    }
+
+    let mut parts = Vec::new();
+    for (kind, keys) in OF_PARTS.iter() {
         let mut settings = KafkaSettings::default();
-        let own = code.settings.iter().filter(|s| keys.contains(&s.key()));
-        own.cloned().for_each(|setting| settings.set(setting));
-        (*kind, settings)
-    });
-    of_kind.filter(|(_, settings)| !settings.is_empty()).collect()
+        for setting in code.settings.iter().filter(|s| keys.contains(&s.key())) {
+            settings.set(setting.clone());
+        }
+        if !settings.is_empty() {
+            parts.push((*kind, settings));
+        }
+    }
+    parts
 }
 
 /// The files that speak of the brokers' own logins.

@@ -80,13 +80,15 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         if !has_brokers {
             return Some(of_known_program(model, at));
         }
-        let process = model
-            .process(at)
-            .filter(|s| !tools.contains(&at) && !passes_on(reader, s) && !only_prepares(s))?;
+        let process = model.process(at)?;
+        if tools.contains(&at) || passes_on(reader, process) || only_prepares(process) {
+            return None;
+        }
+
         let neighbour = model.neighbour_of(at);
         // Such a program reads no other setting, whatever a variable is called.
         let only_has_options = neighbour.is_some_and(|n| n.is_complete && n.program.takes_options);
-        if let Some(default) = by_default(model, at, process).filter(|_| only_has_options) {
+        if only_has_options && let Some(default) = by_default(model, at, process) {
             return Some(vec![default]);
         }
         let mut found = best_addresses(reader, model, at, &listed).unwrap_or_default();
@@ -116,14 +118,16 @@ fn best_addresses(
     named.extend(in_pairs(process));
     named.extend(in_command(process.actions()));
     let of_controllers = || {
-        // Monitors, proxies and tools for operators ask that port on purpose.
-        let is_meant = || process.actions().operands().any(|word| speaks_of_controllers(word.as_str()));
         let is_for_brokers = |key: &str| is_for_messages(key) && !speaks_of_controllers(key);
-        among(
-            &named.iter().filter(|(key, _)| is_for_brokers(key.as_str())).cloned().collect(),
-            asks_controller,
-        )
-        .filter(|_| !is_meant())
+        let for_brokers: Named =
+            named.iter().filter(|(key, _)| is_for_brokers(key.as_str())).cloned().collect();
+        let found = among(&for_brokers, asks_controller)?;
+
+        // Monitors, proxies and admin tools connect to a controller's port on purpose.
+        if process.actions().operands().any(|word| speaks_of_controllers(word.as_str())) {
+            return None;
+        }
+        Some(found)
     };
     let is_of_broker =
         |model: &Model, at, a: &Text| leads_to_broker(model, at, a) || is_on_other_network(model, at, a);
@@ -143,7 +147,9 @@ fn best_addresses(
     let certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
     named
         .retain(|(key, address)| speaks_of_kafka(key.as_str()) || is_for_dependency(model, at, key, address));
-    named.extend(in_files.into_iter().filter(|_| !may_override_files(process)));
+    if !in_files.is_empty() && !may_override_files(process) {
+        named.extend(in_files);
+    }
     if let Some(found) =
         [looks_at_itself, asks_host_port, asks_zookeeper].into_iter().find_map(|fits| among(&named, fits))
     {
@@ -153,14 +159,20 @@ fn best_addresses(
     named.retain(|(key, _)| is_only_for_brokers(key.as_str()) || is_servers_option(key.as_str()));
     let known = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(Neighbour::servers);
     let known = known.filter(|(_, value)| !value.as_str().contains(['$', '{', '/', ','])).collect();
-    let of_image = || {
-        (!process.variable_names().any(speaks_of_kafka)).then_some(())?;
-        let mut named = in_build(reader, process);
-        named.extend(in_command(&script::parse_argv(&command_of_image(reader, process)).without_messages()));
-        among(&named, is_name_of_broker)
-    };
-    let missing = [named, known, certain].iter().find_map(|named| among(named, just_misses));
-    missing.or_else(of_image).or_else(|| Some(vec![by_default(model, at, process)?]))
+    if let Some(found) = [named, known, certain].iter().find_map(|named| among(named, just_misses)) {
+        return Some(found);
+    }
+
+    if !process.variable_names().any(speaks_of_kafka) {
+        let mut in_image = in_build(reader, process);
+        in_image
+            .extend(in_command(&script::parse_argv(&command_of_image(reader, process)).without_messages()));
+        if let Some(found) = among(&in_image, is_name_of_broker) {
+            return Some(found);
+        }
+    }
+
+    Some(vec![by_default(model, at, process)?])
 }
 
 /// Does its command only prepare files for another container?
@@ -180,17 +192,26 @@ fn of_known_program(model: &Model, at: ProcessRef) -> Named {
     own.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect()
 }
 
-/// The address that a known program asks if it has none, if a broker answers there.
+/// The default address of a known program, if no address is set and a broker answers at the default.
 fn by_default(model: &Model, at: ProcessRef, process: &Process) -> Option<(Text, Text)> {
-    let neighbour = model.neighbour_of(at).filter(|n| n.is_started_by_image)?;
-    let demands = neighbour.program.demands.iter().filter(|_| neighbour.links().next().is_none());
-    let mut asked =
-        demands.filter(|d| d.releases.has(&neighbour.release) == Some(true)).filter_map(|demand| {
-            let Without::Asks(address) = demand.without else { return None };
-            let place = process.name.span();
-            Some((Text::decoded(*demand.variables.first()?, place), Text::decoded(address, place)))
-        });
-    asked.find(|(_, address)| leads_to_broker(model, at, address))
+    let neighbour = model.neighbour_of(at)?;
+    if !neighbour.is_started_by_image || neighbour.links().next().is_some() {
+        return None;
+    }
+
+    let place = process.name.span();
+    for demand in neighbour.program.demands.iter() {
+        if demand.releases.has(&neighbour.release) == Some(true)
+            && let Without::Asks(address) = demand.without
+            && let Some(variable) = demand.variables.first()
+        {
+            let address = Text::decoded(address, place);
+            if leads_to_broker(model, at, &address) {
+                return Some((Text::decoded(*variable, place), address));
+            }
+        }
+    }
+    None
 }
 
 /// `localhost` in the file of an image may be replaced in some way, but nobody writes the name of a service there for any other use.
@@ -236,9 +257,12 @@ fn is_for_dependency(model: &Model, at: ProcessRef, key: &Text, address: &Text) 
     const OF_ITS_OWN: [&str; 4] = ["LISTEN", "BIND", "HTTP", "GRPC"];
     let name = key.as_str().to_ascii_uppercase();
     let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-    let process =
-        model.process(at).filter(|_| is_for_messages(&name) && !has(&OF_ITS_OWN) && !has(&FOR_OTHERS));
-    let Some((process, (_, port))) = process.zip(host_and_port(address.as_str())) else { return false };
+    if !is_for_messages(&name) || has(&OF_ITS_OWN) || has(&FOR_OTHERS) {
+        return false;
+    }
+    let Some(process) = model.process(at) else { return false };
+    let Some((_, port)) = host_and_port(address.as_str()) else { return false };
+
     let is_it = |v: &Variable| {
         !v.from_file
             && v.name.span() == key.span()
@@ -287,16 +311,21 @@ fn in_pairs(process: &Process) -> Named {
         let port = process.environment.iter().find(|v| v.name.as_str() == format!("{start}PORT"))?;
         port.value.as_ref().filter(|port| port.as_str().trim().parse::<u16>().is_ok())
     };
-    let pair = |variable: &Variable| {
-        let host = variable.value.as_ref().filter(|_| speaks_of_kafka(variable.name.as_str()))?;
-        let port = port_of(variable.name.as_str())?;
-        let mut address = Text::at(host.place());
-        address.push_slice(host.slice().trim(), |encoding| encoding);
-        address.push_decoded(":", host.place());
-        address.push_slice(port.slice().trim(), |encoding| encoding);
-        Some((variable.name.clone(), address))
-    };
-    process.environment.iter().filter_map(pair).collect()
+
+    let mut pairs = Vec::new();
+    for variable in &process.environment {
+        if let Some(host) = &variable.value
+            && speaks_of_kafka(variable.name.as_str())
+            && let Some(port) = port_of(variable.name.as_str())
+        {
+            let mut address = Text::at(host.place());
+            address.push_slice(host.slice().trim(), |encoding| encoding);
+            address.push_decoded(":", host.place());
+            address.push_slice(port.slice().trim(), |encoding| encoding);
+            pairs.push((variable.name.clone(), address));
+        }
+    }
+    pairs
 }
 
 /// The addresses in the words of its command, each with the option or program before it.
@@ -325,17 +354,13 @@ fn in_command(script: &Script) -> Named {
 
 /// The words of `ENTRYPOINT` and `CMD` in its Dockerfile, unless the service has its own.
 fn command_of_image(reader: &mut Reader<'_>, process: &Process) -> Vec<Text> {
-    let built = process
-        .build
-        .as_ref()
-        .filter(|_| !process.has_command())
-        .and_then(|build| dockerfiles::read(reader, build));
-    built
-        .into_iter()
-        .flat_map(|(built, _)| [built.entrypoint, built.command])
-        .flatten()
-        .flat_map(|words| words.words)
-        .collect()
+    let Some(build) = &process.build else { return Vec::new() };
+    if process.has_command() {
+        return Vec::new();
+    }
+
+    let Some((built, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
+    built.entrypoint.into_iter().chain(built.command).flat_map(|words| words.words).collect()
 }
 
 /// The addresses that a key inside a value or a mounted file says are those of brokers.

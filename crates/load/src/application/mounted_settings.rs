@@ -38,11 +38,13 @@ pub(super) fn in_files(
     process: &Process,
     listed: &OnceCell<Vec<String>>,
 ) -> Vec<(Text, Text)> {
-    let mut out = Vec::new();
     // Spring Cloud Config Server hands its files to other programs.
-    let is_for_others =
-        process.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"));
-    for mount in process.mounts.iter().filter(|_| !is_for_others) {
+    if process.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_")) {
+        return Vec::new();
+    }
+
+    let mut out = Vec::new();
+    for mount in &process.mounts {
         let text = match &mount.source {
             MountSource::Content(text) if !is_of_server(text.as_str()) => {
                 let found = addresses_in_content(mount.target.as_str(), text);
@@ -91,14 +93,15 @@ pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text,
     ];
     let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
     let chooses = |variable: &str| ["ENV", "PROFILE", "STAGE"].iter().any(|word| variable.contains(word));
-    let Some(build) = process.build.as_ref().filter(|_| {
-        process.environment_incomplete.is_none()
-            && !process.has_command()
-            && !process.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
-            && !process.mounts.iter().any(|mount| names_other(&mount.target))
-    }) else {
+    let Some(build) = &process.build else { return Vec::new() };
+    let may_use_other_file = process.environment_incomplete.is_some()
+        || process.has_command()
+        || process.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
+        || process.mounts.iter().any(|mount| names_other(&mount.target));
+    if may_use_other_file {
         return Vec::new();
-    };
+    }
+
     let folders = build
         .folder
         .iter()
@@ -111,7 +114,10 @@ pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text,
     let is_replaced = built.files.iter().any(|other| {
         names_other(&other.target) && other.beside().is_none_or(|source| !path::is_below(&file, source))
     });
-    copy.filter(|_| !is_replaced).map_or_else(Vec::new, |copy| in_file(reader, &file, &copy.target))
+    match copy {
+        Some(copy) if !is_replaced => in_file(reader, &file, &copy.target),
+        _ => Vec::new(),
+    }
 }
 
 /// The limit for messages in a file with a client's `bootstrap.servers`, in whatever format: the number that follows its key.

@@ -53,21 +53,22 @@ fn started_with(reader: &mut Reader<'_>, givers: &BySource<'_>, neighbour: &Neig
         if process.has_command() {
             return process.mounts.iter().any(has_it) && process.actions().mentions(path::file_name(&name));
         }
-        let build =
-            process.build.as_ref().filter(|b| b.folder.as_ref().is_some_and(|f| path::is_below(&name, f)));
-        let built =
-            build.filter(|_| process.mounts.is_empty()).and_then(|build| dockerfiles::read(reader, build));
-        built.is_some_and(|(built, _)| {
-            let words = || built.entrypoint.iter().chain(&built.command).flat_map(|w| &w.words);
-            // A script of its own may change the file first.
-            let is_direct = words()
-                .next()
-                .is_some_and(|program| path::file_name(program.as_str()).starts_with("connect-"));
-            is_direct
-                && built.files.iter().any(has_it)
-                && words().any(names_it)
-                && !built.runs.iter().any(|run| run.actions().mentions(path::file_name(&name)))
-        })
+
+        let Some(build) = &process.build else { return false };
+        let is_in_context = build.folder.as_ref().is_some_and(|folder| path::is_below(&name, folder));
+        if !is_in_context || !process.mounts.is_empty() {
+            return false;
+        }
+        let Some((built, _)) = dockerfiles::read(reader, build) else { return false };
+
+        let words = || built.entrypoint.iter().chain(&built.command).flat_map(|w| &w.words);
+        // A script of its own may change the file first.
+        let is_direct =
+            words().next().is_some_and(|program| path::file_name(program.as_str()).starts_with("connect-"));
+        is_direct
+            && built.files.iter().any(has_it)
+            && words().any(names_it)
+            && !built.runs.iter().any(|run| run.actions().mentions(path::file_name(&name)))
     };
 
     let mut near = Vec::from_iter(path::upwards(&name).filter_map(|source| givers.get(source)).flatten());

@@ -19,12 +19,12 @@ fn clients(node: &Node) -> Vec<Client> {
     let Some(classes) = node.settings.get("metric.reporters") else { return Vec::new() };
     let is_used = |class: &str| classes.value.as_str().split(',').any(|used| used.trim().ends_with(class));
     let client = |below: &str| {
-        let named = node
-            .settings
-            .get(&format!("{below}bootstrap.servers"))
-            .map(|s| (s.name.clone(), s.value.clone()));
-        let servers =
-            named.or_else(|| first_listener(node, classes).filter(|_| below.starts_with("cruise")))?;
+        let servers = match node.settings.get(&format!("{below}bootstrap.servers")) {
+            Some(setting) => (setting.name.clone(), setting.value.clone()),
+            None if below.starts_with("cruise") => first_listener(node, classes)?,
+            None => return None,
+        };
+
         let mut login = KafkaSettings::default();
         for setting in node.settings.iter() {
             if let Some(key) = setting.key().strip_prefix(below) {
@@ -48,13 +48,18 @@ fn clients(node: &Node) -> Vec<Client> {
 
 /// Without an address, the reporter of Cruise Control asks the broker's first listener (`getBootstrapServers`).
 fn first_listener(node: &Node, classes: &Setting) -> Option<(Text, Text)> {
-    let first = node.listeners().filter(|_| node.is_complete())?.1.iter().next()?;
-    // The finding would not say that the reporter has a setting for its address.
-    node.settings
-        .get("controller.listener.names")
-        .filter(|names| !names.value.as_str().contains(first.name))?;
-    let host = Some(first.host.known()?)
-        .filter(|host| !host.is_empty() && !address::is_wildcard(host))
-        .unwrap_or("localhost");
+    if !node.is_complete() {
+        return None;
+    }
+    let first = node.listeners()?.1.iter().next()?;
+
+    // Skip a controller listener: the finding would not say that the reporter has a setting for its address.
+    let controller_names = node.settings.get("controller.listener.names")?;
+    if controller_names.value.as_str().contains(first.name) {
+        return None;
+    }
+
+    let host = first.host.known()?;
+    let host = if host.is_empty() || address::is_wildcard(host) { "localhost" } else { host };
     Some((classes.name.clone(), Text::decoded(format!("{host}:{}", first.port()?), classes.value.span())))
 }

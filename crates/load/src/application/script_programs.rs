@@ -42,9 +42,13 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client
         .collect()
 }
 
-/// Its file is called like its image.
+/// The known program that a command runs locally. Its executable has the same name as its image.
 fn program(command: &Command) -> Option<&'static programs::Program> {
-    let word = command.words.first().filter(|_| !command.delegates && command.hosts.is_empty())?;
+    if command.delegates || !command.hosts.is_empty() {
+        return None;
+    }
+
+    let word = command.words.first()?;
     programs::of_image(path::file_name(word.text.as_str())).filter(|program| program.takes_options)
 }
 

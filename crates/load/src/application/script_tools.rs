@@ -55,6 +55,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     if scripts.is_empty() {
         return (clients, tools);
     }
+
     // The host may then know the names of containers.
     let setups = Setups::around(model.nodes.iter().map(|node| node.folder.as_str()));
     let with_hosts = setups.reach(Search::new(reader, model).files(&["/etc/hosts"]));
@@ -63,12 +64,15 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         let (code, path) = (reader.code(script.file), reader.sources.name(script.file).to_owned());
         let (name, folder) = (reader.names.below_root(&path), path::parent(&path));
         let (calls, stays) = (script.actions.calls(), !script.actions.commands.iter().any(leaves_folder));
-        let bootstrap = of_tool(&calls, starts_containers)
-            .or_else(|| of_application(&script.actions).filter(|_| starts_containers));
+        let mut bootstrap = of_tool(&calls, starts_containers);
+        if bootstrap.is_none() && starts_containers {
+            bootstrap = of_application(&script.actions);
+        }
         clients.extend(bootstrap.map(|bootstrap| clients::of_file(reader, script.file, vec![bootstrap])));
         if expects_failure(code.as_str()) {
             continue;
         }
+
         let is_for_images = passed_on.contains(path::file_name(&path))
             || is_copied(reader, &path)
             || code.as_str().split([' ', '\t', '\n', '=', '(', ':']).any(is_in_image);
@@ -80,9 +84,12 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
             let runner = Runner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
             let settings = call.file.as_ref().and_then(|file| {
                 let read = |file: &String| {
-                    let text = match call.is_written {
-                        true => tool_settings::written(reader, &[], &call),
-                        false => stays.then(|| beside(reader, folder, file))?,
+                    let text = if call.is_written {
+                        tool_settings::written(reader, &[], &call)
+                    } else if stays {
+                        beside(reader, folder, file)
+                    } else {
+                        None
                     };
                     tool_settings::read(reader, &text?)
                 };

@@ -126,7 +126,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<OwnCode> {
         let listeners = texts.flat_map(|(_, text)| listeners(text, sets)).collect();
         Some(OwnCode {
             listeners,
-            without_registry: needs_registry(spring).filter(|_| !sets.registry),
+            without_registry: if sets.registry { None } else { needs_registry(spring) },
             ..OwnCode::default()
         })
     };

@@ -12,16 +12,17 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Tex
     let texts = files.iter().filter_map(|name| Some((name, code::read(reader, name)?)));
     let code: Vec<(&String, Text)> = texts.filter(|(_, text)| text.as_str().contains("NewTopic")).collect();
     let of_application = |spring: &Neighbour| {
-        let (top, _) =
-            reader.sources.name(spring.anchor.file).split_once("src/main/").filter(|_| is_spring(spring))?;
-        code.iter().find(|(file, _)| file.starts_with(top))?;
+        if !is_spring(spring) {
+            return None;
+        }
+        let (top, _) = reader.sources.name(spring.anchor.file).split_once("src/main/")?;
+        if !code.iter().any(|(file, _)| file.starts_with(top)) {
+            return None;
+        }
+
         let main = format!("{top}src/main/");
-        Some(
-            code.iter()
-                .filter(|(file, _)| file.starts_with(&main))
-                .flat_map(|(_, text)| replicas(text))
-                .collect(),
-        )
+        let own_code = code.iter().filter(|(file, _)| file.starts_with(&main));
+        Some(own_code.flat_map(|(_, text)| replicas(text)).collect())
     };
     model.neighbours.iter().map(of_application).collect()
 }

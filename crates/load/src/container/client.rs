@@ -74,7 +74,7 @@ pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment
         .reference()
         .is_some_and(|image| says_kafka(image.as_str()) || !image::identify(image, &[]).is_unknown());
     let in_command = script::parse_argv(&container.words).operands().any(|word| says_kafka(word.as_str()));
-    file.filter(|_| !in_image && !in_command)
+    if in_image || in_command { None } else { file }
 }
 
 /// The settings of the clients in a program.

@@ -36,6 +36,7 @@ pub(super) fn neighbour(
     let mut settings = KafkaSettings::default();
     let syntax_error = syntax_error(reader, container, program);
     let has_other_files = files(reader, container, program, &mut settings) || syntax_error.is_some();
+
     // A variable overrides a file, unless the program can write the file itself.
     let writes = |v: &Variable| {
         program.writes_file_with == v.name.as_str()
@@ -43,18 +44,19 @@ pub(super) fn neighbour(
     };
     let is_written = environment.iter().any(writes);
     for variable in environment.iter() {
-        let inside =
-            variable.value.as_ref().filter(|_| program.file_variables.contains(&variable.name.as_str()));
-        settings.extend(inside.into_iter().flat_map(settings_files::in_yaml));
-        let (Some(key), Some(value)) = (program.key(variable.name.as_str()), &variable.value) else {
-            continue;
-        };
+        let Some(value) = &variable.value else { continue };
+        if program.file_variables.contains(&variable.name.as_str()) {
+            settings.extend(settings_files::in_yaml(value));
+        }
+
+        let Some(key) = program.key(variable.name.as_str()) else { continue };
         if is_written && settings.get(&key).is_some_and(|s| s.origin == Origin::File) {
             continue;
         }
         let origin = if variable.from_file { Origin::EnvFile } else { Origin::Environment };
         settings.set(Setting::new(variable.name.clone(), received(program, value), origin).for_key(key));
     }
+
     if program.takes_options {
         settings.extend(arguments::settings(environment));
         options(&container.words, &mut settings);
@@ -70,12 +72,14 @@ pub(super) fn neighbour(
         || !kafdrops_file(reader, container, &mut settings)
         || environment.iter().any(|v| v.name.as_str() == "SPRING_APPLICATION_JSON");
     burrow::follow_profiles(&mut settings);
+
     // Spring also reads variables with dots in their names.
     let is_dotted = |v: &Variable| v.name.as_str().contains('.') && is_for_login(v.name.as_str());
     let has_other_login = environment.iter().any(|v| is_dotted(v) && program.key(v.name.as_str()).is_none())
         || settings.iter().any(|s| program.is_packed(s.key()) && s.value.slice().is_all_hole());
     let login_file = login_file(program, environment, &settings).map(str::to_owned);
     let login_file = login_file.and_then(|path| text_at(reader, container, &path));
+
     // A Dockerfile that is here shows whether it has its own entrypoint.
     let is_vendors = of_image.is_some() && (process.build.is_none() || container.built.is_some());
     let is_pristine = !container.mounts().any(|m| replaces_scripts(m.target.as_str()));

@@ -31,8 +31,12 @@ pub(super) fn read(
     let image_known = !facts.is_unknown();
     if !image_known {
         let mounts = container.mounts().map(|m| m.target.as_str());
-        let names = environment.iter().filter(|_| process.build.is_none()).map(|v| v.name.as_str());
-        facts = image::guess(mounts, names).map_or(facts, image::of_family);
+        let guessed = if process.build.is_none() {
+            image::guess(mounts, environment.iter().map(|v| v.name.as_str()))
+        } else {
+            image::guess(mounts, std::iter::empty())
+        };
+        facts = guessed.map_or(facts, image::of_family);
     }
     if (image_known && !facts.is_kafka()) || run.program < Program::Unknown {
         return None;
@@ -46,7 +50,7 @@ pub(super) fn read(
     let mut node = Node {
         files: files_of(deployment, container),
         image,
-        unknown_image: container.reference().filter(|_| is_guessed).map(Text::span),
+        unknown_image: if is_guessed { container.reference().map(Text::span) } else { None },
         image_known,
         process: Some(at),
         host: deployment.host.clone(),

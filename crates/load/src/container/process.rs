@@ -122,15 +122,20 @@ impl Stage<'_, '_> {
             }
             let mut neighbour =
                 neighbour::neighbour(reader, &container, &run, &environment, at, &name, folder);
-            let client = || client::client(deployment, at, process, &environment, &name, neighbour.as_ref());
-            match (run.program != Program::Idle).then(client).flatten() {
+            let client = if run.program == Program::Idle {
+                None
+            } else {
+                client::client(deployment, at, process, &environment, &name, neighbour.as_ref())
+            };
+            match client {
                 Some(client) if run.program == Program::Client => clients.push((client, None)),
                 Some(client) => clients.push((client, client::only_env_file(&container, &environment))),
                 None => found.unknown.push((at, name)),
             }
-            if let Some(neighbour) = neighbour.as_mut().filter(|_| !is_complete) {
-                (neighbour.is_complete, neighbour.is_started_by_image, neighbour.has_other_files) =
-                    (false, false, true);
+            if !is_complete && let Some(neighbour) = &mut neighbour {
+                neighbour.is_complete = false;
+                neighbour.is_started_by_image = false;
+                neighbour.has_other_files = true;
             }
             let is_known = || {
                 neighbour.is_some()

@@ -176,10 +176,14 @@ impl Look<'_, '_, '_> {
                 command.words.first().is_some_and(|w| script.functions.contains(w.text.as_str()));
             let mut does = if is_function { Program::Idle } else { of_command(self.container, &command) };
             // The user's own script may have any name, even that of a tool.
-            let inner = (does < Program::Standard && depth < MAX_SCRIPT_DEPTH)
-                .then(|| in_sight(self.reader, self.container, &command))
-                .flatten();
-            if let Some(file) = sourced(&command).filter(|_| inner.is_none()) {
+            let inner = if does < Program::Standard && depth < MAX_SCRIPT_DEPTH {
+                in_sight(self.reader, self.container, &command)
+            } else {
+                None
+            };
+            if inner.is_none()
+                && let Some(file) = sourced(&command)
+            {
                 self.more_variables =
                     Some(gap(file.span(), "the file that its command reads may export more variables"));
             }

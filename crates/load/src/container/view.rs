@@ -160,8 +160,10 @@ impl<'s> Container<'s> {
     pub(super) fn variables(&self) -> Vec<(Text, Text)> {
         let own = &self.process.environment;
         let all = self.of_image(own).chain(own.iter().cloned()).map(|Variable { name, value, .. }| {
-            let value = value.filter(|_| !is_secret_key(name.as_str()));
-            let value = value.as_ref().map_or_else(|| Text::hole(name.span()), placeholder::unknown);
+            let value = match &value {
+                Some(value) if !is_secret_key(name.as_str()) => placeholder::unknown(value),
+                _ => Text::hole(name.span()),
+            };
             (name, value)
         });
         let files = self.prepared.iter().filter_map(|file| match &file.source {

@@ -9,8 +9,13 @@ pub(super) fn remove(
     named: &HashSet<FileId>,
 ) {
     candidates.retain(|(candidate, file)| {
-        let whose = owner(reader.names.below_root(&candidate.path)).filter(|_| !named.contains(file));
-        whose.inspect(|whose| reader.log.note(&candidate.path, false, *whose)).is_none()
+        if !named.contains(file)
+            && let Some(whose) = owner(reader.names.below_root(&candidate.path))
+        {
+            reader.log.note(&candidate.path, false, whose);
+            return false;
+        }
+        true
     });
 }
 

@@ -96,17 +96,15 @@ fn in_hosts_file(script: &Script) -> Vec<Doubt> {
     let mut doubts = Vec::new();
     let mut printed: Option<&Command> = None;
     for command in script.commands.iter().filter(|command| !command.delegates) {
-        printed = if matches!(command.program(), "echo" | "printf") {
-            Some(command)
-        } else {
-            printed.filter(|_| command.program() == "tee")
-        };
-        let named = command
-            .words
-            .iter()
-            .map(|word| &word.text)
-            .filter(|_| matches!(command.program(), "tee" | "sed"));
-        if named.chain(&command.writes).any(|file| file.as_str() == HOSTS) {
+        match command.program() {
+            "echo" | "printf" => printed = Some(command),
+            "tee" => {}
+            _ => printed = None,
+        }
+
+        let edits_hosts = matches!(command.program(), "tee" | "sed")
+            && command.words.iter().any(|word| word.text.as_str() == HOSTS);
+        if edits_hosts || command.writes.iter().any(|file| file.as_str() == HOSTS) {
             let words = printed
                 .iter()
                 .flat_map(|echo| &echo.words)

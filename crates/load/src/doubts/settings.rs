@@ -113,8 +113,12 @@ fn known_places(model: &Model) -> BTreeMap<(FileId, u32), u32> {
 
 /// Code may take a key that Spring would not use as it is, and pass it on: `@Value("${spring.kafka.bootstrap}")`.
 fn references(search: &Search<'_>, found: &mut Found) {
+    if !has_spring(search.model) {
+        return;
+    }
+
     let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
-    for place in starts.iter().filter(|_| has_spring(search.model)).flat_map(|start| search.places(start)) {
+    for place in starts.iter().flat_map(|start| search.places(start)) {
         let key = search.name_at(place.file, place.start + 2);
         found.push((Whom::Setup, Doubt::new(Aspect::Settings, place).subject(Some(&key))));
     }

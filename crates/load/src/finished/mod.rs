@@ -46,11 +46,12 @@ impl Homes {
     pub(crate) fn take(reader: &mut Reader<'_>, found: &mut Found, view: View) -> Homes {
         let mut homes = Homes::default();
         found.files.retain(|(candidate, file)| {
-            let Some(home) = home_of_saved(&candidate.path).filter(|_| candidate.role == Role::Properties)
-            else {
+            if candidate.role != Role::Properties {
                 return true;
-            };
-            // They show what ran once, and a plan is about what the other files will make of it.
+            }
+            let Some(home) = home_of_saved(&candidate.path) else { return true };
+
+            // Saved files show what ran in the past, while a plan is about what the other files will deploy.
             if reader.options.is_for_plan || view == View::Source {
                 reader.log.note(&candidate.path, false, "saved from a running node");
             } else {

@@ -88,10 +88,14 @@ pub(crate) fn group(
     (clusters.into(), joined)
 }
 
-/// Records why those nodes are in the cluster whose files look as if they did not run.
+/// Records why a node is in the cluster even though its file looks unused.
 fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &Selected) {
+    if cluster.declared {
+        return;
+    }
+
     for node in cluster.nodes.iter().filter_map(|at| model.node(*at)) {
-        if let Some(reason) = selected.reasons.get(&node.anchor.file).filter(|_| !cluster.declared) {
+        if let Some(reason) = selected.reasons.get(&node.anchor.file) {
             cluster.evidence.push(format!("{node} {reason}"));
         }
     }

@@ -24,7 +24,11 @@ pub(crate) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
 
 /// The folder above that of the node, and its ZooKeeper.
 fn place(node: &Node) -> Option<(&str, &str)> {
-    let servers = node.lookup("zookeeper.connect").known().filter(|_| node.process.is_none())?;
+    if node.process.is_some() {
+        return None;
+    }
+
+    let servers = node.lookup("zookeeper.connect").known()?;
     let host = servers.split([':', ',', '/']).next()?;
     (!address::is_loopback(host)).then(|| (path::parent(&node.folder), servers))
 }

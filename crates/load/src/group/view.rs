@@ -171,6 +171,7 @@ impl<'m> Viewer<'m> {
             };
             view.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
         }
+
         view.gives.push(Token::Node(node.at));
         if !in_quorum {
             return view;
@@ -183,6 +184,7 @@ impl<'m> Viewer<'m> {
             let ports = opened(node).into_iter().chain([Port::Every]);
             view.gives.extend(ports.flat_map(|p| ids.map(|id| Token::Local(machine, p, id))));
         }
+
         if let Some((setting, voters)) = node.voters() {
             view.incomplete |= voters.incomplete;
             let (mut spelled, mut ids) = (Vec::new(), Vec::new());
@@ -198,7 +200,7 @@ impl<'m> Viewer<'m> {
             // another.
             if !setting.value.slice().has_hole() {
                 if outside || spelled.len() > 1 {
-                    let deployment = node.process.filter(|_| !outside).map(|at| at.deployment);
+                    let deployment = if outside { None } else { node.process.map(|at| at.deployment) };
                     view.keys.push(self.numbers.of(Common::List(deployment, spelled)));
                 }
             } else if let Some(at) = node.process {
@@ -220,6 +222,7 @@ impl<'m> Viewer<'m> {
                 }
             }
         }
+
         view.keys.extend(view.entries.iter().filter_map(|e| e.outside));
         if let Some((host, list)) =
             node.host.as_ref().zip(quorum::list(node)).filter(|(_, list)| list.known().is_none())
@@ -247,7 +250,9 @@ impl<'m> Viewer<'m> {
                 entry.own = may_be(node, id) && listens(node, port);
                 let loopback = address::is_loopback(host);
                 entry.own &= loopback || quorum::may_be_controller(node);
-                if let Some(machine) = self.machine(node).filter(|_| loopback) {
+                if let Some(machine) = self.machine(node)
+                    && loopback
+                {
                     let ports = port.map_or([Port::Every; 2], |p| [Port::Of(p), Port::Unknown]);
                     let ids = id.map_or([Id::Every; 2], |id| [Id::Of(id), Id::Unknown]);
                     let all = ports.iter().flat_map(|p| ids.map(|id| Token::Local(machine, *p, id)));
@@ -258,9 +263,13 @@ impl<'m> Viewer<'m> {
             Resolved::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
             Resolved::Outside(host) => {
                 let is_claimed = !self.model.claimed(&host).is_empty();
-                let apart = node.process.filter(|_| !is_claimed);
-                let apart = apart.and_then(|at| self.model.out_of_reach(at, &host));
-                entry.accepts.extend(apart.map(|node| Token::Node(node.at)));
+                if !is_claimed
+                    && let Some(at) = node.process
+                    && let Some(other) = self.model.out_of_reach(at, &host)
+                {
+                    entry.accepts.push(Token::Node(other.at));
+                }
+
                 let ports = self.asked.entry(host.clone()).or_default();
                 let address =
                     *ports.entry(port).or_insert_with(|| self.numbers.of(Common::Address(host, port)));

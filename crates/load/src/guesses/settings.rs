@@ -67,7 +67,9 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     if !node.image_known {
         return Some("its image is unknown");
     }
-    unseen_variables(model, node.process.filter(|_| node.entry.is_some()))
+
+    let process = if node.entry.is_some() { node.process } else { None };
+    unseen_variables(model, process)
 }
 
 fn unseen_variables(model: &Model, process: Option<ProcessRef>) -> Option<&str> {

@@ -61,13 +61,21 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
 
 /// Applies what the commands of a Dockerfile do to its copy of the node's file, which is called `name`.
 fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
+    if !name.ends_with(".properties") {
+        return;
+    }
+
     let copy = built.files.iter().find_map(|copy| {
         let MountSource::Bind(_, Some(source)) = &copy.source else { return None };
-        let below = name.strip_prefix(source.as_str()).filter(|_| path::is_below(name, source))?;
+        if !path::is_below(name, source) {
+            return None;
+        }
+        let below = name.strip_prefix(source.as_str())?;
         Some((path::join(copy.target.as_str(), below.trim_start_matches('/')), copy.target.span()))
     });
-    let Some((copy, place)) = copy.filter(|_| name.ends_with(".properties")) else { return };
-    let mut original = |path: &str| (path == copy).then(|| reader.text(name))?;
+    let Some((copy, place)) = copy else { return };
+
+    let mut original = |path: &str| if path == copy { reader.text(name) } else { None };
     let mut disk = Disk::new(&[]);
     dockerfiles::build(&mut disk, built, &mut original);
     match disk.read(&copy, &mut original).and_then(|file| edited::parse(&file.text)) {

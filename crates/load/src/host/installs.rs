@@ -31,13 +31,15 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     else {
         return false;
     };
+
     let name = reader.sources.name(file).to_owned();
     let (folder, shown) = (path::parent(&name), reader.names.of_file(&name));
     let code = reader.code(file);
     let versions = edited::unpacked(code.as_str().lines())
         .map(|unpacked| reader.options_in(file).kafka_version.unwrap_or(unpacked));
     let installed =
-        versions.is_none().then(|| installed_sample::release(reader, model, &script, file)).flatten();
+        if versions.is_none() { installed_sample::release(reader, model, &script, file) } else { None };
+
     let mut original = |path: &str| {
         // `$(dirname "$0")/server.properties`
         let beside = path.strip_prefix(HOLE).map_or(Some(path), |rest| rest.strip_prefix('/'));
@@ -53,6 +55,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
             .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));
         return false;
     };
+
     let origins: HashSet<Span> = configs.iter().map(|config| config.file.text.place()).collect();
     // `embedded` finds the here-documents of the script itself, but not those in `bash -c '…'`.
     let is_hidden = |config: &Config| {
@@ -61,10 +64,13 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     let is_new =
         |config: &Config| config.file.is_edited || config.file.text.place() == sample || is_hidden(config);
     let parsed: Option<Vec<Properties>> = configs.iter().map(|config| server(&config.file.text)).collect();
-    let Some(parsed) = parsed.filter(|_| origins.len() < configs.len() || configs.iter().any(is_new)) else {
+    let Some(parsed) = parsed else { return false };
+    let share_origin = origins.len() < configs.len();
+    if !share_origin && !configs.iter().any(is_new) {
         return false;
-    };
-    // The results are among the files, too.
+    }
+
+    // The files that the script writes may already be in the repository.
     let is_here = |config: &Config| {
         let result = reader.sources.find(&path::join(folder, &config.path));
         result.is_some_and(|result| result != config.file.text.file() && node_of(model, result).is_some())
@@ -72,6 +78,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     if configs.iter().any(is_here) {
         return false;
     }
+
     let mut taken = HashSet::default();
     for (i, (config, parsed)) in configs.into_iter().zip(parsed).enumerate() {
         let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
@@ -113,7 +120,11 @@ fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
             || !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties")))
             && script::may_be_same(edit.file.as_str(), config.as_str())
     };
-    PossibleEdits::about_path(config.as_str(), &edits).reason().filter(|_| !edits.iter().any(replaces_it))?;
+    if PossibleEdits::about_path(config.as_str(), &edits).reason().is_none() || edits.iter().any(replaces_it)
+    {
+        return None;
+    }
+
     Some(gap(
         config.place(),
         "the commands that may change this file before Kafka starts could not all be followed",
@@ -160,11 +171,18 @@ fn configs(
         let command = commands.last()?;
         disk.run(commands, original);
         if let Some(format) = formats.next_if(|format| format.span == command.span) {
-            let name = format.config.as_ref().filter(|_| format.host.is_none())?;
+            if format.host.is_some() {
+                return None;
+            }
+            let name = format.config.as_ref()?;
             let dirs = disk.read(name.as_str(), original).as_ref().and_then(edited::log_dirs);
             formatted.push((disk.path(name.as_str()), format, dirs));
         } else if let Some(start) = script::server_start(command) {
-            let name = start.config.as_ref().filter(|_| start.host.is_none())?.as_str();
+            if start.host.is_some() {
+                return None;
+            }
+            let name = start.config.as_ref()?.as_str();
+
             // The node is in the file that was edited and formatted. KL620 reports the start.
             let is_other = |path: &str| disk.has(path) && !script::may_be_same(path, name);
             if name.ends_with("config/server.properties")
@@ -174,8 +192,10 @@ fn configs(
                 continue;
             }
             let (path, file) = (disk.path(name), disk.read(name, original)?);
-            // The same file again may be another node, or the same one later.
-            (configs.len() < MAX_NODES && configs.iter().all(|other| other.path != path)).then_some(())?;
+            // A second start with the same file may be another node, or a restart.
+            if configs.len() >= MAX_NODES || configs.iter().any(|other| other.path == path) {
+                return None;
+            }
             configs.push(Config {
                 path,
                 file,
@@ -185,13 +205,17 @@ fn configs(
             });
         }
     }
+
     // The parts of a script may run in any order: `case $1 in start) … configure) …`.
     if script.commands.iter().any(|command| command.is_conditional && script::starts_server(command)) {
         for config in &configs {
             let last = disk.read(config.start.as_ref()?.config.as_ref()?.as_str(), original)?;
-            (last.text.as_str() == config.file.text.as_str()).then_some(())?;
+            if last.text.as_str() != config.file.text.as_str() {
+                return None;
+            }
         }
     }
+
     let starts_any = !configs.is_empty();
     for (path, format, formatted_dirs) in formatted {
         let is_full = starts_any || configs.len() == MAX_NODES;

@@ -7,7 +7,11 @@ use reading::source::{File, Files, Glob};
 /// How a shell script was saved, unless git converts its CRLF to LF.
 pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
     let (name, content) = (source.name(), source.content());
-    let first = content.bytes().split(|b| *b == b'\n').next().filter(|_| script::is_shell_script(name))?;
+    if !script::is_shell_script(name) {
+        return None;
+    }
+
+    let first = content.bytes().split(|b| *b == b'\n').next()?;
     if content.utf16().is_some() {
         Some(Saved::Utf16)
     } else if first.ends_with(b"\r") && !is_template(name) && !is_converted(files, name) {

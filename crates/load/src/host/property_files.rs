@@ -139,7 +139,9 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
         client.files = vec![reader.sources.template_of(file)];
         client.folder.clone_from(&rendered.folder);
         client.incomplete.clone_from(&incomplete);
-        if let Some(release) = release.as_ref().filter(|_| client.versions == VersionSet::all()) {
+        if let Some(release) = &release
+            && client.versions == VersionSet::all()
+        {
             client.versions = release.named.versions;
         }
     }

@@ -14,8 +14,10 @@ pub(super) fn projects(model: &Model, sources: &Sources) -> Projects {
     for (at, deployment) in
         model.deployments.entries().filter(|(_, one)| matches!(one.platform, Platform::Compose))
     {
-        let file =
-            deployment.files.first().filter(|_| deployment.files.len() == 1).map(|file| sources.name(*file));
+        let file = match deployment.files.as_slice() {
+            [only] => Some(sources.name(*only)),
+            _ => None,
+        };
         for name in file.into_iter().chain([deployment.folder.as_str()]) {
             found.entry(name.to_owned()).and_modify(|known| *known = None).or_insert(Some(at));
         }
@@ -58,13 +60,19 @@ pub(super) fn read(
 }
 
 fn leaves_folder(command: &Command) -> bool {
-    let folder =
-        command.words.get(1).filter(|_| command.program() == "cd").and_then(|word| word.text.known());
+    if command.program() != "cd" {
+        return false;
+    }
+
+    let folder = command.words.get(1).and_then(|word| word.text.known());
     folder.is_some_and(|folder| !folder.contains('$') && folder != ".")
 }
 
 fn start(reader: &Reader<'_>, model: &Model, projects: &Projects, command: &Command) -> Option<Start> {
-    command.program().starts_with("docker").then_some(())?;
+    if !command.program().starts_with("docker") {
+        return None;
+    }
+
     let words: Vec<&str> = command.texts().collect();
     let is_stack = words.starts_with(&["docker", "stack", "deploy"]);
     let (verb, files) = if is_stack {
@@ -75,15 +83,19 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects, command: &Comm
         (2, named.map(|(_, file)| *file).collect())
     } else {
         let line = CommandLine::of(&words).filter(|line| words.get(line.verb) == Some(&"up"))?;
-        line.values("--project-directory").chain(line.values("--env-file")).next().is_none().then_some(())?;
+        if line.values("--project-directory").chain(line.values("--env-file")).next().is_some() {
+            return None;
+        }
         (line.verb, Vec::from_iter(line.files()))
     };
+
     let folder = path::parent(reader.sources.name(command.span.file));
     let deployment = (*match files.as_slice() {
         [file] => projects.get(&path::join(folder, file))?,
         [] if !is_stack => projects.get(folder)?,
         _ => return None,
     })?;
+
     let (verb, rest) = command.words.get(verb..)?.split_first()?;
     let scaled = rest.iter().enumerate().filter_map(|(at, word)| match word.text.as_str() {
         "--scale" => rest.get(at + 1),

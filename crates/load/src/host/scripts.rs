@@ -126,6 +126,10 @@ pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
             runs.filter(|run| run.network.as_ref().and_then(|n| n.known()) == Some("host")).collect();
         let starts_inside = file.script.starts.iter().any(|start| start.host.is_some());
         for node in model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == Stack::SomeHost) {
+            if !path::is_below(&node.folder, &file.folder) {
+                continue;
+            }
+
             let is_its_folder = |volume: &Text| {
                 let source = volume.as_str().split(':').next().unwrap_or("");
                 let last = path::file_name(source.trim_end_matches('/'));
@@ -134,9 +138,7 @@ pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
                 !last.is_empty() && node.folder.split('/').any(is_it)
             };
             let mut own = runs.iter().filter(|run| run.volumes.iter().any(is_its_folder));
-            let Some(run) = own.next().filter(|_| path::is_below(&node.folder, &file.folder)) else {
-                continue;
-            };
+            let Some(run) = own.next() else { continue };
             if own.next().is_none() {
                 node.run_volumes = run.volumes.clone();
             }

@@ -27,7 +27,11 @@ pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<V
         }
         let mut found = library::find(name, text.as_str());
         if let Some((_, release, is_exact)) = found.find(|(facts, ..)| facts.name == library::SPRING_BOOT) {
-            let mut numbers = text.as_str().get(release).filter(|_| is_exact)?.split('.').map(str::parse);
+            if !is_exact {
+                return None;
+            }
+
+            let mut numbers = text.as_str().get(release)?.split('.').map(str::parse);
             let boot = (numbers.next()?.ok()?, numbers.next()?.ok()?);
             return Some(match CLIENTS_OF_BOOT.iter().find(|(own, _)| *own == boot) {
                 Some((_, (major, minor))) => VersionSet::minor(*major, *minor),

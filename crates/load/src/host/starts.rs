@@ -74,7 +74,7 @@ pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
     }
 }
 
-/// Makes unknown what a script may change in the files of nodes. The scripts that are `read` have a turn of their own.
+/// Marks the settings that a script may change in the files of nodes as unknown. The scripts in `read` are handled separately.
 fn edit(
     nodes: &mut Table<NodeRef, Node>,
     files: &Files,
@@ -88,8 +88,9 @@ fn edit(
     let by_path: HashMap<&str, NodeRef> =
         paths.filter_map(|path| Some((path.as_str(), files.spoken_of(&script.folder, path)?))).collect();
     let node_at = |path: &Text| by_path.get(path.as_str()).copied();
+
     for edit in edits {
-        let added = edit.source.as_ref().filter(|_| edit.appends);
+        let added = if edit.appends { edit.source.as_ref() } else { None };
         for at in added.into_iter().chain(edit.parts()).flat_map(|part| files.meant_by(&script.folder, part))
         {
             let Some(node) = nodes.get_mut(at) else { continue };
@@ -98,6 +99,7 @@ fn edit(
             forget_answers(node);
         }
     }
+
     for at in distinct(by_path.values().copied()) {
         let started_as = configs().find(|config| node_at(config) == Some(at));
         let is_it = |path: &Text| match (node_at(path), started_as) {

@@ -22,6 +22,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     if templates.is_empty() {
         return;
     }
+
     let setups = Setups::around(templates.iter().map(|(candidate, _)| path::parent(&candidate.path)));
     let editing = Search::new(reader, model).files(&EDITORS);
     let edited = setups.reach(editing.into_iter().filter(|file| role_of(file) == Some(Role::Yaml)));
@@ -39,10 +40,14 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         if !owner::is_server(&parsed) {
             continue;
         }
-        let mut with_files = model.nodes.iter().take(finished).filter(|_| !candidate.named);
-        if with_files.any(|node| may_be_made_from(node, &parsed) || shares_voters(node, &parsed)) {
+
+        let mut with_files = model.nodes.iter().take(finished);
+        if !candidate.named
+            && with_files.any(|node| may_be_made_from(node, &parsed) || shares_voters(node, &parsed))
+        {
             continue;
         }
+
         let name = reader.names.below_root(&candidate.path);
         let versions = reader.options_in(*file).versions();
         let mut node = standalone::node(*file, name, path::parent(&candidate.path), &parsed, versions, false);

@@ -96,5 +96,9 @@ fn find(model: &Model, topic: &Topic, namesakes: &Namesakes) -> Option<String> {
     let is_for_scripts = matches!(path::file_name(&topic.folder), "scripts" | "bin");
     let home = if is_for_scripts { path::parent(&topic.folder) } else { &topic.folder };
     let mut near = all.iter().filter(|file| path::folders_above(file).any(|folder| folder == home));
-    near.next().filter(|_| near.next().is_none()).cloned()
+    let only = near.next()?;
+    if near.next().is_some() {
+        return None;
+    }
+    Some(only.clone())
 }

@@ -84,8 +84,12 @@ impl<'u> Unrelated<'u> {
 
     /// A kustomization without its entries for other programs. Any other file stays as it is.
     pub(super) fn kustomization(&self, file: File) -> File {
+        if !is_kustomization(&file.name) {
+            return file;
+        }
         let object = file.id.and_then(|id| self.objects.of(id).first());
-        let Some(Object { root, .. }) = object.filter(|_| is_kustomization(&file.name)) else { return file };
+        let Some(Object { root, .. }) = object else { return file };
+
         // The names in a chart or a remote base are not known.
         let is_remote =
             |entry: &Value| entry.as_str().contains("://") || entry.as_str().starts_with("github.com/");
@@ -160,7 +164,11 @@ pub(super) fn chart(reader: &Reader<'_>, files: Vec<File>) -> Vec<File> {
     }
 
     let narrow = |file: File| {
-        let Some(id) = file.id.filter(|_| is_values(&file)) else { return file };
+        let Some(id) = file.id else { return file };
+        if !is_values(&file) {
+            return file;
+        }
+
         let mut places = Vec::new();
         for (key, section) in Value::documents(&reader.yaml(id)).iter().flat_map(Value::entries) {
             if !words.contains(key.as_str())

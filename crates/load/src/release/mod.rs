@@ -30,8 +30,12 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         if node.image.early && image_facts(node).is_unknown() && is_kraft(node) {
             (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
         }
-        let nearby = || unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));
-        if let Some(evidence) = outright(reader, node, process).or_else(|| process.is_none().then(nearby)?) {
+
+        let mut evidence = outright(reader, node, process);
+        if evidence.is_none() && process.is_none() {
+            evidence = unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));
+        }
+        if let Some(evidence) = evidence {
             node.conclude(evidence);
             if node.is_early() && is_kraft(node) {
                 // The settings are not for this image (KL605), so they are checked against the releases that
@@ -42,7 +46,10 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
             }
             continue;
         }
-        if let Some(image) = reference(node, process).filter(|_| node.versions != VersionSet::all()) {
+
+        if node.versions != VersionSet::all()
+            && let Some(image) = reference(node, process)
+        {
             node.conclude(of_image(Witness::Image, image, Named::of(node.versions)));
         }
         settings::narrow(node);
@@ -55,7 +62,9 @@ fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Opti
         let (words, named) = ("--kafka-version".to_owned(), Named::of(versions));
         return Some(Evidence { witness: Witness::Option, words, span: None, named });
     }
-    if let Some(image) = reference(node, process).filter(|_| node.image.tagged) {
+    if node.image.tagged
+        && let Some(image) = reference(node, process)
+    {
         let witness = if node.built.is_some() { Witness::Dockerfile } else { Witness::Tag };
         let named = Named { versions: node.versions, early: node.image.early };
         return Some(of_image(witness, image, named));

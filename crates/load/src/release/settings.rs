@@ -22,9 +22,10 @@ pub(super) fn narrow(node: &mut Node) {
             found.push(of_key(setting, Named::of(left)));
         }
     };
-    if let Some(roles) = node.settings.get("process.roles").filter(|_| kraft) {
+    if kraft && let Some(roles) = node.settings.get("process.roles") {
         keep(roles, with_kraft());
     }
+
     let newest = VersionSet::all().newest();
     let known: Vec<(&Setting, VersionSet)> = node
         .settings
@@ -38,6 +39,7 @@ pub(super) fn narrow(node: &mut Node) {
             keep(setting, *known);
         }
     }
+
     let is_old = |s: &&Setting| {
         let gone = |change: &catalog::KeyChange| change.kind == ChangeKind::Gone && change.key == s.key();
         catalog::known_in(Scope::Server, s.key()) == 0

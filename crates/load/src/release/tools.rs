@@ -18,8 +18,10 @@ pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         *all = all.or(known.map_or_else(VersionSet::all, |image| image.versions));
     }
     for client in model.clients.iter_mut().filter(|client| client.kind.scope().is_some()) {
-        let known = releases.get(&client.anchor.file).filter(|known| !known.is_empty());
-        if let Some(known) = known.filter(|_| client.versions == VersionSet::all()) {
+        if let Some(known) = releases.get(&client.anchor.file)
+            && !known.is_empty()
+            && client.versions == VersionSet::all()
+        {
             client.versions = *known;
         }
     }

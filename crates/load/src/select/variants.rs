@@ -9,7 +9,9 @@ use model::quorum;
 pub(super) fn decide(servers: &mut Servers) {
     let mut by_id: HashMap<(&str, bool, i32), Vec<usize>> = HashMap::default();
     for (at, server) in servers.all.iter().enumerate() {
-        if let Some(id) = server.node.id().filter(|_| may_be_variant(server)) {
+        if let Some(id) = server.node.id()
+            && may_be_variant(server)
+        {
             by_id.entry((server.folder(), server.is_compose, id)).or_default().push(at);
         }
     }

@@ -70,7 +70,7 @@ impl Choice {
         let counts = is_for_all || all.len() > 1 && !run.is_for_some;
         Choice {
             format: is_for_all.then(|| run.format.clone()),
-            drawn_id: drawn_ids::for_each_node(script, run, all).filter(|_| counts),
+            drawn_id: if counts { drawn_ids::for_each_node(script, run, all) } else { None },
         }
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn near<'m>(model: &'m Model, script: &str) -> Vec<&'m Node> {
     nodes
 }
 
-/// Those of them that the script writes or is named after, or else all.
+/// The nearby nodes that the script writes or is named after, or else all nearby nodes.
 pub(super) fn nodes<'m>(model: &'m Model, sources: &Sources, file: FileId) -> Vec<&'m Node> {
     let name = sources.name(file);
     let mut nodes = near(model, name);
@@ -64,8 +64,10 @@ pub(super) fn nodes<'m>(model: &'m Model, sources: &Sources, file: FileId) -> Ve
         return Vec::new();
     }
 
-    // `setup-3.sh`
-    if let Some(number) = last_number(&below_setup).filter(|_| nodes.len() > 1) {
+    // A number in the script's name selects a node, as in `setup-3.sh`.
+    if nodes.len() > 1
+        && let Some(number) = last_number(&below_setup)
+    {
         nodes.retain(|node| last_number(&node.name) == Some(number));
     }
     nodes

@@ -19,8 +19,7 @@ pub(crate) fn sample(path: &str, versions: VersionSet, place: Span) -> Option<Te
 /// The release of Kafka whose archive these commands unpack, if they name exactly one.
 pub(crate) fn unpacked<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> Option<VersionSet> {
     let has = |word: &str| commands.clone().any(|text| text.contains(word));
-    (has("kafka_") && has(".tgz") && has("tar ")).then_some(())?;
-    only_release(commands)
+    if has("kafka_") && has(".tgz") && has("tar ") { only_release(commands) } else { None }
 }
 
 /// The release of Kafka that these commands name, if there is exactly one.

@@ -31,7 +31,9 @@ impl<'a> Names<'a> {
         if self.root == name {
             return path::file_name(name);
         }
-        let rest = name.strip_prefix(self.root);
-        rest.and_then(|rest| rest.strip_prefix('/')).filter(|_| !self.root.is_empty()).unwrap_or(name)
+        if self.root.is_empty() {
+            return name;
+        }
+        name.strip_prefix(self.root).and_then(|rest| rest.strip_prefix('/')).unwrap_or(name)
     }
 }

@@ -72,7 +72,7 @@ pub(crate) fn parts(program: &Program, entries: &[Entry]) -> Vec<(ClientKind, Ka
     by_kind(found)
 }
 
-/// In librdkafka, the limit of a producer has the name of the broker's.
+/// The size limit of a librdkafka producer. It has the same name as the broker's limit.
 fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
     let get = |key: &str| entries.iter().rfind(|entry| entry.key.as_str() == key);
     // Consumers have this setting, too. With compression, the broker gets less.
@@ -81,8 +81,11 @@ fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
             .iter()
             .any(|part| key.contains(part))
     };
-    let is_plain_producer = !entries.iter().any(|entry| is_other(entry.key.as_str()));
-    let Entry { key: name, value } = get("message.max.bytes").filter(|_| is_plain_producer)?.clone();
+    if entries.iter().any(|entry| is_other(entry.key.as_str())) {
+        return None;
+    }
+
+    let Entry { key: name, value } = get("message.max.bytes")?.clone();
     let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[Scope::Producer], rank: 0 };
     Some((of, Setting::new(name, value, Origin::File)))
 }

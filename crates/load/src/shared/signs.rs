@@ -107,7 +107,11 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     static FINDERS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| PARTS_OF_KEYS.map(Finder::new));
     FINDERS.iter().find_map(|part| part.find(&plain))?;
     let named = Vec::from_iter(KEYS.iter().filter_map(|key| memmem::find(&plain, key.as_bytes())));
-    let earliest = *named.iter().min().filter(|_| named.len() > 1)?;
+    if named.len() < 2 {
+        return None;
+    }
+
+    let earliest = *named.iter().min()?;
     let keys =
         || lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(Line::server_keys);
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;

@@ -32,11 +32,11 @@ impl Value {
 
     fn of(tree: &Tree, node: NodeId, depth: usize) -> Value {
         let (span, below) = (tree.span(node), |node| Value::of(tree, node, depth - 1));
-        let value = match tree.resolve(node).filter(|_| depth > 0).map(|node| tree.kind(node)) {
-            Some(Kind::Sequence(items)) => {
+        let value = match tree.resolve(node).map(|node| tree.kind(node)) {
+            Some(Kind::Sequence(items)) if depth > 0 => {
                 Some(Value::List(items.iter().copied().map(below).collect(), span))
             }
-            Some(Kind::Mapping(_)) => {
+            Some(Kind::Mapping(_)) if depth > 0 => {
                 let entries =
                     tree.entries(node).into_iter().map(|e| Some((tree.text(e.key)?, below(e.value))));
                 entries.collect::<Option<_>>().map(|entries| Value::Map(entries, span))

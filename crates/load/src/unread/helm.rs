@@ -155,9 +155,12 @@ fn values(tree: &Tree, is_named: bool) -> Option<Span> {
         let has_both_roles =
             ["controller", "broker"].iter().all(|role| at(tree, node, &[role, "replicaCount"]).is_some());
         let image = at(tree, node, &["image", "repository"]).and_then(|image| tree.str(image));
-        let common = COMMON_VALUES.iter().filter(|_| image.map_or(is_named || has_both_roles, names_server));
-        let keys = OWN_VALUES.iter().chain(common).find(|keys| at(tree, node, keys).is_some())?;
-        Some(tree.span(tree.get(node, keys.first()?)?.key))
+
+        let mut keys = OWN_VALUES.iter().find(|keys| at(tree, node, keys).is_some());
+        if keys.is_none() && image.map_or(is_named || has_both_roles, names_server) {
+            keys = COMMON_VALUES.iter().find(|keys| at(tree, node, keys).is_some());
+        }
+        Some(tree.span(tree.get(node, keys?.first()?)?.key))
     };
     let root = *tree.documents().first().filter(|root| tree.get(**root, "kind").is_none())?;
     let mut below = tree.entries(root).into_iter();

@@ -95,14 +95,13 @@ impl<'m> Connection<'m> {
 
     /// Does the program leave this address out, because its scheme is not the program's protocol? KL817 reports that.
     fn is_dropped_by(&self, program: &Neighbour) -> bool {
-        let scheme =
-            self.asked.as_str().split_once("://").filter(|_| program.program.scheme == Scheme::MustMatch);
-        scheme.is_some_and(|(scheme, _)| {
-            let own = program.credentials(self.key);
-            own.is_some_and(|own| {
-                own.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
-            })
-        })
+        if program.program.scheme != Scheme::MustMatch {
+            return false;
+        }
+
+        let Some((scheme, _)) = self.asked.as_str().split_once("://") else { return false };
+        let Some(own) = program.credentials(self.key) else { return false };
+        own.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
     }
 
     /// The known program in the container, and its clients that use this address.
@@ -140,13 +139,10 @@ impl<'m> Connection<'m> {
     /// Where the caller ends up if it goes on to what `broker` advertises.
     pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> Onward {
         // A container on the network of the host has its own names.
-        let process = self
-            .client
-            .and_then(|client| model.process(client.process?))
-            .filter(|_| self.place == Place::Host);
-        if process.is_some_and(|s| {
-            s.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
-        }) {
+        if self.place == Place::Host
+            && let Some(process) = self.client.and_then(|client| model.process(client.process?))
+            && process.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
+        {
             return Onward::There;
         }
         onward::follow(model, self.place, broker, advertised)

@@ -26,12 +26,13 @@ pub(super) fn find<'m>(
     if server.entry.as_str() == "localhost" && own.is_some() && from.is_some_and(is_alone) {
         return (Route::Nobody, place);
     }
+
+    let Some((host, port)) = address else { return (Route::Unknown, place) };
     let entry = server.entry.as_str();
-    let Some((host, port)) =
-        address.filter(|_| !placeholder::is_in(entry) && hosted::service(entry).is_none())
-    else {
+    if placeholder::is_in(entry) || hosted::service(entry).is_some() {
         return (Route::Unknown, place);
-    };
+    }
+
     let search = Search { model, cluster, port };
     match model.resolve_from(from, host) {
         Resolved::Node(node) if from.is_some_and(|at| model.missing_namespace(at, node, host).is_some()) => {
@@ -105,6 +106,7 @@ impl<'m> Search<'m> {
         {
             return (Route::Unknown, place);
         }
+
         // Another file may put both on one network.
         let in_one_file =
             |node: &&Node| from.and_then(|at| model.process(at)).is_some_and(|s| s.file == node.anchor.file);
@@ -114,16 +116,22 @@ impl<'m> Search<'m> {
         if let Some(node) = from.and_then(|at| self.next_door(at, host).or_else(|| self.off_host(at, host))) {
             return (Route::OutOfReach(node), place);
         }
+
         // A program with more addresses may well use a cluster on other machines.
         let is_only = client
             .is_some_and(|c| matches!(c.bootstrap.as_slice(), [(_, value)] if !value.as_str().contains(',')));
-        if let Some(node) = from.filter(|_| is_only).and_then(|at| model.behind_own_host(at, host, self.port))
+        if is_only
+            && let Some(at) = from
+            && let Some(node) = model.behind_own_host(at, host, self.port)
         {
             return (self.published(node), place);
         }
+
         let mut claimed = model.claimed_by(self.cluster, host);
         // Of several variants of a broker, a client means the nearest one.
-        if let Some(client) = client.filter(|_| claimed.len() > 1) {
+        if claimed.len() > 1
+            && let Some(client) = client
+        {
             let nearness = |node: &&Node| path::common(&client.folder, &node.folder).len();
             let nearest = claimed.iter().map(nearness).max();
             claimed.retain(|node| Some(nearness(node)) == nearest);
@@ -139,6 +147,7 @@ impl<'m> Search<'m> {
                 .machine(from, host)
                 .map_or((Route::Unknown, place), |route| (route, Place::Elsewhere));
         }
+
         let place = if from.is_none() && is_on_another_machine(client, &claimed, host) {
             Place::Elsewhere
         } else {
@@ -264,17 +273,19 @@ impl<'m> Search<'m> {
 /// Are the files collected by machine, those of the node in a folder with the name `host`, and those of the client in another one?
 /// Or does a client in another folder ask a broker outside of containers by its IP address?
 fn is_on_another_machine(client: Option<&Client>, nodes: &[&Node], host: &str) -> bool {
-    let short = host.split('.').next().filter(|_| !address::is_ip(host)).unwrap_or(host);
+    let Some(client) = client else { return false };
+
+    let short = if address::is_ip(host) { host } else { host.split('.').next().unwrap_or(host) };
     let is_named = |part: &str| part.eq_ignore_ascii_case(host) || part.eq_ignore_ascii_case(short);
     let is_there = |name: &str| path::parent(name).split('/').any(is_named);
-    let is_beside = |client: &Client| client.name.contains('/') && !is_there(&client.name);
-    let is_far = |client: &Client| {
-        address::is_ip(host)
-            && !address::stays_on_machine(host)
-            && nodes.iter().all(|n| n.process.is_none() && n.folder != client.folder)
-    };
-    host.contains('.') && client.is_some_and(is_beside) && nodes.iter().all(|node| is_there(&node.name))
-        || client.is_some_and(is_far)
+    let is_in_other_folder = client.name.contains('/') && !is_there(&client.name);
+    if host.contains('.') && is_in_other_folder && nodes.iter().all(|node| is_there(&node.name)) {
+        return true;
+    }
+
+    address::is_ip(host)
+        && !address::stays_on_machine(host)
+        && nodes.iter().all(|n| n.process.is_none() && n.folder != client.folder)
 }
 
 /// A dead end is unknown if the client's file may be meant for another place.

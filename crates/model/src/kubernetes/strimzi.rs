@@ -183,7 +183,11 @@ impl Pool {
 
     /// How many of its nodes have this role, if that is certain.
     pub fn nodes_with(&self, role: &str) -> Option<u32> {
-        let replicas = self.replicas.as_ref().filter(|_| !self.has_open_size)?.number()?;
+        if self.has_open_size {
+            return None;
+        }
+
+        let replicas = self.replicas.as_ref()?.number()?;
         Some(if self.role(role).is_some() { replicas } else { 0 })
     }
 

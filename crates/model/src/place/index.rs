@@ -178,16 +178,23 @@ impl Places {
                 names.shared.push((key.into(), index));
             }
         }
+
         for ((p, deployment), names) in deployments.entries().zip(&mut self.deployments) {
             names.shared.retain(|(_, index)| users.get(*index as usize).is_some_and(|(count, _)| *count > 1));
-            let is_open = !names.shared.is_empty() || deployment.is_kubernetes();
-            for Called { name, process, on } in names.processes.iter().filter(|_| is_open) {
+            if names.shared.is_empty() && !deployment.is_kubernetes() {
+                continue;
+            }
+
+            for Called { name, process, on } in names.processes.iter() {
                 let at = (p, *process);
                 let instance =
                     process.and_then(|process| deployment.processes.get(process)).map(|own| &own.instance);
                 // The first pod of a workload stands for those that share a name with it.
                 let is_known = |last: &Answerer| {
-                    let other = last.1.filter(|_| last.0 == p).and_then(|at| deployment.processes.get(at));
+                    if last.0 != p {
+                        return false;
+                    }
+                    let other = last.1.and_then(|at| deployment.processes.get(at));
                     *last == at
                         || instance.zip(other).is_some_and(|(own, other)| own.is_sibling_of(&other.instance))
                 };
@@ -245,6 +252,7 @@ fn engine_name(deployment: &Deployment, key: &str) -> String {
 /// The outside addresses that a node claims as its own.
 fn claims(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+
     // Files that an operator collects from a host are usually in a folder, or a file, with its name.
     // The folders above the one that is checked say nothing.
     let depth = node.name.bytes().filter(|b| *b == b'/').count() + 1;
@@ -252,16 +260,17 @@ fn claims(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let parts = folders.chain(node.process.is_none().then(|| path::file_name(&node.name)));
     let parts = parts
         .filter(|part| !matches!(*part, "" | "." | ".." | "config" | "kraft" | "conf" | "etc" | "server"));
+    let of_path = if node.host.is_none() { Some(parts) } else { None };
+
     // A broker that only advertises localhost may still name its machine as a voter.
     let is_unnamed = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
-    let voters = is_unnamed.then(|| node.voters()).flatten().into_iter().flat_map(|(_, all)| all.iter());
+    let voters = if is_unnamed { node.voters() } else { None };
+    let voters = voters.into_iter().flat_map(|(_, all)| all.iter());
     let own = voters.filter(|v| v.id.is_some() && v.id == node.id()).filter_map(|v| v.host());
+
     let of_host =
         node.host.iter().flat_map(|host| [&host.name].into_iter().chain(&host.address)).map(String::as_str);
-    let hosts = listeners
-        .filter_map(|l| l.host())
-        .chain(parts.filter(|_| node.host.is_none()))
-        .chain(of_host)
-        .chain(own);
+    let hosts =
+        listeners.filter_map(|l| l.host()).chain(of_path.into_iter().flatten()).chain(of_host).chain(own);
     hosts.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host)).map(address::lower)
 }

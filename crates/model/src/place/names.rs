@@ -118,9 +118,12 @@ impl Model {
     /// of a project that has one of these names, too.
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         const FEW: usize = 16;
-        let Some((own, (_, voters))) = node.process.filter(|_| !host.contains('.')).zip(node.voters()) else {
+        if host.contains('.') {
             return false;
-        };
+        }
+        let Some(own) = node.process else { return false };
+        let Some((_, voters)) = node.voters() else { return false };
+
         let here = || {
             voters
                 .iter()

@@ -131,8 +131,9 @@ impl Model {
         let mut all = dirs(node).unwrap_or_default();
         let has_own =
             node.settings.get("metadata.log.dir").is_some_and(|s| !s.value.as_str().trim().is_empty());
-        let own = has_own.then(|| all.pop()).flatten();
-        let metadata = own.as_ref().or(all.first()).map(|dir| dir.path).filter(|_| node.is_kraft());
+        let own = if has_own { all.pop() } else { None };
+        let metadata = if node.is_kraft() { own.as_ref().or(all.first()).map(|dir| dir.path) } else { None };
+
         let partitions = all.len();
         all.extend(own.filter(|own| all.iter().all(|dir| dir.path != own.path)));
         let located = all.into_iter().enumerate().map(|(at, dir)| DataDir {

@@ -46,12 +46,16 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         else {
             continue;
         };
+
         let mut code = Code { all: &listed, folder, texts: None };
         let has_own = |line: &str| line.contains("\"http") && line.to_ascii_lowercase().contains("registry");
-        let registries = settings.registries().filter(|_| !code.lines(reader).any(has_own));
-        found
-            .registries
-            .push((at, registries.map(|entry| (entry.key.clone(), entry.value.clone())).collect()));
+        let mut registries: Vec<_> =
+            settings.registries().map(|entry| (entry.key.clone(), entry.value.clone())).collect();
+        if !registries.is_empty() && code.lines(reader).any(has_own) {
+            registries.clear();
+        }
+        found.registries.push((at, registries));
+
         let default = settings.by_default().filter(|(_, address)| looks_at_itself(model, at, address));
         let asks_default = default.is_some();
         let bootstrap = match default {

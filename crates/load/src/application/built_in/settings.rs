@@ -230,7 +230,10 @@ fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)
         None if beside(reader, name, "application-default").is_empty() => return Some(Vec::new()),
         chosen => chosen.unwrap_or("default"),
     };
-    framework::is_one_profile(profile).then_some(())?;
+    if !framework::is_one_profile(profile) {
+        return None;
+    }
+
     let files = beside(reader, name, &format!("application-{profile}"));
     let mut parts: Vec<Vec<Entry>> = files.iter().map(|file| entries(reader, file)).collect();
     for file in files.iter().map(String::as_str).chain([name]).filter(|file| !file.ends_with(".properties")) {
@@ -246,7 +249,8 @@ fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)
         !["yml", "yaml", "properties"].into_iter().any(is_ignored)
             && reader.files.listed(&|name| name.starts_with(&stem)).is_empty()
     };
-    // Of several, it is unclear which wins.
+
+    // If several parts have settings, it is unclear which one wins.
     match parts.len() {
         0 if !files.is_empty() || has_none() => Some(Vec::new()),
         1 => parts.pop(),

@@ -108,18 +108,21 @@ impl<'m, 'p> Formats<'m, 'p> {
         let container = format.host.as_ref().map(|h| h.as_str());
         let volumes = container.and_then(|c| self.volumes.get(c)).map_or(&[][..], Vec::as_slice);
         // The path of the file, relative to the script.
-        if let Some(config) = format.config.as_ref().filter(|_| container.is_none()) {
+        if container.is_none()
+            && let Some(config) = &format.config
+        {
             let written = path::join(folder, config.as_str());
             if let Some(only) = self.within(self.files.get(written.as_str()), around).first() {
                 return vec![Target::Node(*only)];
             }
         }
-        let named = match container.filter(|_| volumes.is_empty()) {
-            Some(host) => {
+
+        let named = match container {
+            Some(host) if volumes.is_empty() => {
                 let host = host.rsplit('@').next().unwrap_or(host).to_lowercase();
                 self.within(self.folders.get(&host), around)
             }
-            None => {
+            _ => {
                 let config = format.config.as_ref().map(|c| outside(c.as_str(), volumes));
                 let tail = config.as_deref().and_then(telling_tail);
                 self.within(tail.and_then(|t| self.tails.get(t)), around)
@@ -128,19 +131,22 @@ impl<'m, 'p> Formats<'m, 'p> {
         if let [only] = named.as_slice() {
             return vec![Target::Node(*only)];
         }
+
         // A script next to the files of one host is for that host; at the top level, only if there are no other
         // nodes.
         let beside = self.near.by_folder.get(folder).map_or(&[][..], |a| &a.nodes);
         let is_alone = |n: &NodeRef| {
-            let first = around.clusters.first().and_then(|c| self.clusters.get(*c));
-            let nodes = first.filter(|_| around.clusters.len() == 1).map_or(0, |c| c.nodes.len());
-            nodes == 1 && self.model.nodes.get(*n).is_some_and(|n| n.process.is_none())
+            let [only] = around.clusters.as_slice() else { return false };
+            self.clusters.get(*only).is_some_and(|cluster| cluster.nodes.len() == 1)
+                && self.model.nodes.get(*n).is_some_and(|n| n.process.is_none())
         };
-        if let ([only], true) = (beside, container.is_none())
+        if container.is_none()
+            && let [only] = beside
             && (!folder.is_empty() || is_alone(only))
         {
             return vec![Target::Node(*only)];
         }
+
         let mut targets: Vec<ClusterRef> =
             named.iter().filter_map(|n| self.cluster_of.get(*n).copied().flatten()).collect();
         targets.dedup();

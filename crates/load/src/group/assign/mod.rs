@@ -50,15 +50,15 @@ pub(crate) fn assign(
         {
             return None;
         }
-        let named = search.named(values, client.process, &client.folder);
-        // With a setting for each cluster, it belongs to the first one.
-        let mut each = client
-            .bootstrap
-            .iter()
-            .filter(|_| client.bootstrap.len() > 1)
-            .map(|(_, value)| std::iter::once(value));
-        let named =
-            named.or_else(|| each.find_map(|value| search.named(value, client.process, &client.folder)));
+
+        let mut named = search.named(values, client.process, &client.folder);
+        // A client with a setting for each cluster belongs to the first one.
+        if named.is_none() && client.bootstrap.len() > 1 {
+            named = client
+                .bootstrap
+                .iter()
+                .find_map(|(_, value)| search.named(std::iter::once(value), client.process, &client.folder));
+        }
         if declared.covers(client.anchor.file) {
             return named.or(declared.cluster(client.anchor.file));
         }
@@ -66,6 +66,7 @@ pub(crate) fn assign(
             .or_else(|| near.only(&client.folder, client.process))
             .or_else(|| near.meant(&client.folder, client.process, client.bootstrap.iter().map(|(_, v)| v)))
     };
+
     // Containers of Compose and pods never meet.
     let is_pod = |at: ProcessRef| model.deployment_of(at).is_some_and(|p| p.is_kubernetes());
     let meets = |cluster: ClusterRef, from: Option<ProcessRef>| {
@@ -81,24 +82,31 @@ pub(crate) fn assign(
                       folder: &str,
                       profile: Option<&str>,
                       servers: &mut dyn Iterator<Item = &Text>| {
-        let cluster = clusters.get(home).filter(|_| from.is_none());
-        meets(home, from) && !cluster.is_some_and(|c| unproven.is_one(c, folder, profile, servers))
+        if from.is_some() {
+            return meets(home, from);
+        }
+        !clusters.get(home).is_some_and(|c| unproven.is_one(c, folder, profile, servers))
     };
     let home = |c: &Client| {
         let mut servers = c.bootstrap.iter().map(|(_, servers)| servers);
         client(c).filter(|home| is_for(*home, c.process, &c.folder, c.profile.as_deref(), &mut servers))
     };
     let mut homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
+
     // MirrorMaker and user interfaces have a setting for each cluster.
     let mut visits = Vec::new();
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
-        let Some(home) = home.filter(|_| client.bootstrap.len() > 1) else { continue };
+        let Some(home) = *home else { continue };
+        if client.bootstrap.len() < 2 {
+            continue;
+        }
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
             let named = search.named(std::iter::once(value), client.process, &client.folder);
             let other = named.filter(|other| *other != home && meets(*other, client.process));
             visits.extend(other.map(|other| (BootstrapRef { client: i, setting }, home, other)));
         }
     }
+
     let mut neighbour = |neighbour: &Neighbour| {
         let values = neighbour.links().map(|link| &link.servers.value);
         let named = search.named(values, neighbour.process, &neighbour.folder);
@@ -132,11 +140,13 @@ pub(crate) fn assign(
         neighbour(n).filter(|home| is_for(*home, n.process, &n.folder, n.profile.as_deref(), &mut servers))
     };
     let neighbours: Vec<Option<ClusterRef>> = model.neighbours.iter().map(home).collect();
+
     let mut command = |servers: Option<&Text>, from: Option<ProcessRef>, folder: &str| {
-        let named = search.named(servers.into_iter(), from, folder);
-        let is_elsewhere = servers.is_some_and(|servers| is_elsewhere(model, servers));
-        named
-            .or_else(|| near.only(folder, from).filter(|_| !is_elsewhere))
+        let mut found = search.named(servers.into_iter(), from, folder);
+        if found.is_none() && !servers.is_some_and(|servers| is_elsewhere(model, servers)) {
+            found = near.only(folder, from);
+        }
+        found
             .or_else(|| near.meant(folder, from, servers.into_iter()))
             .filter(|home| is_for(*home, from, folder, None, &mut servers.into_iter()))
     };
@@ -146,11 +156,19 @@ pub(crate) fn assign(
         nodes.all(|node| node.process.is_some() && !model.is_pod(node))
     };
     let is_for_others = |t: &Topic| t.bootstrap.as_ref().is_some_and(|servers| is_elsewhere(model, servers));
-    let mut topic = |t: &Topic| match t.owner {
-        Some(node) => cluster_of.get(node).copied().flatten(),
-        None => command(t.bootstrap.as_ref(), t.process, &t.folder)
-            .or_else(|| declared.cluster(t.span.file).filter(|_| !is_for_others(t)))
-            .filter(|home| !t.is_remote || !is_in_docker(*home)),
+    let mut topic = |t: &Topic| {
+        if let Some(node) = t.owner {
+            return cluster_of.get(node).copied().flatten();
+        }
+
+        let mut home = command(t.bootstrap.as_ref(), t.process, &t.folder);
+        if home.is_none()
+            && let Some(cluster) = declared.cluster(t.span.file)
+            && !is_for_others(t)
+        {
+            home = Some(cluster);
+        }
+        home.filter(|home| !t.is_remote || !is_in_docker(*home))
     };
     let topics: Vec<Option<ClusterRef>> = model.topics.iter().map(&mut topic).collect();
     let tools: Vec<Option<ClusterRef>> = model
@@ -179,6 +197,7 @@ pub(crate) fn assign(
             clusters.get_mut(at).into_iter().for_each(|cluster| cluster.scram_users.push(user.clone()));
         }
     }
+
     let inferred = Inferred::of_mut(model);
     inferred.topic_files = topic_files;
     for file in assumed {
@@ -198,6 +217,7 @@ pub(crate) fn assign(
     hand_out(neighbours, clusters, |cluster| &mut cluster.neighbours);
     hand_out(topics, clusters, |cluster| &mut cluster.topics);
     hand_out(tools, clusters, |cluster| &mut cluster.tools);
+
     for (target, format) in formats {
         let id = commands::cluster_id(format);
         match target {
@@ -213,9 +233,10 @@ pub(crate) fn assign(
                 }
             }
             Target::Cluster(c) | Target::Some(c) => {
-                let is_told = matches!(target, Target::Cluster(_));
                 if let Some(cluster) = clusters.get_mut(c) {
-                    cluster.ids.extend(id.filter(|_| is_told));
+                    if matches!(target, Target::Cluster(_)) {
+                        cluster.ids.extend(id);
+                    }
                     cluster.formats.push(format.clone());
                 }
             }
@@ -287,9 +308,13 @@ fn means<'t>(
 
 /// Is this the name of a Service that leads to the node's pod?
 pub(crate) fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
-    let name = host.split('.').next().filter(|_| !host.contains('.') || host.contains(".svc"));
-    let mut services = node.process.and_then(|at| model.pod_of(at)).into_iter().flat_map(|pod| &pod.services);
-    services.any(|service| Some(service.name.as_str()) == name)
+    if host.contains('.') && !host.contains(".svc") {
+        return false;
+    }
+    let Some(pod) = node.process.and_then(|at| model.pod_of(at)) else { return false };
+
+    let name = host.split('.').next().unwrap_or(host);
+    pod.services.iter().any(|service| service.name.as_str() == name)
 }
 
 /// For each folder, the only cluster with nodes in it; `None` if there are several.
@@ -332,13 +357,16 @@ impl<'m, 'p> Search<'m, 'p> {
         let asks = model.clients.iter().any(|c| c.process.is_none())
             || model.topics.iter().any(|t| t.process.is_none())
             || model.tools.iter().any(|t| t.process().is_none());
-        for (node, cluster) in model.nodes.iter().zip(cluster_of).filter(|_| asks) {
-            let listeners = node.listeners().map(|(_, l)| l).unwrap_or_default();
-            for (port, cluster) in listeners.iter().filter_map(|l| l.port()).zip(std::iter::repeat(*cluster))
-            {
-                cluster.into_iter().for_each(|c| ports.entry(port).or_default().add(node, c));
+        if asks {
+            for (node, cluster) in model.nodes.iter().zip(cluster_of) {
+                let Some(cluster) = *cluster else { continue };
+                let Some((_, listeners)) = node.listeners() else { continue };
+                for port in listeners.iter().filter_map(|l| l.port()) {
+                    ports.entry(port).or_default().add(node, cluster);
+                }
             }
         }
+
         Search { model, cluster_of, addresses: HashMap::default(), ports, published: HashMap::default() }
     }
 
@@ -370,7 +398,8 @@ impl<'m, 'p> Search<'m, 'p> {
                 _ => None,
             };
             best = match (best, found) {
-                (Some((up, c)), Some((other, d))) if up == other => Some((up, c.filter(|_| c == d))),
+                // Two different clusters are equally near.
+                (Some((up, c)), Some((other, d))) if up == other && c != d => Some((up, None)),
                 (Some(a), Some(b)) => Some(if b.0 < a.0 { b } else { a }),
                 (a, b) => a.or(b),
             };
@@ -463,11 +492,17 @@ impl<'m> Near<'m> {
                     add(near.by_project.entry(at.deployment).or_default(), c);
                 }
                 // The tests of a repository say nothing about the application.
-                for folder in path::upwards(&node.folder).filter(|_| !model.is_in_workflow(node)) {
+                if model.is_in_workflow(node) {
+                    continue;
+                }
+
+                for folder in path::upwards(&node.folder) {
                     let around = near.by_folder.entry(folder).or_default();
                     add(&mut around.clusters, c);
                     around.nodes.push(node.at);
-                    around.brokers.extend(Some(node).filter(|n| n.is_broker()));
+                    if node.is_broker() {
+                        around.brokers.push(node);
+                    }
                 }
             }
         }
@@ -500,16 +535,25 @@ impl<'m> Near<'m> {
         nodes: &[NodeRef],
         servers: impl Iterator<Item = &'t Text>,
     ) -> Option<ClusterRef> {
-        // A folder with more has many setups.
+        // A folder with more nodes than this contains several setups.
         const MAX_NODES_OF_SETUP: usize = 16;
-        (nodes.len() <= MAX_NODES_OF_SETUP).then_some(())?;
+        if nodes.len() > MAX_NODES_OF_SETUP {
+            return None;
+        }
+
         let (host, port) = servers.flat_map(grouping::servers).next()?;
-        let port = port.filter(|_| host.is_some_and(|host| address::is_loopback(&host)))?;
+        let (host, port) = (host?, port?);
+        if !address::is_loopback(&host) {
+            return None;
+        }
+
         let may_answer =
             |node: &&Node| !self.model.is_pod(node) && !matches!(self.model.through(node, port), Through::No);
         let mut found = nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer);
-        let only =
-            found.next().filter(|node| self.model.is_machine_port(node, port) && found.next().is_none())?;
+        let only = found.next()?;
+        if !self.model.is_machine_port(only, port) || found.next().is_some() {
+            return None;
+        }
         self.cluster_of.get(only.at).copied().flatten()
     }
 

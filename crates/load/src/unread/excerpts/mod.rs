@@ -63,10 +63,13 @@ fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<Nod
         }
     }
 
-    for file in sources.ids().filter(|_| !of_charts.is_empty()) {
-        let is_of_chart = path::folders_above(sources.name(file)).any(|folder| of_charts.contains(folder));
-        if is_of_chart && signs::server_settings(sources.file(file).bytes()).is_some() {
-            files.insert(file, first_nodes.get(&file).copied());
+    if !of_charts.is_empty() {
+        for file in sources.ids() {
+            let is_of_chart =
+                path::folders_above(sources.name(file)).any(|folder| of_charts.contains(folder));
+            if is_of_chart && signs::server_settings(sources.file(file).bytes()).is_some() {
+                files.insert(file, first_nodes.get(&file).copied());
+            }
         }
     }
 

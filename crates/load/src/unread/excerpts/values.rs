@@ -38,7 +38,7 @@ pub(super) struct Mention {
     pub(super) is_edit: bool,
 }
 
-/// The last one in `line`, because `sed` has the old value first.
+/// The last mention of a setting in `line`, because `sed` has the old value first.
 pub(super) fn mention(line: Line<'_>, next: Option<&Line<'_>>) -> Option<Mention> {
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '\\');
     let (name, key) = line.text.rsplit(|c| !is_in_name(c)).find_map(|name| Some((name, key_of(name)?)))?;
@@ -56,7 +56,8 @@ pub(super) fn mention(line: Line<'_>, next: Option<&Line<'_>>) -> Option<Mention
         (_, None) => return None,
     };
     let is_set = SETTERS.contains(&command) && !before.contains(['&', '[']);
-    Some(Mention { key, name: end - name.len()..end, value: value.filter(|_| is_set), is_edit })
+    let value = if is_set { value } else { None };
+    Some(Mention { key, name: end - name.len()..end, value, is_edit })
 }
 
 fn key_of(name: &str) -> Option<&'static str> {
