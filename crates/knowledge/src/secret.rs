@@ -134,8 +134,10 @@ const ESCAPE: usize = 6;
 /// The character of the escape at the start of `text`.
 fn escaped(text: &str) -> Option<char> {
     let digits = text.get(..ESCAPE)?.strip_prefix("\\u")?;
-    let is_hex = digits.bytes().all(|b| b.is_ascii_hexdigit());
-    char::from_u32(u32::from_str_radix(digits, 16).ok().filter(|_| is_hex)?)
+    if !digits.bytes().all(|b| b.is_ascii_hexdigit()) {
+        return None;
+    }
+    char::from_u32(u32::from_str_radix(digits, 16).ok()?)
 }
 
 /// Each secret word contains one of these, unless an escape or a quote hides it.

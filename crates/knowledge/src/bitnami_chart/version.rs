@@ -57,13 +57,18 @@ fn bounds(constraint: &str) -> Option<(Version, Version)> {
         if number.is_empty() {
             continue;
         }
+
         let parts =
             number.trim_start_matches('v').split('.').take_while(|part| !["x", "X", "*"].contains(part));
         let parts: Vec<u16> = parts.map(|part| part.parse().ok()).collect::<Option<_>>()?;
         let filled = |kept: usize, rest: u16| {
-            let part = |at: usize| parts.get(at).copied().filter(|_| at < kept).unwrap_or(rest);
+            let part = |at: usize| match parts.get(at) {
+                Some(part) if at < kept => *part,
+                _ => rest,
+            };
             Version(part(0), part(1), part(2))
         };
+
         let (from, to) = match std::mem::take(&mut sign) {
             "" | "=" => (filled(3, 0), filled(3, NEWEST)),
             "~" => (filled(3, 0), filled(2, NEWEST)),

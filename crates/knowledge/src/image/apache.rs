@@ -278,10 +278,13 @@ pub(super) fn key_stores(s: &mut Start<'_>) {
         ("KAFKA_SSL_TRUSTSTORE_LOCATION", "KAFKA_SSL_TRUSTSTORE_FILENAME", false),
         ("KAFKA_SSL_TRUSTSTORE_PASSWORD", "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", true),
     ];
-    let asks = s
+
+    let asks_for_certificates = s
         .filled("KAFKA_SSL_CLIENT_AUTH")
         .is_some_and(|a| a.as_str().contains("required") || a.as_str().contains("requested"));
-    for (name, from, is_content) in KEYS.iter().chain(TRUST.iter().filter(|_| asks)) {
+    let trust: &[Row] = if asks_for_certificates { &TRUST } else { &[] };
+
+    for (name, from, is_content) in KEYS.iter().chain(trust) {
         let Some(from) = s.filled(from) else { continue };
         let value = if *is_content {
             Text::hole(from.span())

@@ -117,16 +117,17 @@ fn cluster_id(s: &mut Start<'_>) {
     let names: &[&str] =
         if is_late { &["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"] } else { &["KAFKA_KRAFT_CLUSTER_ID"] };
     let may_have_one = s.cluster_id_from(names);
+
     // The scripts read a variable's value from the file in the variable with the suffix _FILE.
     let is_file = |name: &Text| name.as_str().strip_suffix("_FILE").is_some_and(|name| names.contains(&name));
     let file = s.received().map(|v| &v.name).find(|name| is_file(name));
-    match file.filter(|_| s.out.cluster_id.is_none()) {
-        Some(name) => {
-            let (value, source) = (IdValue::Unknown, IdSource::Variable);
-            s.out.cluster_id = Some(ClusterId { value, source, span: name.span() });
-        }
-        None if !may_have_one => s.out.missing_id = MissingId::Random,
-        None => {}
+    if let Some(name) = file
+        && s.out.cluster_id.is_none()
+    {
+        let (value, source) = (IdValue::Unknown, IdSource::Variable);
+        s.out.cluster_id = Some(ClusterId { value, source, span: name.span() });
+    } else if !may_have_one {
+        s.out.missing_id = MissingId::Random;
     }
 }
 
@@ -139,12 +140,17 @@ fn configure(s: &mut Start<'_>) {
     s.defaults(&[("KAFKA_CFG_SASL_ENABLED_MECHANISMS", MECHANISMS)]);
     run_commands(s);
     bootstrap(s);
+
     // A plain alias is copied to its KAFKA_CFG_ counterpart, and overrides it.
-    s.write(Writer::Sed, |name, versions| {
-        property(name, versions).filter(|_| name.starts_with("KAFKA_CFG_"))
-    });
+    s.write(
+        Writer::Sed,
+        |name, versions| {
+            if name.starts_with("KAFKA_CFG_") { property(name, versions) } else { None }
+        },
+    );
     s.write(Writer::Sed, property);
     s.note_more_variables();
+
     let lacks = |key: &str| s.out.settings.get(key).is_none();
     // Older revisions (until August 2023) have default listeners, roles, ids and voters. A tag does not show the revision, but that of 3.5.1
     // was moved to later ones.

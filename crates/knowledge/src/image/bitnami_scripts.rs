@@ -25,7 +25,11 @@ const REVISIONS: [(&str, u32, Option<u32>); 5] = [
 impl Scripts {
     /// `None` for earlier and later images, and if the tag does not say.
     pub fn of(image: &Reference<'_>) -> Option<Scripts> {
-        let tag = image.tag.filter(|_| !image.digest)?;
+        if image.digest {
+            return None;
+        }
+
+        let tag = image.tag?;
         let (name, rest) = tag.split_once('-').unwrap_or((tag, ""));
         let name = match name {
             "3.2" => "3.2.3",
@@ -33,6 +37,7 @@ impl Scripts {
             "3.4" => "3.4.1",
             name => name,
         };
+
         let (_, by_default, without_defaults) =
             REVISIONS.into_iter().find(|(release, ..)| *release == name)?;
         let revision = match rest.rsplit_once("-r") {

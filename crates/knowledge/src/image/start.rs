@@ -232,9 +232,12 @@ impl<'c> Start<'c> {
     pub(super) fn write(&mut self, writer: Writer, property: fn(&str, VersionSet) -> Option<String>) {
         self.out.settings.reserve(self.environment.0.len());
         for Set { variable, origin } in std::mem::take(&mut self.environment.0) {
-            match property(variable.name.as_str(), self.versions).filter(|_| variable.value.is_some()) {
-                Some(key) => self.write_one(writer, key, variable.into_owned(), origin),
-                None => self.environment.0.push(Set { variable, origin }),
+            if variable.value.is_some()
+                && let Some(key) = property(variable.name.as_str(), self.versions)
+            {
+                self.write_one(writer, key, variable.into_owned(), origin);
+            } else {
+                self.environment.0.push(Set { variable, origin });
             }
         }
     }
@@ -307,8 +310,11 @@ impl<'c> Start<'c> {
 
     fn put(&mut self, writer: Writer, mut setting: Setting) {
         // The order of a hash map decides which of two variables is written last.
-        let old = self.out.settings.get(setting.key()).filter(|_| writer != Writer::Sed);
-        if old.is_some_and(|o| o.origin != Origin::File && o.value.as_str() != setting.value.as_str()) {
+        if writer != Writer::Sed
+            && let Some(old) = self.out.settings.get(setting.key())
+            && old.origin != Origin::File
+            && old.value.as_str() != setting.value.as_str()
+        {
             setting.value = Text::hole(setting.value.span());
         }
         self.out.settings.set(setting);

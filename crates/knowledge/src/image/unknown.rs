@@ -24,9 +24,15 @@ fn start(s: &mut Start<'_>) {
 
 /// A private Kafka image nearly always uses Kafka's version numbers; Confluent's start at 5.
 fn release(image: &Reference<'_>) -> Option<Named> {
+    if !image.name.contains("kafka") {
+        return None;
+    }
+
     let number = image.version();
-    let confluent = || Named::parse_confluent(number).filter(|_| number.starts_with(['5', '6', '7', '8']));
-    image.name.contains("kafka").then(|| Named::guess(number).or_else(confluent))?
+    match Named::guess(number) {
+        None if number.starts_with(['5', '6', '7', '8']) => Named::parse_confluent(number),
+        guessed => guessed,
+    }
 }
 
 /// The family of an unknown image, judging by where files are mounted, and by the names of its variables.

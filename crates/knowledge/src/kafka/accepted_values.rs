@@ -35,6 +35,7 @@ pub fn judge(scope: Scope, key: &str, value: &str, versions: VersionSet) -> Judg
         if releases.is_empty() {
             continue;
         }
+
         judgement.known = judgement.known.or(releases);
         let (refusing, reason) = match accepts(def, value) {
             Verdict::Yes => continue,
@@ -42,20 +43,20 @@ pub fn judge(scope: Scope, key: &str, value: &str, versions: VersionSet) -> Judg
                 judgement.malformed = judgement.malformed.or(releases);
                 (releases, reason)
             }
-            Verdict::Unknown => match catalog::class(value.trim()).filter(|_| def.ty == Type::Class) {
-                Some(class) => (
-                    releases.without(VersionSet::from_bits(class.releases)),
-                    "is a class that this release does not have".to_owned(),
-                ),
-                None if def.ty == Type::Class && !class::is_name(value.trim()) => {
+            Verdict::Unknown => {
+                let is_class = def.ty == Type::Class;
+                if is_class && let Some(class) = catalog::class(value.trim()) {
+                    let lacking = releases.without(VersionSet::from_bits(class.releases));
+                    (lacking, "is a class that this release does not have".to_owned())
+                } else if is_class && !class::is_name(value.trim()) {
                     (releases, "is not a class name".to_owned())
-                }
-                None => {
+                } else {
                     judgement.open = judgement.open.or(releases);
                     continue;
                 }
-            },
+            }
         };
+
         if !refusing.is_empty() {
             judgement.refusing = judgement.refusing.or(refusing);
             judgement.why = Some((def, reason));
@@ -324,7 +325,11 @@ pub fn version_rank(def: &Def, value: &str) -> Option<usize> {
     let parts: Vec<&str> = value.trim_end_matches('.').split('.').collect();
     let shortens = parts.len() > significant || !def.validator.get().contains("3.3-IV0");
     let shortened = parts.get(..significant.min(parts.len())).map(|parts| parts.join("."));
-    let version = shortened.as_deref().filter(|_| shortens).unwrap_or(value);
+    let version = match shortened.as_deref() {
+        Some(shortened) if shortens => shortened,
+        _ => value,
+    };
+
     let newest =
         63_u32.checked_sub(def.releases.leading_zeros()).and_then(|index| RELEASES.get(index as usize));
     let released = || minor(version) <= newest.and_then(|release| minor(release));

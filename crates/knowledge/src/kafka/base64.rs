@@ -14,7 +14,10 @@ pub(crate) static URL_SAFE: GeneralPurpose = GeneralPurpose::new(&alphabet::URL_
 /// The bytes of `text`; `None` if Java rejects it.
 pub(crate) fn decode(variant: &GeneralPurpose, text: &str) -> Option<Vec<u8>> {
     let has_short_padding = text.ends_with('=') && !text.len().is_multiple_of(4);
-    variant.decode(text).ok().filter(|_| !has_short_padding)
+    if has_short_padding {
+        return None;
+    }
+    variant.decode(text).ok()
 }
 
 #[cfg(test)]

@@ -70,7 +70,11 @@ pub fn service(address: &str) -> Option<&'static Service> {
     // Amazon's other machines may run a Kafka of their own.
     let is_own =
         host.ends_with(".amazonaws.com") && !host.contains(".kafka.") && !host.contains(".kafka-serverless.");
-    SERVICES.iter().find(|s| s.ports.contains(&port) && host.ends_with(s.domain)).filter(|_| !is_own)
+    if is_own {
+        return None;
+    }
+
+    SERVICES.iter().find(|s| s.ports.contains(&port) && host.ends_with(s.domain))
 }
 
 /// Are all addresses in this list those of such a service?

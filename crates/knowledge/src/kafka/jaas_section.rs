@@ -49,11 +49,18 @@ pub fn without_name(text: &str) -> Option<Range<usize>> {
     (!text.contains('{') && text.trim_end().ends_with("};")).then_some(start..start + module.len())
 }
 
-/// The first `#` outside the sections of a JAAS file. Java only has the comments of its own language there.
+/// The first `#` outside the sections of a JAAS file, where only Java-style comments are allowed.
 pub fn hash_comment(text: &str) -> Option<Range<usize>> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // Other files may have a login in a value.
-    text.match_indices('{').find_map(|(brace, _)| header(text, brace)).filter(|_| !first.contains('='))?;
+    if first.contains('=') {
+        return None;
+    }
+    let has_section = text.match_indices('{').any(|(brace, _)| header(text, brace).is_some());
+    if !has_section {
+        return None;
+    }
+
     let (mut tokens, mut is_inside) = (Tokens::new(text), false);
     loop {
         match tokens.next() {

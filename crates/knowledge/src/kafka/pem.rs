@@ -42,12 +42,14 @@ pub fn names(text: &str, place: Span) -> Option<Names> {
     let entries = entries(text, "CERTIFICATE")?;
     let (_, certificate, _) = element(entries.first()?)?;
     let parts: Vec<(u8, &[u8])> = elements(element(certificate)?.1).filter(|(tag, _)| *tag != 0xa0).collect();
+
     let extensions = parts.iter().find(|(tag, _)| *tag == 0xa3).and_then(|(_, all)| element(all));
     let alternative =
         extensions.into_iter().flat_map(|(_, all, _)| elements(all)).find_map(|(_, extension)| {
-            let is_it = elements(extension).next() == Some((0x06, &[0x55, 0x1d, 0x11]));
-            elements(extension).last().filter(|_| is_it)
+            let is_subject_alt_name = elements(extension).next() == Some((0x06, &[0x55, 0x1d, 0x11]));
+            if is_subject_alt_name { elements(extension).last() } else { None }
         });
+
     let mut names = Names::default();
     let decoded = |name: &[u8]| Some(Text::decoded(String::from_utf8(name.to_vec()).ok()?, place));
     if let Some((_, all)) = alternative {
@@ -61,6 +63,7 @@ pub fn names(text: &str, place: Span) -> Option<Names> {
             }
         }
     }
+
     let (_, subject) = parts.get(4)?;
     let attributes = elements(subject).filter_map(|(_, set)| element(set)).map(|(_, attribute, _)| attribute);
     let common = attributes.filter(|a| elements(a).next() == Some((0x06, &[0x55, 0x04, 0x03])));

@@ -68,7 +68,8 @@ impl VersionSet {
     /// supported release matches.
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
-        let mut numbers = text.split('.').map(|part| part.parse().ok().filter(|_| !part.starts_with('+')));
+        let number = |part: &str| if part.starts_with('+') { None } else { part.parse().ok() };
+        let mut numbers = text.split('.').map(number);
         match [(); 4].map(|()| numbers.next()) {
             [Some(Some(major)), None, ..] => Self::matching(|v| v.0 == major),
             [Some(Some(major)), Some(Some(minor)), None, _] => Self::minor(major, minor),

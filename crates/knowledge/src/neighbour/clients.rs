@@ -113,12 +113,15 @@ fn kafkas_key<'k>(name: &'k str, value: &str) -> Option<&'k str> {
         "value.serializer",
     ];
     const SIZES: [&str; 2] = ["batch.size", "buffer.memory"];
-    let is_number = value.trim().bytes().all(|b| b.is_ascii_digit());
+
     fn letters(key: &str) -> impl Iterator<Item = u8> {
         key.bytes().filter(|b| !matches!(b, b'.' | b'-' | b'_')).map(|b| b.to_ascii_lowercase())
     }
-    let mut keys = KEYS.iter().chain(SIZES.iter().filter(|_| is_number)).copied();
-    keys.find(|key| letters(key).eq(letters(name))).filter(|key| !is_converted(key, value.trim()))
+
+    let is_number = value.trim().bytes().all(|b| b.is_ascii_digit());
+    let sizes: &[&str] = if is_number { &SIZES } else { &[] };
+    let key = KEYS.iter().chain(sizes).copied().find(|key| letters(key).eq(letters(name)))?;
+    if is_converted(key, value.trim()) { None } else { Some(key) }
 }
 
 /// Does Spring change the value before Kafka gets it? It leaves out an empty one unless the property is a text, and has more words for

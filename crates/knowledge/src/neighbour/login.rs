@@ -247,6 +247,7 @@ impl Own {
         {
             return Credentials::UNKNOWN;
         }
+
         let get = |key: &str| filled(settings, &format!("{base}{key}"));
         let by_switch = |key: &str, without: Option<&'s Setting>| match key {
             "" => Ok(without),
@@ -261,8 +262,10 @@ impl Own {
         let login = by_switch(self.switch, self.logs_in(base, settings));
         let tls = by_switch(self.tls_switch, self.set_for_tls(base, settings).first().copied());
         let (Ok(login), Ok(tls)) = (login, tls) else { return Credentials::UNKNOWN };
+
         let Some(setting) = tls.or(login) else { return Credentials::NONE };
-        let setting = self.without_tls(base, settings).filter(|_| tls.is_none()).unwrap_or(setting);
+        let setting =
+            if tls.is_some() { setting } else { self.without_tls(base, settings).unwrap_or(setting) };
         let value = match (login, tls) {
             (Some(_), Some(_)) => "SASL_SSL",
             (Some(_), None) => "SASL_PLAINTEXT",
@@ -272,6 +275,7 @@ impl Own {
         if login.is_none() {
             return Credentials { protocol, ..Credentials::NONE };
         }
+
         // Vector passes `librdkafka_options."sasl.mechanism"` on to its library.
         let is_passed_on = |s: &Setting| {
             s.key()

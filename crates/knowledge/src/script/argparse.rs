@@ -101,6 +101,7 @@ impl Grammar {
             if only_words || !is_flag(text) {
                 return wrong(Misuse::Stray);
             }
+
             let (flag, mut value) = match word.text.slice().split_once(b'=') {
                 Some((flag, value)) => (flag.as_str(), Some(value)),
                 None => (text, None),
@@ -130,9 +131,11 @@ impl Grammar {
                     }
                 }
             }
+
             let last = letters.len().saturating_sub(1);
             for (n, option) in letters.into_iter().enumerate() {
-                let value = value.filter(|_| n == last);
+                // In a group of short options, only the last one gets the value.
+                let value = if n == last { value } else { None };
                 if option.excludes && **exclusive.get_or_insert(option) != *option {
                     return wrong(Misuse::Excluded);
                 }
@@ -142,6 +145,7 @@ impl Grammar {
                 if option.long == "help" {
                     return Ok(Arguments::Help);
                 }
+
                 let mut found = Given {
                     option: option.long,
                     word: word.text.clone(),

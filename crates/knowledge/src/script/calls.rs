@@ -63,11 +63,15 @@ impl Script {
         // A command comes before those that it starts.
         let mut outer: Option<&Command> = None;
         self.commands.iter().filter_map(move |command| {
-            outer = outer
-                .filter(|outer| outer.span.contains(command.span))
-                .or(command.delegates.then_some(command));
+            if outer.is_none_or(|outer| !outer.span.contains(command.span)) {
+                outer = if command.delegates { Some(command) } else { None };
+            }
+            if command.delegates {
+                return None;
+            }
+
             let [container] = command.hosts.as_slice() else { return None };
-            outer.filter(|_| !command.delegates).map(|outer| (command, container, outer))
+            Some((command, container, outer?))
         })
     }
 
@@ -186,12 +190,14 @@ fn call(command: &Command) -> Option<Call> {
     const SETTINGS: [&str; 6] = ["--command-", "--producer", "--consumer", "-X", "-c", "-s"];
     // Any other unknown word may be an option with settings.
     const WITH_VALUE: [&str; 3] = ["--topic", "--partitions", "--replication-factor"];
+
     let ((names, file_option), tool, words) = behind_any(command, options)?;
     let (option, servers) = names.iter().find_map(|name| Some((*name, command.value(name)?)))?;
     let is_plain = words.iter().enumerate().all(|(i, word)| match word.text.known() {
         Some(word) => !SETTINGS.iter().chain([&file_option]).any(|start| word.starts_with(start)),
         None => words.get(i.wrapping_sub(1)).is_some_and(|before| WITH_VALUE.contains(&before.text.as_str())),
     });
+
     // kcat's settings are those of librdkafka.
     let has_more = file_option == "-F"
         || words.iter().any(|word| {
@@ -207,6 +213,11 @@ fn call(command: &Command) -> Option<Call> {
         .map(|word| word.text.as_str())
         .filter(|word| !word.ends_with(servers.as_str()))
         .collect();
+
+    let properties = if command.is_conditional { None } else { properties(words, file_option) };
+    let is_console_tool = tool.text.as_str().contains("-console-");
+    let topic = if is_console_tool { command.value("--topic") } else { None };
+
     Some(Call {
         tool: path::file_name(tool.text.as_str()).to_owned(),
         option,
@@ -215,12 +226,9 @@ fn call(command: &Command) -> Option<Call> {
         file_option,
         is_plain,
         file,
-        properties: properties(words, file_option).filter(|_| !command.is_conditional).unwrap_or_default(),
+        properties: properties.unwrap_or_default(),
         is_written: false,
-        topic: command
-            .value("--topic")
-            .filter(|_| tool.text.as_str().contains("-console-"))
-            .map(Slice::to_text),
+        topic: topic.map(Slice::to_text),
         registry: registry(&tool.text, words),
         goes_on: words.iter().all(|word| word.text.as_str() != "-L"),
         is_conditional: command.is_conditional,
@@ -228,7 +236,7 @@ fn call(command: &Command) -> Option<Call> {
     })
 }
 
-/// `None` if there may be others.
+/// The properties that are set on the command line; `None` if the tool may get others too.
 fn properties(words: &[Word], file_option: &str) -> Option<Vec<(Text, Text)>> {
     const OPTIONS: [&str; 4] = ["-X", "--producer-property", "--consumer-property", "--command-property"];
     let may_have_more = |word: &Word| {
@@ -237,14 +245,18 @@ fn properties(words: &[Word], file_option: &str) -> Option<Vec<(Text, Text)>> {
             // `-Xkey=value`
             || OPTIONS.iter().any(|option| word.text.as_str().strip_prefix(option).is_some_and(|rest| !rest.is_empty()))
     };
-    (!words.iter().any(may_have_more)).then_some(())?;
-    let values =
-        words.iter().zip(words.iter().skip(1)).filter(|(option, _)| OPTIONS.contains(&option.text.as_str()));
-    values
-        .map(|(_, value)| {
-            value.text.slice().split_once(b'=').map(|(key, value)| (key.to_text(), value.to_text()))
-        })
-        .collect()
+    if words.iter().any(may_have_more) {
+        return None;
+    }
+
+    let mut found = Vec::new();
+    for (option, property) in words.iter().zip(words.iter().skip(1)) {
+        if OPTIONS.contains(&option.text.as_str()) {
+            let (key, value) = property.text.slice().split_once(b'=')?;
+            found.push((key.to_text(), value.to_text()));
+        }
+    }
+    Some(found)
 }
 
 /// The scripts of Confluent's console tools add a default, unless an argument has `schema.registry.url`.

@@ -1,6 +1,6 @@
 //! The settings of brokers that `kafka-configs` stores in the cluster. They win over those in files.
 
-use super::kafka_tools::behind_any;
+use super::kafka_tools::behind;
 use super::{Command, Script};
 use reading::text::{Slice, Text};
 
@@ -21,7 +21,7 @@ pub fn dynamic_settings(script: &Script) -> Vec<DynamicSetting> {
 }
 
 fn altered(command: &Command) -> Option<Vec<DynamicSetting>> {
-    behind_any(command, |tool| (tool == "kafka-configs").then_some(()))?;
+    behind(command, "kafka-configs")?;
     let broker = match command.value("--entity-type").map(Slice::as_str) {
         Some("brokers") => command.value("--entity-name"),
         None if command.has_word("--broker-defaults") => None,

@@ -192,11 +192,13 @@ fn edit(commands: &[Command], effect: Effect<'_>) -> Option<Edit> {
         is_conditional: command.is_conditional,
         ..Edit::new(file, words.clone().collect())
     };
+
     Some(match effect {
         Effect::Print { file, appends } => {
             let (source, filters) = source(commands).unzip();
             let reach = match filters {
-                Some(filters) => filters.filter(|_| !appends).map_or(Reach::All, Reach::Filters),
+                Some(Some(filters)) if !appends => Reach::Filters(filters),
+                Some(_) => Reach::All,
                 None => Disk::new(&[])
                     .output(commands, &mut |_| None)
                     .map_or(Reach::All, |file| Reach::Lines(file.text)),

@@ -50,13 +50,21 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
     let only_has =
         |letters: &str| options.iter().all(|option| option.chars().skip(1).all(|c| letters.contains(c)));
     let spoil = |file: &&Text| Effect::Spoil((*file).clone());
+
     match (name, names.as_slice()) {
         ("sed", _) => {
             let sed = Sed::new(&words);
-            let changed = sed.files.iter().filter(|_| sed.in_place).map(|file| Effect::Sed(file));
-            // `w FILE`
-            let writing = sed.scripts.iter().filter(|script| script.as_str().contains("w "));
-            changed.chain(writing.flat_map(|script| named_in(script))).collect()
+            let mut effects = Vec::new();
+            if sed.in_place {
+                effects.extend(sed.files.iter().copied().map(Effect::Sed));
+            }
+            for script in &sed.scripts {
+                // The command `w FILE` writes to a file.
+                if script.as_str().contains("w ") {
+                    effects.extend(named_in(script));
+                }
+            }
+            effects
         }
         ("tee", _) if only_has("a") || options == ["--append"] => {
             let print = |file: &&Text| Effect::Print { file: (*file).clone(), appends: !options.is_empty() };

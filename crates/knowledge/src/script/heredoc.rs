@@ -64,8 +64,15 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
 pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     let mut documents = here_documents_in(script);
     documents.retain(|document| document.command.split([' ', '>', '<', '"', '\'']).any(|part| part == path));
-    let only = documents.pop().filter(|_| documents.is_empty())?;
-    (!only.is_appended && only.command.trim_start().starts_with("cat ")).then_some(only.text)
+    if documents.len() != 1 {
+        return None;
+    }
+
+    let only = documents.pop()?;
+    if only.is_appended || !only.command.trim_start().starts_with("cat ") {
+        return None;
+    }
+    Some(only.text)
 }
 
 /// The beginning of a here-document.

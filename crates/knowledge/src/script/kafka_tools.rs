@@ -188,8 +188,11 @@ fn arguments(words: &[Word], known: &[Known]) -> Vec<Argument> {
                 None => (long, None),
             };
             let mut candidates = known.iter().filter(|k| k.0.starts_with(name));
-            let exact = known.iter().find(|k| k.0 == name);
-            (exact.or_else(|| candidates.next().filter(|_| candidates.next().is_none())), value)
+            let option = match (candidates.next(), candidates.next()) {
+                (Some(only), None) => Some(only),
+                _ => known.iter().find(|k| k.0 == name),
+            };
+            (option, value)
         } else if let Some(short) = text.strip_prefix('-').filter(|s| !s.is_empty()) {
             let letter = short.chars().next();
             let option = known.iter().find(|k| k.1.is_some() && k.1 == letter);
@@ -199,6 +202,7 @@ fn arguments(words: &[Word], known: &[Known]) -> Vec<Argument> {
         } else {
             (None, Some(word.text.clone()))
         };
+
         let (mut random, mut span) = (word.random_uuid, word.span);
         if let Some((_, _, true)) = option
             && value.is_none()
@@ -214,10 +218,14 @@ fn arguments(words: &[Word], known: &[Known]) -> Vec<Argument> {
 }
 
 /// The first word whose program is `tool`, and the words after it.
-fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c Word, &'c [Word])> {
-    // Hardly any word is long enough.
-    command.words.iter().find(|word| word.text.as_str().len() >= tool.len())?;
-    behind_any(command, |name| (name == tool).then_some(())).map(|((), word, rest)| (word, rest))
+pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c Word, &'c [Word])> {
+    // This is a shortcut: most commands have no word that is long enough.
+    if command.words.iter().all(|word| word.text.as_str().len() < tool.len()) {
+        return None;
+    }
+
+    let ((), word, rest) = behind_any(command, |name| if name == tool { Some(()) } else { None })?;
+    Some((word, rest))
 }
 
 /// The same for any tool of which `facts` knows something. Excludes commands that only print, search or copy.

@@ -66,18 +66,24 @@ fn drops_names(command: &Command) -> bool {
 
 fn certificate(command: &Command, signed_at: Option<Span>) -> Option<Certificate> {
     let store = values(command, "-keystore").next()?;
-    let alternative = values(command, "-ext").filter(|_| signed_at.is_none()).filter_map(|value| {
-        let (kind, names) = value.slice().split_once(b'=')?;
-        let kind = kind.as_str().to_ascii_lowercase();
-        (kind.starts_with("san") || kind.starts_with("subjectalternativename")).then_some(names)
-    });
-    let entries: Vec<Slice<'_>> = alternative.flat_map(|names| names.split(b',')).collect();
+    let mut entries: Vec<Slice<'_>> = Vec::new();
+    if signed_at.is_none() {
+        for extension in values(command, "-ext") {
+            let Some((kind, names)) = extension.slice().split_once(b'=') else { continue };
+            let kind = kind.as_str().to_ascii_lowercase();
+            if kind.starts_with("san") || kind.starts_with("subjectalternativename") {
+                entries.extend(names.split(b','));
+            }
+        }
+    }
+
     let subject = values(command, "-dname").flat_map(|name| name.slice().split(b','));
     let names = Names {
         common: of_kind(subject, b'=', "cn"),
         hosts: of_kind(entries.iter().copied(), b':', "dns"),
         addresses: of_kind(entries.iter().copied(), b':', "ip"),
     };
+
     // Without -dname, keytool asks for the common name.
     let has_hosts = !names.hosts.is_empty() || !names.common.is_empty();
     let is_known = store.known().is_some()

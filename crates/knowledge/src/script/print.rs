@@ -11,15 +11,20 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
             .strip_prefix('-')
             .is_some_and(|rest| !rest.is_empty() && rest.chars().all(|c| "neE".contains(c)))
     {
-        (!option.as_str().contains('E')).then_some(())?;
+        if option.as_str().contains('E') {
+            return None;
+        }
         has_escapes |= option.as_str().contains('e');
         ends_line &= !option.as_str().contains('n');
         words = rest;
     }
+
     let mut out = Text::at(place);
     for (i, word) in words.iter().enumerate() {
         // Without -e, it depends on the shell what a backslash means.
-        (has_escapes || !word.as_str().contains('\\')).then_some(())?;
+        if !has_escapes && word.as_str().contains('\\') {
+            return None;
+        }
         out.push_decoded(if i > 0 { " " } else { "" }, word.span());
         unescape(word.slice(), &mut out)?;
     }

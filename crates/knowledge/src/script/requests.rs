@@ -44,21 +44,22 @@ impl Envelope {
 impl Script {
     /// Its requests that create or change a connector.
     pub fn requests(&self) -> Vec<Request> {
-        // A function of that name may add anything.
-        let mut all: Vec<Request> =
-            self.commands.iter().filter(|_| !self.functions.contains("curl")).filter_map(request).collect();
+        // A function called `curl` may add any arguments.
+        if self.functions.contains("curl") {
+            return Vec::new();
+        }
+
+        let mut all: Vec<Request> = self.commands.iter().filter_map(request).collect();
         let written: HashSet<&str> = self
             .commands
             .iter()
             .flat_map(|command| &command.writes)
             .map(|file| path::file_name(file.as_str()))
             .collect();
+
         for request in &mut all {
-            if request
-                .body
-                .as_str()
-                .strip_prefix('@')
-                .is_some_and(|file| written.contains(path::file_name(file)))
+            if let Some(file) = request.body.as_str().strip_prefix('@')
+                && written.contains(path::file_name(file))
             {
                 request.body = Text::hole(request.body.span());
             }

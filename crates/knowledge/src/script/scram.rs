@@ -1,6 +1,6 @@
 //! The users for SCRAM that `kafka-storage format --add-scram` and `kafka-configs --add-config` create.
 
-use super::kafka_tools::{self, behind_any};
+use super::kafka_tools::{self, behind};
 use super::{Command, Format, Script};
 use reading::source::Span;
 use reading::text::{HOLE, Slice};
@@ -34,7 +34,8 @@ fn created(command: &Command) -> Option<Vec<ScramUser>> {
     if let Some(format) = kafka_tools::format(command) {
         return Some(formatted_users(&format));
     }
-    behind_any(command, |tool| (tool == "kafka-configs").then_some(()))?;
+
+    behind(command, "kafka-configs")?;
     let name = command.value("--user").or_else(|| command.value("--entity-name"))?;
     Some(users(command.value("--add-config")?, name.known()))
 }

@@ -54,14 +54,19 @@ impl<'w> Sed<'w> {
 
     /// Its commands; `None` if one is not understood, or if it takes more than the `work` that is left.
     pub(super) fn steps(&self, work: &mut usize) -> Option<Steps<'w>> {
-        (!self.is_special).then_some(())?;
+        if self.is_special {
+            return None;
+        }
+
         let mut steps = Vec::new();
         for script in &self.scripts {
             let mut rest = script.slice();
             while !rest.trim().is_empty() {
                 *work = work.checked_sub(PER_PATTERN)?;
                 steps.push(Step::read(&mut rest, |pattern, sign| regex(pattern, sign, self.is_extended))?);
-                ends_command(&mut rest).then_some(())?;
+                if !ends_command(&mut rest) {
+                    return None;
+                }
             }
         }
         Some(Steps(steps))
@@ -70,18 +75,25 @@ impl<'w> Sed<'w> {
     /// Its output, if that is known.
     pub(super) fn apply(&self, text: &Text, work: &mut usize) -> Option<Text> {
         let mut steps = self.steps(work)?;
+        if text.as_str().is_empty() {
+            return Some(Text::at(text.place()));
+        }
+
         let whole = text.as_str().strip_suffix('\n');
         let all = text.slice().range(0..whole.unwrap_or(text.as_str()).len());
-        let mut lines = all.split(b'\n').filter(|_| !text.as_str().is_empty()).peekable();
+        let mut lines = all.split(b'\n').peekable();
         let (mut out, mut has_sample) = (Text::at(text.place()), false);
         while let Some(line) = lines.next() {
             let is_last = lines.peek().is_none();
             has_sample |= line.as_str().len() > 1 && is_in_no_file(line);
             steps.cycle(line, is_last, !is_last || whole.is_some(), work, &mut out)?;
         }
+
         // A line that was not found may be a comment of Kafka's sample file, which is not known word for word.
-        (!has_sample || steps.0.iter().all(|step| step.was_used || matches!(step.action, Action::Delete)))
-            .then_some(out)
+        if has_sample && steps.0.iter().any(|step| !step.was_used && !matches!(step.action, Action::Delete)) {
+            return None;
+        }
+        Some(out)
     }
 }
 
@@ -119,13 +131,17 @@ impl Steps<'_> {
                         .captures_iter(text.as_str())
                         .take(if *is_global { usize::MAX } else { 1 })
                         .collect();
-                    found.iter().all(|groups| is_certain(pattern, groups, text.as_str())).then_some(())?;
+                    if !found.iter().all(|groups| is_certain(pattern, groups, text.as_str())) {
+                        return None;
+                    }
+
                     let mut new = Text::at(text.place());
                     substitute(text.slice(), found.into_iter(), *replacement, step.place, &mut new)?;
                     space = Some(new);
                 }
             }
         }
+
         for part in space.iter().map(Text::slice).chain(added.iter().copied()) {
             *work = work.checked_sub(part.as_str().len())?;
             out.push(part);
@@ -193,6 +209,7 @@ impl<'s, P> Step<'s, P> {
         } else {
             Lines::All
         };
+
         skip(rest, &[' ']);
         let action = match next(rest)? {
             's' => {
@@ -211,7 +228,9 @@ impl<'s, P> Step<'s, P> {
                         .map_or(0, |sign| sign.len()),
                 );
                 let line = std::mem::replace(rest, rest.range(0..0));
-                (!line.is_empty() && !line.as_str().contains(['\\', '\n'])).then_some(())?;
+                if line.is_empty() || line.as_str().contains(['\\', '\n']) {
+                    return None;
+                }
                 if letter == 'a' { Action::Append(line) } else { Action::Change(line) }
             }
             _ => return None,
@@ -249,10 +268,11 @@ fn substitute<'l>(
 ) -> Option<()> {
     // A line that is in no file is shown at the script that changes it.
     let is_in_no_file = is_in_no_file(line);
-    let keep = |part: Slice<'_>, out: &mut Text| match part.known().filter(|_| is_in_no_file) {
-        Some(text) => out.push_decoded(text, place),
-        None => out.push(part),
+    let keep = |part: Slice<'_>, out: &mut Text| match part.known() {
+        Some(text) if is_in_no_file => out.push_decoded(text, place),
+        _ => out.push(part),
     };
+
     let mut end = None;
     for groups in found {
         let whole = groups.get(0)?;
@@ -267,8 +287,10 @@ fn substitute<'l>(
                 Some(_) => match next(&mut rest)? {
                     'n' => out.push_decoded("\n", sign),
                     digit @ '1'..='9' => {
-                        let number =
-                            Some(usize::from(digit as u8 - b'0')).filter(|number| *number < groups.len())?;
+                        let number = usize::from(digit as u8 - b'0');
+                        if number >= groups.len() {
+                            return None;
+                        }
                         let group = groups.get(number);
                         keep(line.range(group.map_or(0..0, |group| group.range())), out);
                     }
@@ -281,8 +303,11 @@ fn substitute<'l>(
             }
         }
         end = Some(whole.end());
-        (out.as_str().len() <= LONGEST).then_some(())?;
+        if out.as_str().len() > LONGEST {
+            return None;
+        }
     }
+
     match end {
         Some(end) => keep(line.range(end..line.as_str().len()), out),
         None => out.push(line),
@@ -303,11 +328,16 @@ fn has_alternatives(pattern: &Regex) -> bool {
 /// A pattern between two `delimiter`s, in the syntax of the regex crate.
 fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex> {
     const SWITCHED: &str = "(){}+?|";
+    let text = pattern.as_str();
+    if text.is_empty() || text.has_hole() {
+        return None;
+    }
+
     let mut out = String::new();
-    let mut chars =
-        Some(pattern.as_str()).filter(|text| !text.is_empty() && !text.has_hole())?.chars().peekable();
+    let mut chars = text.chars().peekable();
     let literal = |c: char| regex::escape(c.encode_utf8(&mut [0; 4]));
     let (mut is_start, mut may_repeat) = (true, false);
+
     while let Some(c) = chars.next() {
         let from = out.len();
         let is_end = matches!(chars.clone().take(2).collect::<String>().as_str(), "" | "\\)" | "\\|");
@@ -328,7 +358,10 @@ fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex
                     let c = chars.next()?;
                     let is_class = c == '[' && chars.peek() == Some(&':');
                     open += i32::from(is_class) - i32::from(c == ']');
-                    (!matches!(c, '\\' | '&' | '~') && (c != '[' || is_class)).then(|| out.push(c))?;
+                    if matches!(c, '\\' | '&' | '~') || c == '[' && !is_class {
+                        return None;
+                    }
+                    out.push(c);
                 }
             }
             '$' if !is_end && !is_extended => out += &literal(c),
@@ -336,10 +369,13 @@ fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex
             c if SWITCHED.contains(c) && !is_extended => out += &literal(c),
             c => out.push(c),
         }
+
         // `.*?`, `(?i)`, `^*`, `[]…]` and `[+--]` mean something else to the crate.
         let added = out.get(from..)?;
         let repeats = matches!(added, "*" | "+" | "?" | "{");
-        ((may_repeat || !repeats) && !matches!(added, "[]" | "[^]") && !added.contains("--")).then_some(())?;
+        if repeats && !may_repeat || matches!(added, "[]" | "[^]") || added.contains("--") {
+            return None;
+        }
         is_start = matches!(added, "(" | "|");
         may_repeat = !is_start && !repeats && !matches!(added, "^" | "}");
     }

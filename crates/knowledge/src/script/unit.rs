@@ -110,14 +110,16 @@ fn words(value: Slice<'_>) -> Vec<(Text, bool)> {
     found
 }
 
-/// The program and its arguments, and the first sign that was meant for a shell. What such a sign was to give is unknown.
+/// The program and its arguments, and the first piece of syntax that only a shell understands. Its intended result is unknown.
 fn arguments(written: &[(Text, bool)], variables: &mut Variables<'_>) -> (Vec<Text>, Option<Text>) {
     let Some(((first, _), rest)) = written.split_first() else { return (Vec::new(), None) };
     let length = first.as_str().find(|c| !"@-:+!|".contains(c)).unwrap_or(first.as_str().len());
     let has = |prefix: char| first.slice().range(0..length).as_str().contains(prefix);
     let name = first.slice().range(length..first.as_str().len());
-    let (mut words, mut sign) = (vec![variables.inside(&name.to_text().placed(name.span()))], None);
+    let mut words = vec![variables.inside(&name.to_text().placed(name.span()))];
+    let mut sign: Option<Text> = None;
     let mut has_shell = has('|');
+
     // With `@`, the second word is the name of the process.
     let mut rest = rest.iter().skip(usize::from(has('@')));
     while let Some((word, is_bare)) = rest.next() {
@@ -125,7 +127,9 @@ fn arguments(written: &[(Text, bool)], variables: &mut Variables<'_>) -> (Vec<Te
         has_shell |= matches!(before, "sh" | "bash" | "dash" | "ash" | "zsh" | "su" | "runuser" | "ssh");
         let is_script = has_shell || [before, text].iter().any(|word| word.starts_with("--health"));
         let mut note = |at: usize, length: usize| {
-            sign = sign.take().or((!is_script).then(|| word.slice().range(at..at + length).to_text()));
+            if sign.is_none() && !is_script {
+                sign = Some(word.slice().range(at..at + length).to_text());
+            }
         };
         if *is_bare
             && (matches!(text, "|" | "||" | "&&" | "&" | "<")
@@ -134,11 +138,12 @@ fn arguments(written: &[(Text, bool)], variables: &mut Variables<'_>) -> (Vec<Te
             note(0, text.find(|c| !"12&|<>".contains(c)).unwrap_or(text.len()));
             break;
         }
+
         let substitution = [("$(", ')'), ("`", '`')]
             .into_iter()
             .find_map(|(open, close)| Some((text.find(open)?, open.len(), close)));
-        match substitution.filter(|_| !is_script) {
-            Some((at, length, close)) => {
+        match substitution {
+            Some((at, length, close)) if !is_script => {
                 note(at, length);
                 if !text.get(at + length..).is_some_and(|inside| inside.contains(close)) {
                     rest.find(|(word, _)| word.as_str().contains(close));
@@ -147,8 +152,8 @@ fn arguments(written: &[(Text, bool)], variables: &mut Variables<'_>) -> (Vec<Te
                 known.push_hole(word.place());
                 words.push(known.placed(word.place()));
             }
-            None if has(':') => words.push(word.clone()),
-            None => words.extend(variables.replace(word)),
+            _ if has(':') => words.push(word.clone()),
+            _ => words.extend(variables.replace(word)),
         }
     }
     (words, sign)
@@ -211,7 +216,11 @@ pub fn settings(unit: Slice<'_>) -> Vec<(String, Text)> {
     let mut lines = unit.split(b'\n');
     let mut found = Vec::new();
     while let Some(line) = lines.next() {
-        let Some((key, value)) = line.split_once(b'=').filter(|_| !is_comment(&line)) else { continue };
+        if is_comment(&line) {
+            continue;
+        }
+        let Some((key, value)) = line.split_once(b'=') else { continue };
+
         let mut whole = Text::at(value.span());
         let mut part = value.trim();
         while let Some(before) = part.as_str().strip_suffix('\\') {

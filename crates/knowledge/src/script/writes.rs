@@ -155,10 +155,11 @@ fn downloaded(words: &[&str], output: &[&str], folder: &[&str], found: &mut Writ
                 // Letters without a value may come before it: -sSLo FILE.
                 let letter = option.strip_prefix('-').filter(|o| o.len() == 1)?;
                 let is_group = word.starts_with('-') && !word.starts_with("--") && word.ends_with(letter);
-                words.get(i + 1).copied().filter(|_| is_group)
+                if is_group { words.get(i + 1).copied() } else { None }
             })
         })
     };
+
     let folder = value(folder).unwrap_or("");
     match value(output) {
         Some(file) => found.files.push(path_in(folder, file)),

@@ -60,8 +60,9 @@ impl<'m> List<'m> {
 
 impl Logins {
     pub(crate) fn names<'m>(&self, model: &'m Model, node: &'m Node) -> List<'m> {
-        let Some(release) = release_of(model, node).filter(|_| node.variable(self.names).is_none()) else {
-            return in_variable(node, self.names, self.default_name);
+        let release = match release_of(model, node) {
+            Some(release) if node.variable(self.names).is_none() => release,
+            _ => return in_variable(node, self.names, self.default_name),
         };
 
         let key = self.names_in_chart;

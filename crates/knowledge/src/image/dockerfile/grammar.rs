@@ -23,10 +23,13 @@ impl Instruction {
     /// What the shell of a `RUN` gets.
     pub(super) fn script(&self) -> Text {
         let mut line = self.rest.slice();
-        // `--mount=…`
-        while let Some((_, rest)) = line.split_once(b' ').filter(|_| line.as_str().starts_with("--")) {
+        // Skip options such as `--mount=…`.
+        while line.as_str().starts_with("--")
+            && let Some((_, rest)) = line.split_once(b' ')
+        {
             line = rest.trim();
         }
+
         // Without a command, the document is the script.
         if let [script] = self.documents.as_slice()
             && line.as_str().starts_with("<<")
@@ -34,6 +37,7 @@ impl Instruction {
         {
             return script.text.clone();
         }
+
         let mut script = line.to_text();
         for Document { text, delimiter, .. } in &self.documents {
             script.push_decoded("\n", text.span());

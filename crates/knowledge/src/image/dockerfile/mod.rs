@@ -98,9 +98,11 @@ pub fn start<'s>(
     command: Option<&'s Words>,
     built: Option<&'s Built>,
 ) -> impl Iterator<Item = &'s Words> {
-    let of_image = built.filter(|_| entrypoint.is_none());
-    let entrypoint = entrypoint.or(of_image.and_then(|built| built.entrypoint.as_ref()));
-    entrypoint.into_iter().chain(command.or(of_image.and_then(|built| built.command.as_ref())))
+    let (entrypoint, command) = match (entrypoint, built) {
+        (None, Some(built)) => (built.entrypoint.as_ref(), command.or(built.command.as_ref())),
+        _ => (entrypoint, command),
+    };
+    entrypoint.into_iter().chain(command)
 }
 
 /// The same for a service of Compose.
@@ -238,7 +240,11 @@ fn stages<'i>(
         }
         names.extend(name.map(|name| (name, i)));
     }
-    let last = stages.last().filter(|_| is_found);
+    if !is_found {
+        return None;
+    }
+
+    let last = stages.last();
     let chain: Vec<_> =
         std::iter::successors(last, |(parent, ..): &&(Option<usize>, _, _)| stages.get((*parent)?)).collect();
     Some((chain.last()?.1.clone(), chain.iter().map(|(.., stage)| *stage).collect()))

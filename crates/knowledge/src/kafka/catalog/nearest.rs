@@ -181,6 +181,7 @@ fn by_words(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Ne
         } else {
             continue;
         };
+
         let Some(scope) = entry.scope_among(scopes, releases) else { continue };
         let mut buffer = [""; MOST_TOKENS];
         let Some(key) = split_words(entry.lower.get(), &mut buffer) else { continue };
@@ -199,6 +200,7 @@ fn by_words(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Ne
         if !fits {
             continue;
         }
+
         match best.map(|(least, _)| mistake.cmp(&least)) {
             None | Some(Ordering::Less) => {
                 best = Some((mistake, Nearest { key: entry.name.get(), scope, only_case: false }));
@@ -208,7 +210,11 @@ fn by_words(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Ne
             Some(Ordering::Greater) => {}
         }
     }
-    best.filter(|_| !ambiguous).map(|(_, nearest)| nearest)
+
+    if ambiguous {
+        return None;
+    }
+    best.map(|(_, nearest)| nearest)
 }
 
 fn split_words<'b, 'a>(text: &'a str, buffer: &'b mut [&'a str; MOST_TOKENS]) -> Option<&'b [&'a str]> {

@@ -98,13 +98,17 @@ pub(super) fn faults(
         Fault::new(Kind::Directory(at), None, message, IGNORE)
     };
     let path = |at: usize| directories.get(at).map_or("", |d| d.path);
+
     if release.parts() < (3, 7, 0) {
-        let first = formatted().next().filter(|_| !ignores);
-        return first.map(|(at, _)| already(at, path(at))).into_iter().collect();
+        return match formatted().next() {
+            Some((at, _)) if !ignores => vec![already(at, path(at))],
+            _ => Vec::new(),
+        };
     }
     if formatted().any(|(_, stored)| stored.has_hole()) {
         return Vec::new();
     }
+
     let (mut read, mut broken) = (Vec::new(), Vec::new());
     for (at, stored) in formatted() {
         match stored.read(at) {
@@ -112,6 +116,7 @@ pub(super) fn faults(
             Err(why) => broken.push((at, why)),
         }
     }
+
     let mut found = Vec::new();
     let mut push = |at: usize, place: Option<&Text>, message: String, help| {
         found.push(Fault::new(Kind::Directory(at), place.map(Text::slice), message, help));
@@ -164,6 +169,7 @@ pub(super) fn faults(
     if !found.is_empty() {
         return found;
     }
+
     // 3.7 stops at a file that it cannot read; later releases skip it if there is another directory.
     let stops = release.parts() < (3, 8, 0) || read.is_empty() && broken.len() == directories.len();
     if let (Some((at, why)), true) = (broken.first(), stops) {

@@ -194,16 +194,24 @@ fn of_release(words: &[Word], server: &Server<'_>, release: Release) -> Vec<Faul
 
 /// An id that begins with a dash looks like another option.
 fn dashed_id(words: &[Word], flag: &Text, misuse: Misuse) -> Option<Fault> {
+    if misuse != Misuse::NoValue {
+        return None;
+    }
+
     let mut behind = words.iter().skip_while(|word| word.span != flag.span()).skip(1);
-    let id = &behind.next().filter(|_| misuse == Misuse::NoValue)?.text;
+    let id = &behind.next()?.text;
     let is_id = id.as_str().len() == 22
         && id.as_str().bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'));
+    if !is_id {
+        return None;
+    }
+
     let message = format!("the cluster id {id} begins with a dash, so the tool takes it for another option");
     let help = match flag.as_str() {
         "-t" => "Replace `-t ` with `--cluster-id=`, so that the id follows the equals sign directly.",
         _ => "Replace the space between the option and the id with an equals sign.",
     };
-    is_id.then(|| Fault::new(Kind::CommandLine, Some(id.slice()), message, help))
+    Some(Fault::new(Kind::CommandLine, Some(id.slice()), message, help))
 }
 
 fn misused(word: &Text, misuse: Misuse, release: Release) -> Fault {
@@ -338,8 +346,12 @@ impl<'a> Command<'a> {
             features.iter().rev().find(|f| feature(**f).is_some_and(|(name, _)| name == levels::METADATA));
         let release_version = self.value(&RELEASE_VERSION);
         let protocol = self.protocol(server);
+
         let named = release_version.is_some() || matches!(protocol, Some(Setting::Known(_)));
-        if let Some(feature) = asked.filter(|_| named && self.is((3, 9, 0))) {
+        if let Some(feature) = asked
+            && named
+            && self.is((3, 9, 0))
+        {
             return Err(Box::new(Fault::new(
                 Kind::Value,
                 Some(*feature),
@@ -347,8 +359,9 @@ impl<'a> Command<'a> {
                 "Use either --release-version or --feature metadata.version=LEVEL. With the latter, remove inter.broker.protocol.version.",
             )));
         }
-        if let (Some(release_version), false, false) =
-            (release_version, features.is_empty(), self.is((3, 9, 0)))
+        if let Some(release_version) = release_version
+            && !features.is_empty()
+            && !self.is((3, 9, 0))
         {
             return Err(Box::new(Fault::new(
                 Kind::Value,
@@ -365,6 +378,7 @@ impl<'a> Command<'a> {
             let message = "inter.broker.protocol.version is not supported by kafka-storage of this release";
             return Err(Box::new(Fault::new(Kind::Protocol, None, message, HELP)));
         }
+
         let unstable = self.unstable(server);
         let (level, at, kind) = if let Some(feature) = asked {
             let Some((_, Some(level))) = self::feature(*feature) else { return Ok(None) };
@@ -379,6 +393,7 @@ impl<'a> Command<'a> {
                 _ => return Ok(unstable.and_then(|u| levels::default(self.release, u))),
             }
         };
+
         let what = at.map_or("inter.broker.protocol.version", |_| "the release version");
         let fault = |why: &str| Err(Box::new(Fault::new(kind, at, format!("{what} {why}"), HELP)));
         let Some(level) = level.filter(|l| levels::has(levels::METADATA, *l, self.release, true)) else {
@@ -514,6 +529,7 @@ impl<'a> Command<'a> {
         if !self.is((3, 9, 0)) || !found.is_empty() || !whole {
             return found;
         }
+
         let place = |name: &str| places.get(name).copied().or_else(|| self.value(&RELEASE_VERSION));
         let (Some(is_dynamic), Some(unstable)) = (self.is_dynamic(server), self.unstable(server)) else {
             return found;
@@ -536,14 +552,17 @@ impl<'a> Command<'a> {
             found.push(Fault::new(Kind::Quorum, place(levels::KRAFT), message, help));
             return found;
         }
+
         let Some(metadata) = metadata else { return found };
         let checked = levels::check(&asked, metadata, is_dynamic, unstable, self.release);
         if let Err(levels::Lack { feature, level, needs }) = checked {
             let message = match needs {
                 None => format!("{feature} has no level {level} in this release"),
                 Some((other, needed)) => {
-                    let name = levels::name(needed).filter(|_| other == levels::METADATA);
-                    let name = name.map_or(String::new(), |n| format!(" ({n})"));
+                    let name = match levels::name(needed) {
+                        Some(name) if other == levels::METADATA => format!(" ({name})"),
+                        _ => String::new(),
+                    };
                     format!("{feature}={level} needs {other} at level {needed}{name} or above")
                 }
             };

@@ -132,6 +132,7 @@ impl Disk {
         if self.work == 0 {
             return self.lose();
         }
+
         // No earlier program can have changed what is only unpacked now.
         let is_kafka = |word: &&Text| {
             path::file_name(word.as_str()).starts_with("kafka") && word.as_str().ends_with(".tgz")
@@ -140,6 +141,7 @@ impl Disk {
             self.is_lost = false;
             self.unnamed.clear();
         }
+
         let (mut effects, mut printed) = (effects(command), None);
         if !command.hosts.is_empty() {
             effects.retain(|effect| matches!(effect, Effect::Print { .. }));
@@ -150,13 +152,12 @@ impl Disk {
                 self.write(command, file.as_str(), None, false, original);
             }
         }
+
         for effect in effects {
             match effect {
                 Effect::Print { file, appends } => {
-                    let output = printed
-                        .get_or_insert_with(|| self.output(commands, original))
-                        .clone()
-                        .filter(|_| command.hosts.is_empty());
+                    let output = printed.get_or_insert_with(|| self.output(commands, original));
+                    let output = if command.hosts.is_empty() { output.clone() } else { None };
                     self.write(command, file.as_str(), output, appends, original);
                 }
                 Effect::Sed(name) => {
@@ -206,12 +207,13 @@ impl Disk {
     /// Follows the working directory and the environment.
     fn change_shell(&mut self, command: &Command) {
         let (program, words) = (command.program(), command.arguments());
-        for (name, value) in
-            command.assignments.iter().filter(|_| command.is_export || command.words.is_empty())
-        {
+        if command.is_export || command.words.is_empty() {
             let is_certain = program == "export" && !command.is_conditional;
-            self.variables.insert(name.as_str().to_owned(), is_certain.then(|| value.clone()));
+            for (name, value) in &command.assignments {
+                self.variables.insert(name.as_str().to_owned(), is_certain.then(|| value.clone()));
+            }
         }
+
         if matches!(program, "(" | "pushd") {
             self.earlier.push(self.folder.clone());
         }
@@ -266,13 +268,17 @@ impl Disk {
                 .for_each(|(_, file)| *file = None);
             return self.unnamed.push(path);
         }
+
         if appends {
             new = self.open(name, original).zip(new).map(|(File { mut text, .. }, new)| {
                 text.push(new.text.slice());
                 File { text, is_edited: true }
             });
         }
-        let new = new.filter(|_| !by.is_conditional);
+        if by.is_conditional {
+            new = None;
+        }
+
         // `$PWD/server.properties` may be `server.properties`.
         let is_alias =
             |other: &str| (path.contains(HOLE) || other.contains(HOLE)) && may_be_same(other, &path);
@@ -303,7 +309,10 @@ impl Disk {
                 Some(all)
             }
             ("sed", _) => {
-                let sed = Some(Sed::new(&words)).filter(|sed| !sed.in_place)?;
+                let sed = Sed::new(&words);
+                if sed.in_place {
+                    return None;
+                }
                 let input = match sed.files.as_slice() {
                     [] => self.input(commands, original),
                     [name] => self.read(name.as_str(), original),
@@ -314,7 +323,10 @@ impl Disk {
             ("envsubst", []) => {
                 let template = self.input(commands, original)?.text;
                 // To `envsubst`, a backslash is an ordinary character.
-                (!["\\$", "\\\\", "\\`"].iter().any(|sign| template.as_str().contains(sign))).then_some(())?;
+                if ["\\$", "\\\\", "\\`"].iter().any(|sign| template.as_str().contains(sign)) {
+                    return None;
+                }
+
                 let mut text = Text::at(template.place());
                 let mut variables = self.variables.clone();
                 variables.extend(

@@ -107,12 +107,16 @@ impl Parser<'_, '_> {
 
 /// The result of a test for an empty text, or of a comparison.
 pub(super) fn holds(command: &Command) -> Option<bool> {
-    let words: Option<Vec<&str>> = command.words.iter().map(|word| word.text.known()).collect();
-    let words = words.filter(|_| command.assignments.is_empty())?;
+    if !command.assignments.is_empty() {
+        return None;
+    }
+
+    let words: Vec<&str> = command.words.iter().map(|word| word.text.known()).collect::<Option<_>>()?;
     let (["[", inside @ .., "]"] | ["[[", inside @ .., "]]"] | ["test", inside @ ..]) = words.as_slice()
     else {
         return None;
     };
+
     let compare = |words: &[&str]| match *words {
         [] => Some(false),
         [text] | ["-n", text] => Some(!text.is_empty()),

@@ -60,8 +60,11 @@ impl Parser<'_, '_> {
     /// The result of the test that has just ended, if it is known and the first command of its list.
     fn result(&self) -> Option<bool> {
         let is_first = !matches!(self.state.top(), Some(Kind::Tail | Kind::Chain));
-        let is_plain = self.state.repeats() && is_first && !self.is_negated;
-        let (at, _) = self.last.filter(|_| is_plain)?;
+        if !self.state.repeats() || !is_first || self.is_negated {
+            return None;
+        }
+
+        let (at, _) = self.last?;
         let [test] = self.state.script.commands.get(at..)? else { return None };
         match self.repeats.has_matched {
             Some(has_matched) if test.program() == "[[" => Some(has_matched),

@@ -49,8 +49,9 @@ pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
             Parser::new(text, state, 0).list(None);
         });
         let is_whole = state.repeats() == repeats;
-        state.documents.filter(|_| is_whole).unwrap_or_default()
+        if is_whole { state.documents.unwrap_or_default() } else { HashMap::default() }
     };
+
     // The calls of a function know more than its definition, if they agree.
     read(false).into_iter().chain(read(true)).filter_map(|(start, text)| Some((start, text?))).collect()
 }
@@ -343,6 +344,7 @@ impl<'a, 's> Parser<'a, 's> {
             (self.head, self.last) = (None, Some((usize::MAX, Outcome::Decides)));
             return;
         }
+
         let call = self.rest().strip_prefix('(').unwrap_or("");
         let blank = call.len() - call.trim_start_matches([' ', '\t']).len();
         if self.words.len() == 1
@@ -354,6 +356,7 @@ impl<'a, 's> Parser<'a, 's> {
             self.at += blank + 2;
             return;
         }
+
         // `readonly A=(…)` is the same as `A=(…)`.
         if let [first, .., last] = self.words.as_slice()
             && matches!(first.text.as_str(), "readonly" | "local" | "declare")
@@ -362,7 +365,9 @@ impl<'a, 's> Parser<'a, 's> {
             self.assignments.push((name.to_text(), last.clone(), false));
             self.words.clear();
         }
-        if let Some((name, value, append)) = self.assignments.last_mut().filter(|_| self.words.is_empty()) {
+        if self.words.is_empty()
+            && let Some((name, value, append)) = self.assignments.last_mut()
+        {
             // A=(…): an array.
             let adds = std::mem::replace(append, true);
             value.random_uuid = false;
@@ -397,6 +402,7 @@ impl<'a, 's> Parser<'a, 's> {
             self.at += 1 + end;
             return;
         }
+
         self.at += 1;
         self.end_command();
         self.state.open(Kind::Subshell);

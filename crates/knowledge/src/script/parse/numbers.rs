@@ -81,9 +81,13 @@ pub(super) fn field(command: &str, text: &str) -> Option<Range<usize>> {
     let sign = option("-d")?.chars().next()?;
     let digits = option("-f")?;
     let number: usize = digits.split([' ', '"', '\'']).next()?.parse().ok()?;
+
     // Another command or option may follow.
     let rest = command.replacen(sign, "", 1);
-    (!rest.contains(['|', ';', '&', '\\', '$']) && rest.matches('-').count() == 2).then_some(())?;
+    if rest.contains(['|', ';', '&', '\\', '$']) || rest.matches('-').count() != 2 {
+        return None;
+    }
+
     let mut start = 0;
     for (i, part) in text.split(sign).enumerate() {
         if i + 1 == number {

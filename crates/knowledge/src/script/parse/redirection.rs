@@ -145,7 +145,8 @@ impl Parser<'_, '_> {
         if !writes.iter().any(|file| self.state.repeats() || file.as_str().ends_with(".properties")) {
             return;
         }
-        let group = group.filter(|_| self.state.repeats());
+
+        let group = if self.state.repeats() { group } else { None };
         self.stand_in(if group.is_some() { ":" } else { "{" });
         if let Some((first, file)) = group.zip(output.file(&writes)) {
             let level = self.state.substitutions;
@@ -157,6 +158,7 @@ impl Parser<'_, '_> {
                 }
             }
         }
+
         let simple =
             Simple { words: std::mem::take(&mut self.words), writes, appends, output, ..Simple::default() };
         self.state.command(simple, false, self.depth);

@@ -98,7 +98,8 @@ impl Fields {
         let (mut rest, mut values) = (line.slice().trim(), Vec::new());
         for i in 1..=self.names.len() {
             let text = rest.as_str();
-            let end = text.find(is_sign).filter(|_| i < self.names.len()).unwrap_or(text.len());
+            let is_last = i == self.names.len();
+            let end = if is_last { text.len() } else { text.find(is_sign).unwrap_or(text.len()) };
             values.push(rest.range(0..end).to_text());
             let behind = text.get(end..).and_then(|behind| behind.chars().next()).map_or(0, char::len_utf8);
             rest = rest.range(end + behind..text.len());
@@ -144,15 +145,16 @@ impl Parser<'_, '_> {
         let Some(round) = self.repeats.rounds.last_mut().filter(|round| round.depth == depth) else {
             return false;
         };
-        let is_last = round.left.is_empty();
-        let Some(values) = round.left.pop().filter(|_| self.state.spend(self.at.abs_diff(round.start)))
-        else {
+        let Some(values) = round.left.pop() else {
             self.repeats.rounds.pop();
-            if !is_last {
-                self.state.doubt();
-            }
             return false;
         };
+        if !self.state.spend(self.at.abs_diff(round.start)) {
+            self.repeats.rounds.pop();
+            self.state.doubt();
+            return false;
+        }
+
         self.state.close();
         // Without values, it stands for any number of rounds.
         self.state.open(if values.is_empty() { Kind::Loop } else { Kind::Round });
@@ -290,15 +292,18 @@ impl Parser<'_, '_> {
 
     /// Goes to the function that the command calls, if it is one of this script.
     pub(super) fn calls(&mut self, words: &[Word], assignments: &[(Text, Word, bool)]) -> bool {
-        let Some((first, arguments)) = words.split_first().filter(|_| self.state.repeats()) else {
+        if !self.state.repeats() {
             return false;
-        };
+        }
+
+        let Some((first, arguments)) = words.split_first() else { return false };
         self.changes_arguments(first.text.as_str(), arguments);
         self.leaves(first.text.as_str(), !arguments.is_empty());
         let Some(function) = self.repeats.functions.get_mut(first.text.as_str()) else { return false };
         if self.repeats.calls.len() >= CALLS || !self.here.is_empty() || !self.state.spend(100) {
             return false;
         }
+
         if !std::mem::replace(&mut function.is_called, true) {
             self.state.skip(function.commands.clone());
         }
@@ -420,21 +425,27 @@ impl Parser<'_, '_> {
         true
     }
 
-    /// `$(echo "$t" | cut -d: -f1)`, if commands are repeated.
+    /// Evaluates `$(echo "$t" | cut -d: -f1)`, if commands are repeated.
     pub(super) fn cut_field(&mut self, start: usize, draft: &mut Draft) -> bool {
         if !self.state.repeats() {
             return false;
         }
+
         let text = self.rest();
-        // Longer ones are something else.
+        // A longer substitution is not a simple `cut`.
         let end = text.bytes().take(200).position(|b| b == b')');
         let inside = end.and_then(|end| text.get(..end)?.strip_prefix("$(echo ")?.split_once('|'));
         let Some((variable, command)) = inside else { return false };
+        if !command.trim_start().starts_with("cut ") {
+            return false;
+        }
+
         let name = variable.trim().trim_matches('"').trim_start_matches('$').trim_matches(['{', '}']);
-        let is_cut = command.trim_start().starts_with("cut ");
-        let value = self.state.variable(name).filter(|_| is_cut).map(|variable| variable.text.clone());
-        let part = value.as_ref().and_then(|value| numbers::field(command, value.known()?));
-        let Some((value, part)) = value.zip(part) else { return false };
+        let Some(value) = self.state.variable(name).map(|variable| variable.text.clone()) else {
+            return false;
+        };
+        let Some(part) = value.known().and_then(|known| numbers::field(command, known)) else { return false };
+
         self.at += "$(echo ".len() + variable.len() + 1 + command.len() + 1;
         self.several(start, name, &[value.slice().range(part).to_text()], draft);
         true

@@ -220,11 +220,15 @@ impl State {
 
     pub(super) fn keep_document(&mut self, start: usize, text: &Text) {
         let is_definition = self.repeats() && self.functions > 0;
-        if let Some(documents) = self.documents.as_mut().filter(|_| !is_definition) {
-            documents
-                .entry(start)
-                .or_insert_with(|| Some(text.clone()))
-                .take_if(|known| known.as_str() != text.as_str());
+        if is_definition {
+            return;
+        }
+        let Some(documents) = &mut self.documents else { return };
+
+        // A document is only known if it has the same text every time.
+        let kept = documents.entry(start).or_insert_with(|| Some(text.clone()));
+        if kept.as_ref().is_some_and(|known| known.as_str() != text.as_str()) {
+            *kept = None;
         }
     }
 
@@ -291,7 +295,10 @@ impl State {
         self.loops -= u32::from(scope.kind == Kind::Loop);
         self.functions -= u32::from(scope.kind == Kind::Function);
         self.shells -= u32::from(scope.kind == Kind::Subshell);
-        if let Some(last) = self.script.commands.last().filter(|_| scope.has_moved) {
+
+        if scope.has_moved
+            && let Some(last) = self.script.commands.last()
+        {
             self.mark(")", last.span);
         }
         if scope.may_be_left || !scope.runs && !matches!(scope.kind, Kind::Group | Kind::Chain) {
@@ -379,10 +386,13 @@ impl State {
             self.separators.order();
             self.separators.dedup();
         }
+
         self.assigned.push(name.to_owned());
-        let value = value.filter(|_| !self.opaque.contains(name));
         let old = self.variables.remove(name);
-        if let Some((text, random)) = value.filter(|(text, _)| text.as_str().len() <= MAX_VALUE) {
+        if let Some((text, random)) = value
+            && !self.opaque.contains(name)
+            && text.as_str().len() <= MAX_VALUE
+        {
             let exported = exported || old.is_some_and(|old| old.exported);
             let variable = Variable {
                 text: text.clone(),
@@ -569,7 +579,11 @@ impl State {
 
     /// Reads a here-document that the last command runs as a script: `ssh host <<EOF`, `docker exec -i kafka bash <<EOF`.
     pub(super) fn here_script(&mut self, text: Slice<'_>, is_quoted: bool, depth: u32) {
-        let Some(last) = self.script.commands.last().filter(|_| depth < MAX_DEPTH) else { return };
+        if depth >= MAX_DEPTH {
+            return;
+        }
+
+        let Some(last) = self.script.commands.last() else { return };
         let Some(host) = reads_script(&last.words) else { return };
         let mut hosts: Vec<Text> = last.hosts.clone();
         hosts.extend(host);

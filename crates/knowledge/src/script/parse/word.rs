@@ -309,14 +309,18 @@ impl Parser<'_, '_> {
             }
         }
         self.at = (start + length + 3).min(self.source.as_str().len());
+
         let inside = inside.get(..length).unwrap_or("");
         let name = inside.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
         if name == "BASH_REMATCH" {
             return self.expand(start, inside, draft);
         }
+
         let operator = inside.get(name.len()..).unwrap_or("");
         let (has_colon, operator) = operator.strip_prefix(':').map_or((false, operator), |rest| (true, rest));
-        if let Some(list) = self.state.lists.get(name).filter(|_| matches!(operator, "[@]" | "[*]")) {
+        if matches!(operator, "[@]" | "[*]")
+            && let Some(list) = self.state.lists.get(name)
+        {
             let list = list.clone();
             self.quoting.is_argument &= operator == "[@]" || !self.quoting.is_quoted;
             self.several(start, name, &list, draft);
@@ -325,6 +329,7 @@ impl Parser<'_, '_> {
         if self.expansion(start, name, has_colon, operator, draft) {
             return;
         }
+
         // With a default or an error message, the variable's own value is still used if there is one.
         let counts = self.state.variable(name).is_some_and(|v| !v.text.as_str().is_empty() || v.random);
         match operator.chars().next() {

@@ -4,7 +4,10 @@ use crate::rules::prelude::*;
 
 pub(super) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(paths) = node.other_file.as_ref().filter(|_| node.host.is_some()) else { return };
+    if node.host.is_none() {
+        return;
+    }
+    let Some(paths) = &node.other_file else { return };
 
     let message =
         format!("{node} starts with {}, but its settings are written to {}", paths.started, paths.written);

@@ -245,31 +245,43 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
             cx.model.is_pod(other) && (other.id().is_none() || other.id() != node.id())
         }
     });
-    let of_quorum =
-        node.controller_listeners().and_then(|all| all.first().copied()).filter(|_| node.is_controller());
-    let inter = node.inter_broker().filter(|_| node.is_broker());
-    let of_brokers = node
-        .broker_listeners()
-        .unwrap_or_default()
-        .into_iter()
-        .find(|l| inter.as_ref().is_some_and(|inter| inter.name() == l.name));
-    let callers = others.flat_map(|other| {
+
+    let mut of_quorum = None;
+    if node.is_controller()
+        && let Some(listeners) = node.controller_listeners()
+    {
+        of_quorum = listeners.first().copied();
+    }
+    let mut of_brokers = None;
+    if node.is_broker()
+        && let Some(inter) = node.inter_broker()
+        && let Some(listeners) = node.broker_listeners()
+    {
+        of_brokers = listeners.into_iter().find(|listener| inter.name() == listener.name);
+    }
+
+    let mut seen = HashSet::default();
+    let mut callers = Vec::new();
+    for other in others {
         let name = if node.member.is_some() || cx.model.are_siblings(other, node) {
             "each other pod"
         } else {
             cx.model.workload_name(other)
         };
-        let listeners = of_quorum.into_iter().chain(of_brokers.filter(|_| other.is_broker()));
-        listeners.map(move |listener| Caller {
-            name: name.to_owned(),
-            place: other.anchor,
-            end: End::of(cx, other),
-            node: Some(other.at),
-            listener,
-        })
-    });
-    let mut seen = HashSet::default();
-    callers.filter(|caller| seen.insert((caller.name.clone(), caller.listener.name))).collect()
+        let as_broker = if other.is_broker() { of_brokers } else { None };
+        for listener in of_quorum.into_iter().chain(as_broker) {
+            if seen.insert((name, listener.name)) {
+                callers.push(Caller {
+                    name: name.to_owned(),
+                    place: other.anchor,
+                    end: End::of(cx, other),
+                    node: Some(other.at),
+                    listener,
+                });
+            }
+        }
+    }
+    callers
 }
 
 /// The programs in other pods that ask the node.

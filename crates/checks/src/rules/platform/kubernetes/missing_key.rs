@@ -6,7 +6,11 @@ use crate::rules::prelude::*;
 use knowledge::spelling;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for (at, container) in cx.processes().filter(|_| cx.deployment.is_kubernetes()) {
+    if !cx.deployment.is_kubernetes() {
+        return;
+    }
+
+    for (at, container) in cx.processes() {
         let is_ours = cx.model.node_of(at).is_some()
             || cx.model.neighbour_of(at).is_some_and(|n| n.is_started_by_image);
         for missing in cx.model.pod_of(at).into_iter().flat_map(|pod| &pod.missing_keys) {
@@ -14,6 +18,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             if !is_ours && !missing.variable.as_str().to_ascii_uppercase().contains("KAFKA") {
                 continue;
             }
+
             let advice = match missing.keys.iter().find(|other| spelling::is_near(other, key)) {
                 Some(other) => format!("Write {other} instead."),
                 None => format!("Add the key to the {kind}."),

@@ -8,31 +8,48 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if known.is_some() && !cx.model.has_name_as_id(cx.node) {
         return;
     }
+
     let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
     let is_name = |written: &str| {
         let name = written.trim_matches(['"', '\'']).strip_prefix('$').unwrap_or("");
         pod.name_variables.iter().any(|variable| variable == name.trim_matches(['(', ')', '{', '}']))
     };
+
     let in_variable = || {
         let variable = process.environment.iter().find(|v| is_id(v.name.as_str()))?;
         let written = cx.sources.text(variable.value.as_ref()?.place());
         let is_it = pod.name_variables.iter().any(|name| name == variable.name.as_str())
             || written.contains("$(") && written != "$(HOSTNAME)" && is_name(&written);
-        (is_it && pod.script.is_none()).then(|| variable.name.span())
+        if is_it && pod.script.is_none() { Some(variable.name.span()) } else { None }
     };
+
     let in_script = || {
         let script = &pod.commands.last()?.actions;
         let mut ids =
             script.commands.iter().flat_map(|c| &c.assignments).filter(|(name, _)| is_id(name.as_str()));
-        let (name, value) = ids.next().filter(|_| ids.next().is_none())?;
+        let (name, value) = ids.next()?;
+        if ids.next().is_some() {
+            return None;
+        }
+
         let mut names = script.commands.iter().flat_map(|c| &c.assignments).map(|(name, _)| name.as_str());
         let is_changed = names.any(|name| pod.name_variables.iter().any(|variable| variable == name));
-        (!is_changed && is_name(&cx.sources.text(value.span()))).then(|| name.span())
+        if is_changed || !is_name(&cx.sources.text(value.span())) {
+            return None;
+        }
+        Some(name.span())
     };
-    let found: Option<Span> = in_variable()
-        .or_else(in_script)
-        .filter(|_| image_facts(cx.node).is_kafka())
-        .or(known.map(|id| id.value.span()));
+
+    let place: Span = if let Some(place) = in_variable().or_else(in_script)
+        && image_facts(cx.node).is_kafka()
+    {
+        place
+    } else if let Some(id) = known {
+        id.value.span()
+    } else {
+        return;
+    };
+
     let help = match pod.set {
         Some(_) => {
             "Use the pod's number, which starts at 0, here and in the voter list: \
@@ -40,11 +57,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         None => "Write a number.",
     };
-    out.extend(found.map(|place| {
-        let message = format!("the node id of {} is the name of its pod, not a number", cx.node.name);
-        Finding::new(Code::KL505, place, message)
-            .label("gets the whole name")
-            .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))
-            .key("node.id")
-    }));
+
+    let message = format!("the node id of {} is the name of its pod, not a number", cx.node.name);
+    let finding = Finding::new(Code::KL505, place, message)
+        .label("gets the whole name")
+        .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))
+        .key("node.id");
+    out.push(finding);
 }

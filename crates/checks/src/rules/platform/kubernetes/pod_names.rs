@@ -67,7 +67,11 @@ fn wrong_namespace(code: Code, who: String, (written, own): (Slice<'_>, &str)) -
 }
 
 fn voters(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let (setting, voters) = node.voters().filter(|_| node.is_controller())?;
+    if !node.is_controller() {
+        return None;
+    }
+
+    let (setting, voters) = node.voters()?;
     // A quorum may span namespaces, but the node itself is in its own.
     let all: Option<Vec<_>> =
         voters.iter().map(|voter| other_namespace(cx, node, voter.address.host)).collect();
@@ -83,15 +87,21 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// The name of a pod alone is only known in that pod.
 fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
-    let set = pod
-        .set
-        .as_ref()
-        .filter(|_| node.is_broker() && cx.model.replicas(node).is_some_and(|copies| copies > 1))?;
+    let set = pod.set.as_ref()?;
+    if !node.is_broker() || cx.model.replicas(node)? <= 1 {
+        return None;
+    }
+
     let (setting, inter) = (node.settings.get("advertised.listeners")?, node.inter_broker()?);
     let written = cx.sources.text(setting.value.place());
     let mut names =
         pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
     let name = names.find(|name| written.contains(&format!("{}://{name}:", inter.name())))?;
+
+    if pod.has_own_services() {
+        return None;
+    }
+
     let message = format!("{node} advertises the name of each pod alone, which other pods do not know");
     let finding = Finding::new(Code::KL227, setting.value.place(), message)
         .label("without the Service")
@@ -100,32 +110,50 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
             "Clients and the other brokers get an UnknownHostException. Write {name}.{}.",
             set.service
         ));
-    (!pod.has_own_services()).then(|| finding.key(setting.key()))
+    Some(finding.key(setting.key()))
 }
 
-/// `$(POD_NAME).kafka:9092` with another Service than that of the StatefulSet, or with a port that the pod does not open.
+/// Reports an address such as `$(POD_NAME).kafka:9092` if the Service is not the StatefulSet's, or the pod does not open the port.
 fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
-    let set = pod.set.as_ref().filter(|_| pod.starts_as_usual(node))?;
+    let set = pod.set.as_ref()?;
+    if !pod.starts_as_usual(node) {
+        return None;
+    }
+
     let (right, own) = (set.service.known()?, cx.process_of(node)?.instance.numbered_name());
+
     node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened }| {
-        let (_, rest) = listener
-            .host
-            .split_once(b'.')
-            .filter(|(first, _)| first.has_hole() || Some(first.as_str()) == own.as_deref())?;
+        let (first, rest) = listener.host.split_once(b'.')?;
+        if !first.has_hole() && Some(first.as_str()) != own.as_deref() {
+            return None;
+        }
+
         let (service, more) =
             rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
+        let name = service.known()?;
         // Each pod may have a Service of its own, in a namespace of this name.
-        let name =
-            service.known().filter(|_| more.split('.').next() != Some("svc") && !pod.has_own_services())?;
+        if more.split('.').next() == Some("svc") || pod.has_own_services() {
+            return None;
+        }
+
         // `….kafka.example.com` is a public name.
         let is_full = more.split('.').nth(1) == Some("svc");
         let space = node.process.and_then(|at| cx.model.namespace(at));
-        (is_full || more.is_empty() || more == space.unwrap_or("default")).then_some(())?;
+        if !is_full && !more.is_empty() && more != space.unwrap_or("default") {
+            return None;
+        }
+
         let finding = if name == right {
             // Another container of the pod may open the port.
-            node.process.filter(|at| !cx.model.is_joined(*at))?;
+            if cx.model.is_joined(node.process?) {
+                return None;
+            }
             let (port, own) = (listener.port()?, opened.port()?);
-            node.listeners()?.1.iter().all(|l| l.port().is_some_and(|opened| opened != port)).then_some(())?;
+            let (_, listeners) = node.listeners()?;
+            if listeners.iter().any(|other| other.port().is_none_or(|opened| opened == port)) {
+                return None;
+            }
+
             let message = format!("{node} advertises port {port} of each pod, but listens on port {own}");
             Finding::at(Code::KL226, listener.port_text, message)
             .label("nothing listens there")
@@ -135,7 +163,10 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
             ))
         } else {
             let is_service = is_full || names(cx, node).any(|own| own == name);
-            (is_service && !cx.model.is_in_doubt(node, Aspect::Names, name)).then_some(())?;
+            if !is_service || cx.model.is_in_doubt(node, Aspect::Names, name) {
+                return None;
+            }
+
             let message = format!(
                 "{node} advertises each pod under the Service {name}, but they only have names under {right}"
             );
@@ -152,19 +183,29 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
 
 /// The manifests have Services, but not the one whose name a broker advertises.
 fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
-    let (setting, listeners) = node.advertised().filter(|_| {
-        node.is_broker() && cx.model.kubernetes().any(|resources| !resources.services.is_empty())
-    })?;
+    let (setting, listeners) = node.advertised()?;
+    if !node.is_broker() || cx.model.kubernetes().all(|resources| resources.services.is_empty()) {
+        return None;
+    }
+
     let workload = cx.process_of(node)?.name.as_str();
     let of_set = pod.set.as_ref().and_then(|set| set.service.known());
     let (host, name) = listeners.iter().find_map(|listener| {
         let host = listener.host.as_str();
-        let is_inside = |name: &&str| {
-            host == *name || host.contains(".svc") && host.split('.').take(2).any(|part| part == *name)
+        let is_inside = |name: &str| {
+            host == name || host.contains(".svc") && host.split('.').take(2).any(|part| part == name)
         };
-        let name = of_set.filter(is_inside).or_else(|| Some(workload).filter(|name| host == *name))?;
-        (!may_exist(cx, node.process?, name)).then_some((listener.host, name))
+        let name = match of_set {
+            Some(service) if is_inside(service) => service,
+            _ if host == workload => workload,
+            _ => return None,
+        };
+        if may_exist(cx, node.process?, name) {
+            return None;
+        }
+        Some((listener.host, name))
     })?;
+
     let message =
         format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
     let finding = Finding::at(Code::KL227, host, message)
@@ -180,9 +221,12 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let right = names(cx, node).find(|name| cx.model.has_service(name)).filter(|_| node.is_complete())?;
-    let process =
-        cx.process_of(node).filter(|process| !matches!(process.networking(), Networking::Host(_)))?;
+    let right = names(cx, node).find(|name| cx.model.has_service(name))?;
+    let process = cx.process_of(node)?;
+    if !node.is_complete() || matches!(process.networking(), Networking::Host(_)) {
+        return None;
+    }
+
     let (at, workload) = (node.process?, process.name.as_str());
     let is_unknown = |host: &Slice<'_>| {
         host.known().is_some_and(|host| {
@@ -194,6 +238,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
                 && !cx.model.pod(node).is_some_and(|pod| pod.is_called(host))
         })
     };
+
     let (setting, voters) = node.voters()?;
     let own = voters
         .iter()
@@ -210,6 +255,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
             (Code::KL227, host, setting.key(), "advertises")
         }
     };
+
     let message = format!("{node} {what} {host}, but no Service in the manifests has this name");
     let finding = Finding::at(code, host, message)
         .label("unknown in Kubernetes")
@@ -221,7 +267,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     Some(finding)
 }
 
-/// A pod asks a name that none of the brokers' Services has.
+/// Reports a pod that connects to a name that none of the brokers' Services has.
 fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option<Finding> {
     let (Place::Container(at), Route::Broker(_) | Route::Unknown | Route::Nobody) =
         (connection.place, connection.route)
@@ -229,14 +275,23 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         return None;
     };
     let (caller, host) = (connection.caller, address::host_port(connection.asked)?.host);
-    if let Some(found) = other_namespace(cx, broker, host).filter(|_| connection.answer().is_none()) {
+    if let Some(found) = other_namespace(cx, broker, host)
+        && connection.answer().is_none()
+    {
         return Some(
             wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),
         );
     }
-    let name = Some(host.as_str()).filter(|_| !matches!(connection.route, Route::Nobody))?;
+    if matches!(connection.route, Route::Nobody) {
+        return None;
+    }
+
+    let name = host.as_str();
     let mut aliases = cx.model.process(at).into_iter().flat_map(|process| &process.instance.extra_hosts);
-    aliases.all(|(alias, _)| alias.as_str() != name).then_some(())?;
+    if aliases.any(|(alias, _)| alias.as_str() == name) {
+        return None;
+    }
+
     let is_meant =
         name.contains("kafka") || cx.process_of(broker).is_some_and(|own| own.name.as_str() == name);
     let right = names(cx, broker).find(|name| cx.model.has_service(name))?;
@@ -244,6 +299,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         .model
         .missing_namespace(at, broker, "")
         .map_or(right.to_owned(), |space| format!("{right}.{space}"));
+
     // Helm calls a Service RELEASE-kafka.
     let may_be_of_chart =
         name.ends_with("-kafka") && broker.process.is_some_and(|own| own.deployment != at.deployment);
@@ -258,14 +314,17 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         Some((pod, rest)) if is_missing_pod(cx, broker, pod, rest) => "pod",
         _ => return None,
     };
-    (!name.has_hole()).then(|| {
-        let message = format!("{caller} looks for Kafka at `{name}`, but no {what} has this name");
-        Finding::at(Code::KL801, host, message)
-            .label("unknown in Kubernetes")
-            .related(broker.anchor, "the brokers")
-            .help(format!("Pods only find each other by the names of Services. Use {right}."))
-            .key(connection.key)
-    })
+    if name.has_hole() {
+        return None;
+    }
+
+    let message = format!("{caller} looks for Kafka at `{name}`, but no {what} has this name");
+    let finding = Finding::at(Code::KL801, host, message)
+        .label("unknown in Kubernetes")
+        .related(broker.anchor, "the brokers")
+        .help(format!("Pods only find each other by the names of Services. Use {right}."))
+        .key(connection.key);
+    Some(finding)
 }
 
 /// `kafka-3.kafka`: a pod of the brokers and one of their Services, which do not go together.

@@ -132,9 +132,16 @@ fn not_in_service(
     ways: &[Way<'_>],
 ) -> Option<Finding> {
     let node = cx.node;
-    // Another port than that of the listener has a finding already.
-    let port = advertised.listener.port().filter(|port| advertised.opened.port() == Some(*port))?;
-    let (service, _) = ways.first().filter(|_| ways.iter().all(|(_, way)| way.port != port))?;
+    let port = advertised.listener.port()?;
+    // A port that differs from the listener's already has a finding.
+    if advertised.opened.port() != Some(port) {
+        return None;
+    }
+    let (service, _) = ways.first()?;
+    if ways.iter().any(|(_, way)| way.port == port) {
+        return None;
+    }
+
     let name = &service.name;
     // `kafka.local` is a name outside of Kubernetes.
     let namespace = cx.model.deployment_of(node.process)?.namespace.as_deref().unwrap_or("default");
@@ -150,6 +157,7 @@ fn not_in_service(
     {
         return None;
     }
+
     let message = format!(
         "{} advertises {}, but the Service {name} has no port {port}",
         node.title(),
@@ -164,7 +172,11 @@ fn not_in_service(
 
 /// A load balancer has the advertised port of the listener for the outside, and leads to the listener for pods.
 fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> Option<Finding> {
-    let target = way.number().filter(|_| service.is_public && way.node_port.is_none())?;
+    if !service.is_public || way.node_port.is_some() {
+        return None;
+    }
+
+    let target = way.number()?;
     let is_inner = |a: &&AdvertisedListener<'_>| {
         let host = a.listener.host.as_str();
         is_for_pods(host) || ways.iter().any(|(service, _)| host == service.name.as_str())
@@ -173,6 +185,7 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
     let reached = advertised.iter().filter(is_inner).find(|a| a.opened.port() == Some(target))?;
     let meant = advertised.iter().find(|a| !is_inner(a) && a.listener.port() == Some(way.port))?;
     let right = meant.opened.port()?;
+
     // A name for the port may be that of the right one.
     let may_lead_there =
         |(service, other): &Way<'_>| service.is_public && other.number().is_none_or(|own| own == right);
@@ -181,6 +194,7 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
     {
         return None;
     }
+
     let message = format!(
         "the Service {} forwards port {} to targetPort {target}, but the listener {} is at {right}",
         service.name, way.port, meant.opened.name

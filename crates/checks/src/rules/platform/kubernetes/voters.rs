@@ -74,9 +74,15 @@ fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Opt
     let host = voter.host()?;
     let mut parts = host.split('.');
     let (written, peers) = (parts.next()?.strip_suffix(&format!("-{number}"))?, parts.next()?);
+
     let is_renamed = written != own && own.contains(written) && service.contains(peers);
-    (is_renamed && !cx.model.is_in_doubt(list.node, Aspect::Names, None)).then_some(())?;
-    (peers == service || !is_defined(cx, list.node, peers)).then_some(())?;
+    if !is_renamed || cx.model.is_in_doubt(list.node, Aspect::Names, None) {
+        return None;
+    }
+    if peers != service && is_defined(cx, list.node, peers) {
+        return None;
+    }
+
     let right = format!("{own}-{number}.{service}");
     let finding = Finding::at(
         Code::KL119,

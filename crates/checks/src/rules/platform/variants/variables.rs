@@ -121,7 +121,7 @@ impl Lines {
 
         let mut known = self.in_place.iter().map(|one| &one.entry).chain(&self.overrides);
         if let Some(other) = known.find(|other| other.keys == entry.keys) {
-            return (*other == entry).then_some(());
+            return if *other == entry { Some(()) } else { None };
         }
         if sharing.spared(change.place).is_empty() {
             let file = variable.span.file;

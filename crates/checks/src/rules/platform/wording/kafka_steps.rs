@@ -315,7 +315,7 @@ fn common_release<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<MinorRele
 }
 
 fn kraft_release(node: &Node) -> Option<MinorRelease> {
-    MinorRelease::of(node).filter(|_| node.is_kraft())
+    if node.is_kraft() { MinorRelease::of(node) } else { None }
 }
 
 /// Without `metadataVersion`, Strimzi takes that of the release.

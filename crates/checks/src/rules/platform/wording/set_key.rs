@@ -94,7 +94,11 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
 }
 
 fn is_written_by_sed(cx: &Context<'_>, node: &Node, key: &str) -> bool {
-    let Some(setting) = written(node, key).filter(|_| node.is_written_by_script) else { return false };
+    if !node.is_written_by_script {
+        return false;
+    }
+    let Some(setting) = written(node, key) else { return false };
+
     let place = setting.name.span();
     let mut commands =
         cx.model.scripts.get(place.file).into_iter().flat_map(|script| &script.actions.commands);

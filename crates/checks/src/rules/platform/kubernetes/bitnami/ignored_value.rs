@@ -87,25 +87,30 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
     Some(finding.severity(cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
 }
 
-/// A key that the version reads, but that other values make idle.
+/// Reports a key that the chart version reads, but that has no effect because of other values.
 fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
     let Lost { release, value, .. } = *lost;
-    let version = *release
-        .versions
-        .first()
-        .filter(|first| **first >= Version::WITH_ROLES && release.has_all_values())?;
+    let version = *release.versions.first()?;
+    if version < Version::WITH_ROLES || !release.has_all_values() {
+        return None;
+    }
+
     let (role, name) = value.path.split_once('.').unwrap_or(("", &value.path));
     let has_pods = |role: &str| {
         release.value(&format!("{role}.replicaCount"), version) != "0"
             || release.value(&format!("{role}.autoscaling.hpa.enabled"), version) == "true"
     };
+
     let own = key(release, &value.path);
     let (reason, help) = if role == "broker" && FOR_SETTINGS.contains(&name) && !has_pods("broker") {
         let other = format!("controller.{name}");
         let is_copy = |copy: &ChartValue| {
             copy.value.as_ref().map(Text::as_str) == value.value.as_ref().map(Text::as_str)
         };
-        release.get(&other).is_none_or(|copy| !is_copy(copy)).then_some(())?;
+        if release.get(&other).is_some_and(is_copy) {
+            return None;
+        }
+
         (
             format!("{} is 0", key(release, "broker.replicaCount")),
             format!(
@@ -123,6 +128,7 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
     } else {
         return None;
     };
+
     Some(
         Finding::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
             .severity(cost::severity(lost.is_costly_as(&value.path)))

@@ -16,22 +16,24 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-/// KRaft or ZooKeeper.
+/// Reports values that the chart accepts for neither KRaft mode nor ZooKeeper mode.
 fn of_mode(release: &BitnamiRelease) -> Option<Finding> {
     let has_both_modes = |version: &Version| (Version::WITH_ROLES..Version::WITH_KAFKA_4).contains(version);
-    let version = *release
-        .versions
-        .first()
-        .filter(|_| release.has_all_values() && release.versions.iter().all(has_both_modes))?;
+    let version = *release.versions.first()?;
+    if !release.has_all_values() || !release.versions.iter().all(has_both_modes) {
+        return None;
+    }
+
     let is_on = |path: &str| {
         !["", "false", "no", "off"].contains(&release.value(path, version).to_ascii_lowercase().as_str())
     };
-    let zookeeper = release
-        .get("zookeeper.enabled")
-        .filter(|_| is_on("zookeeper.enabled"))
-        .or(release.get("externalZookeeper.servers"));
+    let zookeeper = match release.get("zookeeper.enabled") {
+        Some(enabled) if is_on("zookeeper.enabled") => Some(enabled),
+        _ => release.get("externalZookeeper.servers"),
+    };
     let is_migrating = is_on("controller.zookeeperMigrationMode") || is_on("broker.zookeeperMigrationMode");
     let has = |role: &str| release.value(&format!("{role}.replicaCount"), version) != "0";
+
     let [kraft, controllers, brokers] =
         ["kraft.enabled", "controller.replicaCount", "broker.replicaCount"].map(|path| key(release, path));
     let for_zookeeper =

@@ -28,7 +28,11 @@ fn moved<'m>(cx: &WholeChange<'m>, Pair { old, new }: Pair<'_>) -> Option<Move<'
 }
 
 fn of_node(cx: &WholeChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Move { by, from, to } = moved(cx, pair).filter(|_| seems_to_keep_claim(cx, pair))?;
+    let Move { by, from, to } = moved(cx, pair)?;
+    if !seems_to_keep_claim(cx, pair) {
+        return None;
+    }
+
     let (before, name) = (&cx.before.model, &cx.process_of(pair.new)?.workload().name);
     let fate = old_disks::deleted_with_workload(before, pair.old)
         .unwrap_or_else(|| old_disks::left_behind(before, pair.old));

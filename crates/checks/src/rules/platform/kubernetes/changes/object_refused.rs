@@ -80,7 +80,11 @@ impl<'m> Update<'m> {
 
     fn of_capacity(&self) -> Option<Finding> {
         const KEY: &str = "dataVolumeCapacity";
-        let smaller = self.difference(KEY).filter(|_| self.shrinks(KEY))?;
+        let smaller = self.difference(KEY)?;
+        if !self.shrinks(KEY) {
+            return None;
+        }
+
         let outcome = format!("the claims of the {} {} cannot shrink", self.new.kind, self.new.object.name);
         let help = "An existing claim can only grow, and deleting it deletes its data. Keep the old value.";
         Some(report(Code::KL966, &outcome, &[smaller])?.help(help))
@@ -98,8 +102,11 @@ impl<'m> Update<'m> {
             ("", is) => is == "None",
             _ => true,
         };
+        if !is_refused {
+            return None;
+        }
 
-        let finding = self.refused(&[self.difference("clusterIP").filter(|_| is_refused)?])?;
+        let finding = self.refused(&[self.difference("clusterIP")?])?;
         if leaves_data(cx) {
             return Some(finding.help("Undo the change. Replace the Service later, in a change of its own."));
         }
@@ -143,7 +150,10 @@ impl<'m> Update<'m> {
     /// A warning, because only `kubectl apply` is known to fail.
     fn of_strategy(&self, node: &Node) -> Option<Finding> {
         const KEY: &str = "updateStrategy";
-        let difference = self.difference(KEY).filter(|_| self.values(KEY) == Some(("", "OnDelete")))?;
+        let difference = self.difference(KEY)?;
+        if self.values(KEY) != Some(("", "OnDelete")) {
+            return None;
+        }
 
         let help = "The server has filled in rollingUpdate, which OnDelete does not allow. Remove it in the same change:";
         let steps = vec![

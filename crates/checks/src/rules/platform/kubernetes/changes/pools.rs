@@ -21,20 +21,27 @@ pub(super) struct Pools<'m> {
     pub(super) tools: Tools,
 }
 
-/// The clusters of Strimzi that stay. One has no pools here if those of a revision are unknown, or if
-/// it is replaced.
+/// The Strimzi clusters that exist in both revisions. A cluster has no pools here if it is replaced, or if
+/// its pools are unknown in either revision.
 pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
     let (before, after) = (&cx.before.model, cx.model);
     let mut seen = HashSet::default();
     cx.pairs().filter_map(move |Pair { old: old_node, new: node }| {
         let (old_cluster, cluster) = (before.strimzi_cluster(old_node)?, after.strimzi_cluster(node)?);
-        let node = after.node(cluster.node).filter(|first| seen.insert(first.at))?;
-        let both = old_cluster.known_pools().zip(cluster.known_pools());
-        let (old, new) = both.filter(|_| replacement(old_cluster, cluster).is_none()).unwrap_or_default();
+        let node = after.node(cluster.node)?;
+        if !seen.insert(node.at) {
+            return None;
+        }
+
+        let (old, new) = match (old_cluster.known_pools(), cluster.known_pools()) {
+            (Some(old), Some(new)) if replacement(old_cluster, cluster).is_none() => (old, new),
+            _ => (Vec::new(), Vec::new()),
+        };
         let by_name = |pools: &[&'m Pool]| -> HashMap<&'m str, &'m Pool> {
             pools.iter().map(|pool| (pool.name.as_str(), *pool)).collect()
         };
         let (had, has) = (by_name(&old), by_name(&new));
+
         Some(Pools {
             node,
             old_cluster,

@@ -101,9 +101,16 @@ fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
 
 /// A controller that gets another volume for the metadata log fetches that log from the other controllers.
 fn lost_metadata(pools: &Pools<'_>, pool: &Pool, old: &PoolStorage, new: &PoolStorage) -> Option<Finding> {
-    (pools.old_controllers()? == 1 && pool.nodes_with("controller")? == 1).then_some(())?;
-    let (from, to) = (old.metadata_volume().filter(|volume| volume.is_persistent)?, new.metadata_volume()?);
-    let (was, id) = from.id.zip(to.id).filter(|(was, id)| was != id)?;
+    if pools.old_controllers()? != 1 || pool.nodes_with("controller")? != 1 {
+        return None;
+    }
+
+    let (from, to) = (old.metadata_volume()?, new.metadata_volume()?);
+    let (was, id) = (from.id?, to.id?);
+    if !from.is_persistent || was == id {
+        return None;
+    }
+
     let message = format!(
         "the metadata log of the only controller of {} changes from volume {was} to volume {id}",
         pools.cluster.name
@@ -125,7 +132,12 @@ fn removed_volume(
     volume: &PoolVolume,
     storage: &PoolStorage,
 ) -> Option<Finding> {
-    let id = volume.id.filter(|_| pool.role("broker").is_some())?;
+    let id = volume.id?;
+    let is_broker = pool.role("broker").is_some();
+    if !is_broker {
+        return None;
+    }
+
     let message = format!("volume {id} of the node pool {} is removed, with the partitions on it", pool.name);
     let finding = Finding::at(Code::KL968, storage.kind.slice(), message)
         .label(format!("had volume {id}"))

@@ -40,29 +40,38 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let has_offsets = topics_and_users.clone().any(|topic| topic.name.as_str().contains("offset"));
     let workers: Vec<_> =
         all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final && !has_offsets).collect();
+
     for cluster in clusters(cx) {
         let pools = &Vec::from_iter(cluster.pools.iter().map(|pool| &**pool));
         let is_patched = cluster.is_patched || pools.iter().any(|pool| pool.is_patched);
         let is_only = named.anywhere(cluster).len() == 1;
         // An overlay may also change the size of the pools in its base, and another cluster with this name may own them.
         let has_unknown_size = pools.iter().any(|p| p.folder != cluster.folder) && (is_patched || !is_only);
-        let workers = workers.iter().filter(|_| !is_patched && is_only);
         let created = if is_patched { Vec::new() } else { topics_and_users_of(cluster, &named, &by_cluster) };
         let versions = cx.model.node(cluster.node).map_or_else(VersionSet::all, |node| node.versions);
-        let found = dropped(cluster, versions)
-            .into_iter()
-            .chain(copies(cx, cluster, pools).into_iter().filter(|_| !has_unknown_size))
-            .chain(single_copy(cluster, pools).filter(|_| !has_unknown_size))
-            .chain(copies_of_topics(cluster, pools, &created))
-            .chain(workers.filter_map(|worker| copies_of_worker(cluster, pools, worker)))
-            .chain(acls_without_authorization(cluster, &created))
-            .chain(several_disks(cluster, pools, versions).filter(|_| !is_patched))
-            .chain(without_role(cluster, pools))
-            .chain(role_without_replicas(cluster, pools).filter(|_| !has_unknown_size))
-            .chain(stray_pool(cx, cluster, pools))
-            .chain(unknown_mode(cluster))
-            .chain(without_annotations(cluster, pools, versions))
-            .chain(pools.iter().filter_map(|pool| ephemeral(pool, pools)));
+
+        let mut found = Vec::from_iter(dropped(cluster, versions));
+        if !has_unknown_size {
+            found.extend(copies(cx, cluster, pools));
+            found.extend(single_copy(cluster, pools));
+        }
+        found.extend(copies_of_topics(cluster, pools, &created));
+        if !is_patched && is_only {
+            found.extend(workers.iter().filter_map(|worker| copies_of_worker(cluster, pools, worker)));
+        }
+        found.extend(acls_without_authorization(cluster, &created));
+        if !is_patched {
+            found.extend(several_disks(cluster, pools, versions));
+        }
+        found.extend(without_role(cluster, pools));
+        if !has_unknown_size {
+            found.extend(role_without_replicas(cluster, pools));
+        }
+        found.extend(stray_pool(cx, cluster, pools));
+        found.extend(unknown_mode(cluster));
+        found.extend(without_annotations(cluster, pools, versions));
+        found.extend(pools.iter().filter_map(|pool| ephemeral(pool, pools)));
+
         for finding in found {
             out.push(cx.about(cx.model.node(cluster.node), finding));
         }
@@ -74,12 +83,16 @@ fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziW
     let name = cluster.name.as_str();
     let servers = worker.servers.as_ref()?.as_str();
     let is_beside = servers.contains('.') || worker.namespace == cluster.namespace;
-    (cluster.is_at(servers) && is_beside).then_some(())?;
+    if !cluster.is_at(servers) || !is_beside {
+        return None;
+    }
+
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
     let number =
         |value: &Option<Text>| value.as_ref().map_or(Some(3), |value| value.as_str().parse::<u32>().ok());
     let too_high: Vec<_> =
         worker.factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
+
     let ((key, value), has) = (too_high.first()?, count(usize::try_from(brokers).ok()?, "broker"));
     let message =
         format!("{} creates topics with {} replicas, but {name} has only {has}", worker.name, number(value)?);
@@ -195,8 +208,11 @@ fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&Topic
 
 /// Users with ACLs in a cluster that does not check any.
 fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]) -> Option<Finding> {
-    let mut users = created.iter().filter(|_| cluster.authorization.is_none());
-    let (user, acls) = users.find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
+    if cluster.authorization.is_some() {
+        return None;
+    }
+
+    let (user, acls) = created.iter().find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
     let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name);
     let finding = Finding::at(Code::KL721, acls.slice(), message)
             .label("nothing checks these rights")
@@ -206,14 +222,19 @@ fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]
     Some(finding)
 }
 
-/// Somebody counts on several copies, but new topics get one.
+/// Reports a `min.insync.replicas` that requires several copies while new topics get only one.
 fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
     const FACTOR: &str = "default.replication.factor";
     let get =
         |name: &str| cluster.config.iter().find(|(key, _)| key.as_str() == name).map(|(_, value)| value);
-    let value = get("min.insync.replicas").filter(|_| get(FACTOR).is_none())?;
+    let value = get("min.insync.replicas")?;
+    if get(FACTOR).is_some() {
+        return None;
+    }
+
     let wanted: u32 = value.number().filter(|wanted| *wanted > 1)?;
     let brokers = having(pools, "broker").filter(|brokers| *brokers > wanted)?;
+
     let message = format!("min.insync.replicas is {wanted}, but {FACTOR} is only 1 by default");
     let finding = Finding::at(Code::KL311, value.slice(), message)
         .label("more than a new topic has")
@@ -231,8 +252,11 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
 fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet) -> Option<Finding> {
     let is_old =
         versions.within(VersionSet::before((3, 7, 0))) && cluster.is_annotated && !cluster.has_zookeeper;
-    let (pool, disk) =
-        pools.iter().filter(|_| is_old).find_map(|pool| Some((pool, pool.second_disk.as_ref()?)))?;
+    if !is_old {
+        return None;
+    }
+
+    let (pool, disk) = pools.iter().find_map(|pool| Some((pool, pool.second_disk.as_ref()?)))?;
     let message = format!(
         "the node pool {} has several volumes, but Kafka {} supports only one in KRaft mode",
         pool.name,
@@ -252,9 +276,14 @@ fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
     let is_known = |pool: &&Pool| {
         !pool.roles.is_empty() && pool.roles.iter().all(|r| r.known().is_some_and(|role| !role.is_empty()))
     };
-    let first = pools.first().filter(|_| !cluster.has_zookeeper && pools.iter().all(is_known))?;
+    let first = pools.first()?;
+    if cluster.has_zookeeper || !pools.iter().all(is_known) {
+        return None;
+    }
+
     let has = |role: &str| pools.iter().any(|pool| pool.roles.iter().any(|r| r.as_str() == role));
     let role = ["controller", "broker"].into_iter().find(|role| !has(role))?;
+
     let names: Vec<&str> = pools.iter().map(|pool| pool.name.as_str()).collect();
     let message = format!("no node pool of {} has the role {role}", cluster.name);
     let finding = Finding::at(Code::KL632, first.roles.first()?.slice(), message)
@@ -313,14 +342,23 @@ fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> O
 /// The annotation for KRaft has a value that Strimzi does not know, on a cluster that is to leave ZooKeeper.
 fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
     const MODES: [&str; 4] = ["disabled", "enabled", "migration", "rollback"];
-    let mode = cluster.mode.as_ref().filter(|_| cluster.has_zookeeper)?;
-    let value = mode.known().filter(|value| value.chars().all(char::is_alphabetic))?;
-    (!MODES.iter().any(|known| known.eq_ignore_ascii_case(value))).then(|| {
-        Finding::at(Code::KL632, mode.slice(), format!("Strimzi does not know the value {value} of strimzi.io/kraft"))
-            .label("unknown value")
-            .help("The cluster stays with ZooKeeper. Write migration to start the migration, and enabled to finish it.")
-            .key("annotations")
-    })
+    if !cluster.has_zookeeper {
+        return None;
+    }
+
+    let mode = cluster.mode.as_ref()?;
+    let value = mode.known()?;
+    let is_word = value.chars().all(char::is_alphabetic);
+    if !is_word || MODES.iter().any(|known| known.eq_ignore_ascii_case(value)) {
+        return None;
+    }
+
+    let message = format!("Strimzi does not know the value {value} of strimzi.io/kraft");
+    let finding = Finding::at(Code::KL632, mode.slice(), message)
+        .label("unknown value")
+        .help("The cluster stays with ZooKeeper. Write migration to start the migration, and enabled to finish it.")
+        .key("annotations");
+    Some(finding)
 }
 
 /// Strimzi up to 0.45 takes a cluster without annotations for one with ZooKeeper.

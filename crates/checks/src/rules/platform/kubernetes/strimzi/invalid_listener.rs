@@ -88,7 +88,11 @@ fn in_hosts<'m>(
     cluster: &StrimziCluster,
     listener: &'m StrimziListener,
 ) -> Option<(Fault<'m>, bool)> {
-    let hosts = hosts_of(cx, cluster, listener).filter(|_| needs_hosts(listener))?;
+    if !needs_hosts(listener) {
+        return None;
+    }
+
+    let hosts = hosts_of(cx, cluster, listener)?;
     if !hosts.has_bootstrap {
         let advice = "Set configuration.bootstrap.host.";
         return Some(((&listener.kind, "has no host for the first connection".into(), advice.into()), true));
@@ -121,9 +125,14 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
     if right != kind {
         return Some((&listener.kind, format!("has the unknown type {kind}"), format!("Write {right}.")));
     }
-    let needs_tls = Some(&listener.kind).filter(|_| matches!(kind, "route" | "ingress"));
-    let needs_tls = needs_tls.or(listener.authentication.as_ref().filter(|how| how.as_str() == "tls"));
-    if let Some(place) = needs_tls.filter(|_| !listener.has_tls) {
+
+    let needs_tls = match kind {
+        "route" | "ingress" => Some(&listener.kind),
+        _ => listener.authentication.as_ref().filter(|how| how.as_str() == "tls"),
+    };
+    if !listener.has_tls
+        && let Some(place) = needs_tls
+    {
         let what = if place.as_str() == "tls" {
             "has a login by certificate, but no TLS"
         } else {
@@ -131,7 +140,8 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
         };
         return Some((place, what.into(), "Set tls: true.".into()));
     }
-    // One for the first connection, and at least one for the brokers.
+
+    // It needs one host for the first connection, and at least one for the brokers.
     let hosts = listener.options.iter().filter(|key| matches!(key.as_str(), "host" | "hostTemplate"));
     if needs_hosts(listener) && hosts.count() < 2 {
         let advice =
@@ -146,6 +156,7 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
         let advice = "Name its gateway in configuration.parentRefs.";
         return Some((&listener.kind, "is a TLS route without parentRefs".into(), advice.into()));
     }
+
     listener.options.iter().find_map(|key| {
         let (name, kinds) =
             OPTIONS.iter().find(|(name, kinds)| *name == key.as_str() && !kinds.contains(&kind))?;

@@ -12,7 +12,10 @@ fn finding(mirror: &StrimziMirror) -> Option<Finding> {
     let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
     let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
     // Flux or envsubst fill these in.
-    all.iter().chain([&unknown.as_str()]).all(|alias| !alias.contains('$')).then_some(())?;
+    if unknown.as_str().contains('$') || all.iter().any(|alias| alias.contains('$')) {
+        return None;
+    }
+
     let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {unknown}");
     let finding =
         Finding::at(Code::KL874, unknown.slice(), message).label("not in spec.clusters").help(format!(

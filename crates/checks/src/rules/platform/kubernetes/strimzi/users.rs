@@ -8,10 +8,14 @@ use model::{StrimziCluster, StrimziListener};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
+        if cluster.is_patched {
+            continue;
+        }
+
         let kind = cluster.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
         let (Some(kind), Some(listeners)) = (kind, cluster.listeners.as_deref()) else { continue };
         let found = [without_certificates(cluster, listeners), anonymous(cx, cluster, listeners, kind)];
-        for finding in found.into_iter().flatten().filter(|_| !cluster.is_patched) {
+        for finding in found.into_iter().flatten() {
             out.push(cx.about(cx.model.node(cluster.node), finding));
         }
     }
@@ -20,11 +24,16 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// All super users have the names of certificates, but users log in with SCRAM.
 fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener]) -> Option<Finding> {
     let mut logins = listeners.iter().filter_map(|listener| listener.authentication.as_ref());
-    let login = logins.clone().next().filter(|_| logins.all(|kind| kind.as_str() == "scram-sha-512"))?;
-    let user = cluster
-        .super_users
-        .first()
-        .filter(|_| cluster.super_users.iter().all(|user| user.as_str().starts_with("CN=")))?;
+    let login = logins.clone().next()?;
+    if logins.any(|kind| kind.as_str() != "scram-sha-512") {
+        return None;
+    }
+
+    let user = cluster.super_users.first()?;
+    if !cluster.super_users.iter().all(|user| user.as_str().starts_with("CN=")) {
+        return None;
+    }
+
     let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
     let message = format!(
         "the super user CN={name} is the name of a certificate, but no listener of {} requires one",
