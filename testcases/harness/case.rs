@@ -16,7 +16,7 @@ use serde::de::IgnoredAny;
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Case {
-    /// `systems/notes/correct`
+    /// Its path below `testcases/rules/`, or else below `testcases/`: `systems/notes/correct`.
     #[serde(skip)]
     pub(super) name: String,
     #[serde(skip)]
@@ -95,8 +95,9 @@ fn read(top: &Path, path: &Path) -> Case {
     assert!(!case.about.trim().is_empty(), "{}: `about` is empty", path.display());
     let folder = path.parent().unwrap();
     let above = folder.parent().and_then(Path::file_name).unwrap_or_default();
+    let name = folder.strip_prefix(top.join("rules")).or(folder.strip_prefix(top)).unwrap();
     Case {
-        name: folder.strip_prefix(top).unwrap().to_string_lossy().replace('\\', "/"),
+        name: name.to_string_lossy().replace('\\', "/"),
         folder: folder.to_owned(),
         rule: rule_of(&above.to_string_lossy()),
         ..case

@@ -4,7 +4,7 @@ use libtest_mimic::Trial;
 
 use super::{Complaints, run, trial};
 
-const COMPOSE: &str = include_str!("../KL952-data-directory-changed/project-option/before/compose.yml");
+const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
 /// A file, its text with `DC` for `docker compose`, and the options of the step; `None` if they are not certain.

@@ -30,7 +30,7 @@ pub(super) struct Example {
     pub(super) args: Vec<String>,
     /// `<!-- also: KL117 -->`: errors that occur together with it.
     pub(super) also: Vec<String>,
-    /// `<!-- case: testcases/KL001-unreadable-file/latin1 -->`: a folder instead of fenced blocks.
+    /// `<!-- case: testcases/rules/KL001-unreadable-file/latin1 -->`: a folder instead of fenced blocks.
     pub(super) case: Option<String>,
     /// The paths of its fenced blocks.
     shown: Vec<String>,

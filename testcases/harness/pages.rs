@@ -98,7 +98,7 @@ fn form(page: &Page, folders: &BTreeMap<String, bool>, complaints: &mut Complain
             None => complaints.check(blocks > 0, || format!("{heading}: no fenced block with file=PATH")),
             Some(path) => {
                 complaints.check(blocks == 0, || format!("{heading}: either blocks or a case"));
-                let clean = path.strip_prefix("testcases/").and_then(|name| folders.get(name));
+                let clean = path.strip_prefix("testcases/rules/").and_then(|name| folders.get(name));
                 complaints.equal(
                     &format!("{heading}: {path} is a clean case"),
                     &Some(&example.is_fixed()),
@@ -203,8 +203,8 @@ fn new_rule(complaints: &mut Complaints) {
         ("crates/checks/src/rules/neighbours/some_name.rs", "Code::KL899"),
         ("crates/checks/src/rules/neighbours/mod.rs", "    node(some_name::check, &[KL899]),\n"),
         ("crates/checks/src/rules/neighbours/mod.rs", "\nmod some_name;\n"),
-        ("testcases/KL899-some-name/found/case.toml", "KL899"),
-        ("testcases/KL899-some-name/near-miss/case.toml", "clean = true"),
+        ("testcases/rules/KL899-some-name/found/case.toml", "KL899"),
+        ("testcases/rules/KL899-some-name/near-miss/case.toml", "clean = true"),
     ] {
         let text = fs::read_to_string(to.join(file)).unwrap_or_default();
         complaints.check(text.contains(part), || format!("{file} has no {part:?}: {text}"));

@@ -78,7 +78,7 @@ fn no_change(c: &mut Complaints) {
 }
 
 fn unnamed_project(c: &mut Complaints) {
-    let case = case::root().join("testcases/KL952-data-directory-changed/volume-renamed");
+    let case = case::root().join("testcases/rules/KL952-data-directory-changed/volume-renamed");
     let unnamed = |side: &str| {
         fs::read_to_string(case.join(side).join("compose.yml")).unwrap().replace("name: orders\n", "")
     };

@@ -19,7 +19,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 const LIST: &str = ".kraftlint-deletions";
 
 fn of_case(path: &str) -> String {
-    fs::read_to_string(case::root().join("testcases").join(path)).unwrap()
+    fs::read_to_string(case::root().join("testcases/rules").join(path)).unwrap()
 }
 
 fn compose() -> String {

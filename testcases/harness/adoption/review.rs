@@ -21,7 +21,7 @@ impl Files {
 
     /// The earlier revision of a file in a case.
     pub(super) fn of_case(test: &'static str, folder: &str, name: &'static str) -> Files {
-        let file = case::root().join("testcases").join(folder).join("before").join(name);
+        let file = case::root().join("testcases/rules").join(folder).join("before").join(name);
         Files::new(test, name, &fs::read_to_string(file).unwrap())
     }
 

@@ -137,7 +137,7 @@ fn outages(c: &mut Complaints) {
 }
 
 fn passwords(c: &mut Complaints) {
-    let cases = case::root().join("testcases/KL961-listener-breaks-rolling-restart");
+    let cases = case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart");
     c.equal("PLAIN", &json!("stop-all"), &plan(&cases.join("password"), &SIDES)["verdict"]);
     c.equal("SCRAM", &json!("manual-steps"), &plan(&cases.join("scram-password"), &SIDES)["verdict"]);
 }
@@ -217,7 +217,7 @@ fn compose_commands(c: &mut Complaints) {
 
 fn kubernetes_commands(c: &mut Complaints) {
     let set = fs::read_to_string(
-        case::root().join("testcases/KL966-statefulset-update-refused/added/before/kafka.yaml"),
+        case::root().join("testcases/rules/KL966-statefulset-update-refused/added/before/kafka.yaml"),
     )
     .unwrap();
     let upgrade = |files: &str| instructions("set.yaml", files, &files.replace("4.1.0", "4.1.1"));
@@ -230,11 +230,11 @@ fn kubernetes_commands(c: &mut Complaints) {
 }
 
 fn changes_in(name: &str, option: &str) -> run::Ran {
-    run::run(&case::root().join("testcases").join(name), &[&["changes", option], &SIDES[..]].concat())
+    run::run(&case::root().join("testcases/rules").join(name), &[&["changes", option], &SIDES[..]].concat())
 }
 
 fn claims(c: &mut Complaints) {
-    let folder = case::root().join("testcases/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
+    let folder = case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
     let lines = &plan(&folder, &SIDES)["clusters"][0]["instructions"];
     c.has(&lines[0].to_string(), &["controller.persistentVolumeClaimRetentionPolicy.whenScaled to Retain"]);
     c.has(&lines[1].to_string(), &["--replicas=0"]);
