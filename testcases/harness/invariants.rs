@@ -40,7 +40,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("invariants::only checks of syntax see the bytes of files", bytes_in_checks),
         trial("invariants::only checks of platforms ask which one it is", platforms_in_checks),
         trial("invariants::only printing reads a message", |c| {
-            only_in_checks(&["message.print(", "wording::word("], &["report/print/"], c);
+            only_in_checks(&["message.print(", "wording::word("], &["run/report/print/"], c);
         }),
         trial("invariants::a rule has one place", one_place_for_a_rule),
         trial("invariants::no path of a machine", machine_paths),
@@ -119,14 +119,17 @@ fn order_of_stages(complaints: &mut Complaints) {
     complaints.check(looked > 50, || format!("only {looked} uses were found"));
 }
 
-/// Only checks of syntax, builders of fixes and what arranges findings see bytes. The others get facts,
+/// Only checks of syntax, builders of fixes and what arranges or masks findings see bytes. The others get facts,
 /// doubts and parsed scripts.
 fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
-    let homes = "syntax/ advice/new_lines.rs advice/yaml_lines.rs platform/variants/ engine/ report/";
+    let homes = "rules/syntax/ base/advice/new_lines.rs base/advice/yaml_lines.rs base/diagnostic/ \
+        run/consequences.rs run/directives.rs run/examine.rs run/filled_in.rs run/report/ \
+        run/suppression.rs run/unfilled.rs run/variants/";
     // These make an id from the files, or look at how one value is written.
-    let rest = "identity/missing_cluster_id.rs files/partly_seen/mod.rs \
-        platform/kubernetes/pod_name_as_id.rs platform/kubernetes/pod_names.rs";
+    let rest = "rules/identity/missing_cluster_id.rs rules/files/partly_seen/mod.rs \
+        rules/platform/kubernetes/pod_name_as_id.rs rules/platform/kubernetes/pod_names.rs \
+        base/lookups/helm_numbers.rs";
     only_in_checks(&files, &[homes, rest], complaints);
 
     let parsers = [
@@ -144,7 +147,7 @@ fn bytes_in_checks(complaints: &mut Complaints) {
         "Shell::default(",
         "script::Shell",
     ];
-    only_in_checks(&parsers, &["syntax/ advice/yaml_lines.rs"], complaints);
+    only_in_checks(&parsers, &["rules/syntax/ base/advice/yaml_lines.rs"], complaints);
 
     // One such word may be a whole script, with its comments and messages.
     let unparsed = [
@@ -162,9 +165,9 @@ fn bytes_in_checks(complaints: &mut Complaints) {
         "built.command.as_ref(",
     ];
     // These only take a place from the command of a Dockerfile.
-    let rest = "containers/base_image_without_bash.rs containers/format_at_each_start.rs \
-        quorum/unformatted_storage.rs";
-    only_in_checks(&unparsed, &["syntax/", rest], complaints);
+    let rest = "rules/containers/base_image_without_bash.rs rules/containers/format_at_each_start.rs \
+        rules/quorum/unformatted_storage.rs";
+    only_in_checks(&unparsed, &["rules/syntax/", rest], complaints);
 }
 
 /// Checks about Kafka ask the platform for its wording, or what it does. They never ask which one it is.
@@ -174,39 +177,44 @@ fn platforms_in_checks(complaints: &mut Complaints) {
         .is_pod( .are_pods( .pod( .pod_of( .pods( broker_pod_near( .resources( .resources_of( .kubernetes( \
         .strimzi( strimzi_cluster( bitnami_releases .has_service( services_named( has_machine_port( \
         network_policies( platform::kubernetes platform::docker";
-    // The engine runs the checks of platforms. `unread.rs` has another `Form`: that of a file.
-    let homes = "platform/ engine/ files/unread.rs";
+    // `run/` calls the checks of platforms. `unread.rs` has another `Form`: that of a file.
+    let homes = "rules/platform/ base/platform/ base/wording/ \
+        run/examine.rs run/founding/ run/table.rs rules/files/unread.rs";
     // Most of these know that a Service may lead to several pods, or to another port.
-    let rest = "address/advertised.rs address/unbindable_listener.rs clients/bootstrap/mod.rs \
-        clients/protocol_mismatch/mod.rs clients/single_bootstrap_server.rs \
-        containers/broken_healthcheck/trust.rs containers/tool_in_container.rs \
-        keys/policy_violation/mod.rs neighbours/missing_program_variable/mod.rs \
-        neighbours/unreachable_program/mod.rs neighbours/unreachable_program/services.rs";
+    let rest = "rules/address/advertised.rs rules/address/unbindable_listener.rs \
+        rules/clients/bootstrap/mod.rs rules/clients/protocol_mismatch/mod.rs \
+        rules/clients/single_bootstrap_server.rs rules/containers/broken_healthcheck/trust.rs \
+        rules/containers/tool_in_container.rs rules/keys/policy_violation/mod.rs \
+        rules/neighbours/missing_program_variable/mod.rs rules/neighbours/unreachable_program/mod.rs \
+        rules/neighbours/unreachable_program/services.rs";
     only_in_checks(&Vec::from_iter(signs.split_whitespace()), &[homes, rest], complaints);
 
     // These are true on several platforms: each container has its own command, or an operator runs the node.
-    let rest = "clients/bootstrap/mod.rs containers/format_at_each_start.rs containers/memory.rs \
-        files/broken_start_script/arguments.rs lookups/brokers.rs \
-        neighbours/missing_program_variable/mod.rs neighbours/program_starts_too_early.rs \
-        quorum/unformatted_storage.rs storage/anonymous_data_volume.rs \
-        storage/unwritable_data_directory/mod.rs";
-    only_in_checks(&["starts_one_by_one(", ".member."], &["platform/ report/ syntax/", rest], complaints);
+    let rest = "rules/clients/bootstrap/mod.rs rules/containers/format_at_each_start.rs \
+        rules/containers/memory.rs rules/files/broken_start_script/arguments.rs \
+        base/lookups/brokers.rs rules/neighbours/missing_program_variable/mod.rs \
+        rules/neighbours/program_starts_too_early.rs rules/quorum/unformatted_storage.rs \
+        rules/storage/anonymous_data_volume.rs rules/storage/unwritable_data_directory/mod.rs";
+    only_in_checks(
+        &["starts_one_by_one(", ".member."],
+        &["rules/platform/ base/platform/ base/wording/ run/report/ rules/syntax/", rest],
+        complaints,
+    );
 }
 
-/// Exactly the listed files and folders of `rules/` have one of the `signs`. Such a list may only shrink.
+/// Exactly the listed files and folders of `crates/checks/src` have one of the `signs`. Such a list may only shrink.
 fn only_in_checks(signs: &[&str], lists: &[&str], complaints: &mut Complaints) {
     let homes = || lists.iter().flat_map(|list| list.split_whitespace());
     let mut found = Vec::new();
     for (name, lines) in sources_of("crates/checks") {
-        let Some(name) = name.strip_prefix("rules/") else { continue };
         // A chain of calls may have several lines.
         let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
         let Some(sign) = signs.iter().find(|sign| code.contains(**sign)) else { continue };
-        complaints.check(homes().any(|home| name.starts_with(home)), || format!("rules/{name}: `{sign}`"));
-        found.push(name.to_owned());
+        complaints.check(homes().any(|home| name.starts_with(home)), || format!("{name}: `{sign}`"));
+        found.push(name);
     }
     for home in homes().filter(|home| !found.iter().any(|name| name.starts_with(home))) {
-        complaints.add(format!("rules/{home} has none of {signs:?}: remove it from the list"));
+        complaints.add(format!("{home} has none of {signs:?}: remove it from the list"));
     }
 }
 

@@ -160,7 +160,8 @@ fn one_count(c: &mut Complaints) {
 }
 
 fn replaced(c: &mut Complaints) {
-    let case = concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL505-invalid-value/replaced-for-strimzi");
+    let case =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(case.as_ref(), &["show"]).out;
     c.has(&shown, &["This cluster may not form: ", "(KL505).\n    hint[KL505]"]);
 }

@@ -1,15 +1,9 @@
 //! From the model to findings. This package cannot open a file: it does not know the package that loads them.
+//!
+//! It has three layers, and each only uses those before it: `base`, `rules` and `run`.
 
-pub mod diagnostic;
-pub mod former;
-pub mod nested;
-pub mod path_base;
-pub mod policy;
-pub mod report;
+mod base;
 pub mod rules;
-pub mod settings;
+mod run;
 
-mod answer;
-mod english;
-mod finding;
-mod verdict;
+pub use base::{diagnostic, former, nested, path_base, policy, report, settings};

@@ -21,7 +21,7 @@ const NEAR: [(&str, &str); 4] = [
 ];
 
 /// Paths are relative to the folder of this package.
-const TABLE: &str = "../checks/src/diagnostic/code_table.rs";
+const TABLE: &str = "../checks/src/base/diagnostic/code_table.rs";
 
 fn main() {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));

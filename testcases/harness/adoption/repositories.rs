@@ -25,7 +25,8 @@ const UNCERTAIN: &str = "not everything is known";
 
 /// One node with a volume, in a project that is named after its folder.
 fn stack() -> String {
-    let file = case::root().join("testcases/rules/KL952-data-directory-changed/volume-renamed/before/compose.yml");
+    let file =
+        case::root().join("testcases/rules/KL952-data-directory-changed/volume-renamed/before/compose.yml");
     let retention = "environment:\n      KAFKA_LOG_RETENTION_HOURS: ${HOURS:-500}";
     fs::read_to_string(file).unwrap().replace("name: orders\n", "").replace("environment:", retention)
 }

@@ -234,7 +234,8 @@ fn changes_in(name: &str, option: &str) -> run::Ran {
 }
 
 fn claims(c: &mut Complaints) {
-    let folder = case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
+    let folder =
+        case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
     let lines = &plan(&folder, &SIDES)["clusters"][0]["instructions"];
     c.has(&lines[0].to_string(), &["controller.persistentVolumeClaimRetentionPolicy.whenScaled to Retain"]);
     c.has(&lines[1].to_string(), &["--replicas=0"]);

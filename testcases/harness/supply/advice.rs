@@ -11,20 +11,21 @@ use super::{
 };
 use crate::harness::{Complaints, case, render, run, trial};
 
-/// The files that give such advice, below `crates/checks/src/rules`.
+/// The files that give such advice, below `crates/checks/src`.
 const GIVERS: &[&str] = &[
-    "founding",
-    "platform/wording/supply.rs",
-    "platform/kubernetes/bitnami/unread.rs",
-    "files/unread.rs",
-    "files/partly_seen/mod.rs",
-    "files/partly_seen/values.rs",
-    "files/partly_seen/saved_node.rs",
-    "files/partly_seen/set_aside.rs",
-    "address/controller_port_not_exposed/mod.rs",
-    "quorum/duplicate_node_id/mod.rs",
-    "quorum/voters_differ/agreed.rs",
-    "sizes/message_size_mismatch/gaps.rs",
+    "run/founding",
+    "base/outcome.rs",
+    "base/wording/supply.rs",
+    "rules/platform/kubernetes/bitnami/unread.rs",
+    "rules/files/unread.rs",
+    "rules/files/partly_seen/mod.rs",
+    "rules/files/partly_seen/values.rs",
+    "rules/files/partly_seen/saved_node.rs",
+    "rules/files/partly_seen/set_aside.rs",
+    "rules/address/controller_port_not_exposed/mod.rs",
+    "rules/quorum/duplicate_node_id/mod.rs",
+    "rules/quorum/voters_differ/agreed.rs",
+    "rules/sizes/message_size_mismatch/gaps.rs",
 ];
 
 /// Sentences in those files that promise no answer.
@@ -238,7 +239,7 @@ fn follow(number: usize, way: &Way, c: &mut Complaints) {
 fn each_is_followed(c: &mut Complaints) {
     let known = Vec::from_iter(ways().iter().map(|way| way.advice).chain(NO_PROMISE));
     let mut sentences = Vec::new();
-    for giver in GIVERS.iter().map(|giver| case::root().join("crates/checks/src/rules").join(giver)) {
+    for giver in GIVERS.iter().map(|giver| case::root().join("crates/checks/src").join(giver)) {
         let inside = fs::read_dir(&giver).into_iter().flatten().map(|entry| entry.unwrap().path());
         for file in inside.chain([giver.clone()]).filter(|file| file.is_file()) {
             sentences.extend(sentences_in(&fs::read_to_string(file).unwrap()));

@@ -2,12 +2,12 @@
 //!
 //! Each advertised broker listener is checked once and gets at most one of these findings.
 
-use super::projects::{Projects, in_one_project, is_plain};
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
-use crate::rules::platform::wording::container::Wording;
-use crate::rules::prelude::*;
-use crate::rules::quorum::unresolvable_voter_host::misspelt;
+use crate::base::faults::misspelt_host;
+use crate::base::lookups::projects::{Projects, in_one_project, is_plain};
+use crate::base::prelude::*;
+use crate::base::wording::container::Wording;
 use knowledge::neighbour::proxy::may_be_proxy;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for advertised in node.advertised_listeners() {
             let between = inter.as_ref().is_some_and(|inter| inter.name() == advertised.listener.name);
             let found = look.listener(node, &advertised, between).or_else(|| {
-                misspelt::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
+                misspelt_host::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
             });
             let Some(finding) = found else { continue };
             out.push(finding.node(node).key(advertised.setting.key()));

@@ -3,9 +3,9 @@
 //! Source: `KafkaConfig.effectiveAdvertisedControllerListeners`. From 4.2.1 on, it takes the address in a
 //! static voter list instead (KAFKA-20380).
 
-use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
-use crate::rules::platform::containers::is_named_by_id;
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::{Asked, asked};
+use crate::base::platform::containers::is_named_by_id;
+use crate::base::prelude::*;
 use model::links::asked;
 
 /// A controller whose listener has no host, at a published port.

@@ -1,6 +1,6 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// How many brokers each one is compared with, so that the time stays in proportion to their number.
 const FEW: usize = 16;

@@ -1,9 +1,9 @@
 //! The advice of KL221: a listener that advertises localhost gets an address that others can reach, and the host keeps its own.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::listener_plan::{Entry, ListenerPlan};
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::listener_plan::{Entry, ListenerPlan};
+use crate::base::advice::new_lines;
+use crate::base::prelude::*;
 
 /// The sentences that make `advertised` lead to `host`, and the fix. `None` if only the user can work that out.
 pub(super) fn advice<'m>(

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Networking;
 
 pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {

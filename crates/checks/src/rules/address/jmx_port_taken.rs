@@ -1,7 +1,7 @@
 //! KL208: JMX or a Java agent on the port of a listener.
 
-use crate::rules::containers::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -3,7 +3,7 @@
 //! If the voter list has another address for it, KL117 reports that; if the list says loopback too, KL120 does.
 
 use super::sent_astray::Callers;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::{Barrier, Link, Peers};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -3,7 +3,7 @@
 //! Source: `KafkaRaftClient`, `UpdateVoterHandler` (3.9 … 4.4): from 3.9 on, the leader sends the addresses that it advertises.
 //! Booted clusters of 3.9.2 and 4.3.1 with a wrong address in a dynamic quorum.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::Peers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

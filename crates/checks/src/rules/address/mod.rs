@@ -14,16 +14,15 @@ mod mixed_up;
 mod moved_port;
 mod only_exposed;
 mod ports_on_host_network;
-pub(super) mod projects;
 mod publish_fix;
 mod published_ports;
 mod sent_astray;
 mod unadvertised_listener;
 pub(super) mod unbindable_listener;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     node(jmx_port_taken::check, &[KL208]),
     cluster(advertised::check, &[KL221, KL226, KL227, KL228, KL241]),
     cluster(duplicate_advertised_endpoint::check, &[KL225]),

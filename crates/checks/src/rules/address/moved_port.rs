@@ -2,7 +2,7 @@
 //! does not help here.
 
 use super::sent_astray::Callers;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,

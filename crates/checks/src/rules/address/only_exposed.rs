@@ -1,6 +1,6 @@
 //! A port that is exposed by someone who meant to publish it.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// The option in Compose, in `docker run` and in Ansible.
 const OPTIONS: [&str; 4] = ["expose", "--expose", "exposed_ports", "exposed"];

@@ -2,7 +2,7 @@
 //!
 //! Source: moby `daemon/daemon_unix.go`, which drops them with a warning.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Networking;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

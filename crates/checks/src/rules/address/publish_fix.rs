@@ -1,7 +1,7 @@
 //! The fix that publishes a port of a container.
 
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use crate::base::advice::new_lines;
+use crate::base::prelude::*;
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
 pub(super) fn publish(

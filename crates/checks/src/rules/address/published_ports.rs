@@ -1,7 +1,7 @@
 //! KL243, KL244: published ports of a Kafka container that have no listener behind them, and published controller ports.
 
-use super::projects::in_one_project;
-use crate::rules::prelude::*;
+use crate::base::lookups::projects::in_one_project;
+use crate::base::prelude::*;
 use model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

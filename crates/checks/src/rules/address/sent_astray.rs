@@ -1,7 +1,7 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
 use super::for_others;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::connections::{Onward, Place, default_host};
 
 /// How many programs each advertised address is checked for.

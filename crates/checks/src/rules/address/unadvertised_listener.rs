@@ -1,7 +1,7 @@
 //! KL247: a published port, or the address that a client asks, that leads to a listener that the broker does not advertise.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::prelude::*;
 use model::connections::{Answer, way_in};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -2,7 +2,8 @@
 
 use std::net::Ipv4Addr;
 
-use crate::rules::prelude::*;
+use crate::base::faults::foreign_address::finding;
+use crate::base::prelude::*;
 use reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -115,24 +116,6 @@ fn is_own_name(process: &Process, host: &str) -> bool {
     process
         .names()
         .any(|name| name.has_hole() || name.eq_ignore_ascii_case(host) || name.eq_ignore_ascii_case(first))
-}
-
-pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Finding {
-    let (name, host, port) = (listener.name, listener.host.as_str(), listener.port_text.as_str());
-    let message = format!(
-        "{} cannot open {name} on {host}, because its container does not have this address",
-        node.title()
-    );
-    let mut finding = Finding::at(Code::KL246, listener.entry, message).label(label).help(format!(
-        "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`. \
-         Leave out the host in `listeners` ({name}://:{port}), and put the address for clients in \
-         advertised.listeners."
-    ));
-    let advertised = node.advertised().and_then(|(_, all)| all.iter().find(|l| l.name == name));
-    if let Some(advertised) = advertised {
-        finding = finding.related_value(advertised.entry, "what clients connect to");
-    }
-    finding.key("listeners")
 }
 
 /// Are all networks of the service those that Compose creates for this project, where it has no other names?

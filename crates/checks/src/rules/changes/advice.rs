@@ -1,7 +1,7 @@
 //! The advice that several rules about changes share.
 
-use super::view::has_partitions;
-use crate::rules::prelude::*;
+use crate::base::changes::view::has_partitions;
+use crate::base::prelude::*;
 
 /// The way out if a cluster cannot be changed in place.
 pub(crate) const NEW_CLUSTER: &str =

@@ -2,9 +2,9 @@
 
 use super::advice::tools_after;
 use super::together::once;
-use super::view::Pair;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 
 const AUTHORIZER: &str = "authorizer.class.name";
 const ALLOW_EVERYONE: &str = "allow.everyone.if.no.acl.found";

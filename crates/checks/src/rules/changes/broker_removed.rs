@@ -1,11 +1,11 @@
 //! KL958: a broker that has data leaves its cluster.
 
 use super::advice::{tools_after, tools_before, unregister};
-use super::view::Pair;
 use super::what_is_left;
-use crate::english::join_all;
-use crate::rules::platform::wording::old_disks;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::english::join_all;
+use crate::base::prelude::*;
+use crate::base::wording::old_disks;
 
 /// One way in which brokers leave.
 struct Removal<'m> {

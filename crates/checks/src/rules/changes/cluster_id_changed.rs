@@ -3,9 +3,9 @@
 use super::cluster_ids::{DiskId, disk_id, format_id};
 use super::repairs::Repairs;
 use super::together::{Found, once_per_value};
-use super::view::Pair;
-use crate::rules::platform::wording::generated::{Part, input_of};
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{Part, input_of};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use model::storage::disks::DataDir;
 

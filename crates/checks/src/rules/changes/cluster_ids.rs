@@ -1,6 +1,6 @@
 //! The cluster id on the disk of a node, and the one that it is formatted with.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image::MissingId;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 

@@ -2,12 +2,12 @@
 
 use super::advice::{LEAVE_SHARED_DIR, full_stop, tools_after, tools_before};
 use super::cluster_ids::format_id;
-use super::quorum::{VOTERS, bootstrap_servers};
 use super::repairs::{Repairs, stores_voters};
-use super::view::Pair;
-use crate::diagnostic::Diagnostic;
-use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::diagnostic::Diagnostic;
+use crate::base::lookups::dynamic_quorum::{VOTERS, bootstrap_servers};
+use crate::base::prelude::*;
+use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use model::storage::volumes;
 
 const COPY_TOPICS: &str = "first copy the topics that you need to another cluster, with MirrorMaker 2 and its \

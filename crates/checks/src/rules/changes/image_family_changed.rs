@@ -1,7 +1,7 @@
 //! KL955: an image of another family gets the disk, but has another user or expects the data elsewhere.
 
-use super::view::Pair;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;

@@ -1,7 +1,7 @@
 //! A volume that the earlier files have used is not new. KL955 says who can write to it.
 
-use crate::rules::engine::revision::Revision;
-use crate::rules::prelude::*;
+use crate::base::context::revision::Revision;
+use crate::base::prelude::*;
 use model::storage::disks::Disk;
 
 /// Drops what KL306 says about the owner that Docker gives a new volume.

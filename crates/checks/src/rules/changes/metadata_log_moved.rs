@@ -1,8 +1,8 @@
 //! KL953: Kafka looks for the metadata log in another directory, and still reads the one that has it.
 
-use super::view::Pair;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 
 const METADATA_DIR: &str = "metadata.log.dir";
 

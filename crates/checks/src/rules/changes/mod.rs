@@ -1,24 +1,24 @@
 //! What the step from an earlier revision of the files does to a cluster that runs.
 //!
-//! Each rule has a file or a folder. Its `check` gets one cluster in two revisions (`view`), and most rules
+//! Each rule has a file or a folder. Its `check` gets one cluster in two revisions (`OneChange`), and most rules
 //! judge one pair of nodes at a time. `together` reports what all nodes have in common only once. `values`,
 //! `quorum` and `advice` have what several rules need. `node_id_changed` is a good one to read first.
 //! `repairs` tells the repair of a fault from a change that breaks a healthy node.
-//! `safeguard` tries the steps of every help, so that no rule has to think of what they may destroy.
-//! What is deleted may have no later cluster, so its rules get both revisions as a `whole`.
+//! `run/changes/` tries the steps of every help, so that no rule has to think of what they may destroy.
+//! What is deleted may have no later cluster, so its rules get both revisions as a `WholeChange`.
 
 pub(super) mod advice;
 mod authorizer_turned_on;
 mod broker_removed;
 mod clients_locked_out;
-pub(super) mod cluster_id_changed;
+pub(crate) mod cluster_id_changed;
 mod cluster_ids;
 mod data_directory_changed;
 mod data_left_behind;
-pub(super) mod erases_data;
+pub(crate) mod erases_data;
 pub(super) mod fault_repaired;
 mod image_family_changed;
-pub(super) mod kept_volumes;
+pub(crate) mod kept_volumes;
 mod listener_changed;
 mod metadata_log_moved;
 mod new_directory;
@@ -31,20 +31,17 @@ mod repairs;
 mod restart_stops_topics;
 pub(super) mod retention_lowered;
 pub(super) mod rollout;
-pub(super) mod safeguard;
+pub(crate) mod save_data;
 mod together;
-pub(super) mod unproven;
 pub(super) mod values;
-pub(super) mod view;
 mod voters_changed;
 mod what_is_left;
-pub(super) mod whole;
 mod writes_refused;
 mod zookeeper_dropped;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     change(node_id_changed::check, &[KL950]),
     change(cluster_id_changed::check, &[KL951]),
     change(data_directory_changed::check, &[KL952]),

@@ -1,7 +1,7 @@
 //! KL954: a node gets one more log directory, which nothing formats.
 
-use super::view::{ChangedDirs, Pair};
-use crate::rules::prelude::*;
+use crate::base::changes::view::{ChangedDirs, Pair};
+use crate::base::prelude::*;
 use knowledge::image::Formatting;
 use knowledge::script::Format;
 

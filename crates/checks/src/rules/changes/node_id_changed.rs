@@ -2,10 +2,10 @@
 
 use super::advice::{NEW_CLUSTER, tools_before, unregister};
 use super::repairs::Repairs;
-use super::view::Pair;
-use crate::finding::task::Shell;
-use crate::rules::platform::wording::generated::{Part, input_of};
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::finding::task::Shell;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{Part, input_of};
 use model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {

@@ -1,19 +1,12 @@
 //! Whether a quorum is static or dynamic, and how it gets from one to the other.
 
 use super::advice::{tools_after, tools_before};
-use crate::finding::task::Shell;
-use crate::rules::platform::operators::operator_sets_quorum;
-use crate::rules::prelude::*;
-use crate::rules::quorum::separate_quorums::image_needs_voters;
-
-pub(super) const VOTERS: &str = "controller.quorum.voters";
-pub(super) const SERVERS: &str = "controller.quorum.bootstrap.servers";
+use crate::base::finding::task::Shell;
+use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, SERVERS, VOTERS, image_needs_voters};
+use crate::base::prelude::*;
 
 pub(super) const NEEDS_OWN_COMMAND: &str = "A dynamic quorum needs your own command in place of the image's \
     entrypoint, which stops without a voter list (`kraftlint explain KL126`).";
-
-pub(crate) const IF_NOT_A_VOTER: &str =
-    "If a new voter is not among the CurrentVoters, an upgrade has made the quorum dynamic:";
 
 /// Would all of the later controllers start without their voter list?
 pub(super) fn can_be_dynamic(cx: &OneChange<'_>) -> bool {
@@ -24,17 +17,6 @@ pub(super) fn can_be_dynamic(cx: &OneChange<'_>) -> bool {
 pub(super) fn static_voters(node: &Node) -> Option<&Setting> {
     let (setting, voters) = node.voters()?;
     if voters.is_empty() { None } else { Some(setting) }
-}
-
-/// The bootstrap servers of a node that certainly has no voter list.
-pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
-    let voters = node.lookup(VOTERS);
-    // An operator writes only one of the two keys.
-    let is_unset = voters.is_unset() || (operator_sets_quorum(node) && node.settings.get(VOTERS).is_none());
-    if !is_unset && voters.known() != Some("") {
-        return None;
-    }
-    node.settings.get(SERVERS)
 }
 
 /// The steps that make a static quorum dynamic. `old` and `new` are nodes of the two revisions.

@@ -1,14 +1,13 @@
 //! KL957: a controller goes from a static quorum to a dynamic one, or back, but its disk decides the kind.
 
-use super::quorum::{
-    NEEDS_OWN_COMMAND, SERVERS, VOTERS, bootstrap_servers, can_be_dynamic, make_dynamic, static_voters,
-};
+use super::quorum::{NEEDS_OWN_COMMAND, can_be_dynamic, make_dynamic, static_voters};
 use super::repairs::Repairs;
 use super::together::once;
-use super::view::Pair;
-use crate::rules::platform::operators::operator_sets_quorum;
-use crate::rules::platform::wording::generated::choose_quorum;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::lookups::dynamic_quorum::{SERVERS, VOTERS, bootstrap_servers};
+use crate::base::platform::operators::operator_sets_quorum;
+use crate::base::prelude::*;
+use crate::base::wording::generated::choose_quorum;
 use knowledge::script::Format;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {

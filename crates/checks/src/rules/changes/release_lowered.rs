@@ -2,10 +2,10 @@
 
 use super::advice::tools_before;
 use super::together::{Found, once_per_value};
-use super::view::Pair;
-use crate::rules::lookups::minor_release::MinorRelease;
-use crate::rules::platform::wording::downgrade;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::lookups::minor_release::MinorRelease;
+use crate::base::prelude::*;
+use crate::base::wording::downgrade;
 use crate::rules::state::features::{fitting_version, place_of_release, restarts, too_old};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {

@@ -4,10 +4,11 @@
 //! KL975 reports repairs, and the rules that would advise the old value leave them out.
 
 use super::cluster_ids::{DiskId, disk_id};
-use super::quorum::{bootstrap_servers, static_voters};
-use super::view::Pair;
-use crate::diagnostic::Code::*;
-use crate::rules::prelude::*;
+use super::quorum::static_voters;
+use crate::base::changes::view::Pair;
+use crate::base::diagnostic::Code::*;
+use crate::base::lookups::dynamic_quorum::bootstrap_servers;
+use crate::base::prelude::*;
 
 /// The findings that say that nodes are meant to be one cluster, but are not.
 const FAULTS: [Code; 9] = [KL101, KL114, KL116, KL117, KL122, KL130, KL133, KL140, KL608];

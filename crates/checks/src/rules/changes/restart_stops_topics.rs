@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::advice::tools_before;
 use super::rollout::partitions::{Partitions, Replica, Stopped};
-use super::view::{Pair, has_partitions};
-use crate::rules::prelude::*;
+use crate::base::changes::view::{Pair, has_partitions};
+use crate::base::prelude::*;
 
 /// The restarts that stop topics for one reason.
 struct Restarts<'m> {

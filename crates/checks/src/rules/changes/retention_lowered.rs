@@ -3,8 +3,8 @@
 use super::advice::tools_before;
 use super::together::{Found, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
-use super::view::Pair;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 
 const POLICY: &str = "log.cleanup.policy";
 const MINUTE: i64 = 60_000;

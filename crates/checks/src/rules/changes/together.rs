@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::view::Pair;
-use crate::finding::Finding;
+use crate::base::changes::view::Pair;
+use crate::base::finding::Finding;
 
 /// The finding about one node, with the value that the node had.
 pub(super) struct Found<V> {

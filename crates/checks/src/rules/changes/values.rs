@@ -1,8 +1,8 @@
 //! The number that a node works with before and after, whichever key and unit sets it.
 
 use super::together::Found;
-use super::view::Pair;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use knowledge::kafka::synonyms;
 
 /// The number that is in effect for a key.

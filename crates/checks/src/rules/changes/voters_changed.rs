@@ -1,13 +1,12 @@
 //! KL956: the voters of a quorum that has data change.
 
 use super::advice::{NEW_CLUSTER, full_stop, tools_before};
-use super::quorum::{
-    NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, check_voters, make_dynamic, tools_for_dynamic,
-};
+use super::quorum::{NEEDS_OWN_COMMAND, can_be_dynamic, check_voters, make_dynamic, tools_for_dynamic};
 use super::repairs::{Repairs, stores_voters};
-use crate::rules::platform::operators::operator_sets_quorum;
-use crate::rules::platform::wording::generated::{Part, fixed_quorum, input_of};
-use crate::rules::prelude::*;
+use crate::base::lookups::dynamic_quorum::SERVERS;
+use crate::base::platform::operators::operator_sets_quorum;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{Part, fixed_quorum, input_of};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(old) = cx.earlier().find(|old| old.is_controller() && cx.has_data(old)) else { return };

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::advice::{tools_after, tools_before, unregister};
-use crate::finding::Message;
-use crate::rules::prelude::*;
+use crate::base::finding::Message;
+use crate::base::prelude::*;
 
 /// Names the topics in the `finding` about these `brokers`, or makes it a hint if they seem to be empty.
 pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node], survivor: &Node) -> Finding {

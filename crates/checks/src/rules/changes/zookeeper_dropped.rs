@@ -2,9 +2,9 @@
 
 use super::image_family_changed;
 use super::together::once;
-use super::view::Pair;
-use crate::rules::platform::wording::generated;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use crate::base::wording::generated;
 
 const MIGRATION: &str = "zookeeper.metadata.migration.enable";
 

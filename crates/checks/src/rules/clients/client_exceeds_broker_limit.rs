@@ -1,10 +1,10 @@
 //! KL806: timeouts of clients that the brokers do not allow.
 
-use crate::rules::lookups::numbers::{Number, number};
-use crate::rules::prelude::*;
-use crate::rules::replication::transactions;
-use crate::rules::sizes::client_limits::{Side, clients, workers, written};
-use crate::rules::sizes::limits::brokers;
+use crate::base::lookups::client_limits::{Side, clients, workers, written};
+use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::size_limits::brokers;
+use crate::base::lookups::transactions;
+use crate::base::prelude::*;
 use model::Feature;
 
 /// A client's timeout, and a limit of the brokers.

@@ -3,7 +3,7 @@
 //! `SaslClientAuthenticator.createSaslClient`: the module of a mechanism registers its client when the JVM loads the class. That of PLAIN is
 //! part of the JVM, so PLAIN works with any module that has a user and a password.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use knowledge::neighbour::login::{Credentials, Login, Own, Used};
 use model::Link;

@@ -2,7 +2,7 @@
 
 mod bootstrap;
 mod client_exceeds_broker_limit;
-pub(super) mod constructor;
+pub(crate) mod constructor;
 mod incomplete_client_tls;
 mod login_module_mismatch;
 mod protocol_mismatch;
@@ -10,9 +10,9 @@ mod single_bootstrap_server;
 mod unsafe_producer;
 mod unsupported_group_protocol;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     cluster(bootstrap::check, &[KL801, KL802]),
     cluster_or_clients(bootstrap::alone, &[KL801]),
     cluster(bootstrap::port_not_published::check, &[KL801]),

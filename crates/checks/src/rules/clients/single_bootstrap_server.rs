@@ -1,6 +1,6 @@
 //! KL834: a client that only knows one broker of a cluster that would survive without it.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// How many other nodes are asked whether they have the same address.
 const FEW: usize = 16;

@@ -1,6 +1,6 @@
 //! KL805: producers that do not wait until all replicas have a record.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With a single broker, there is nobody else to wait for.

@@ -2,8 +2,8 @@
 //!
 //! Source: KIP-848, `GroupCoordinatorConfig`: on by default since 4.0, a preview before. Seen with real clusters (`oracle/kafka/boot`).
 
-use crate::rules::prelude::*;
-use crate::rules::sizes::limits::brokers;
+use crate::base::lookups::size_limits::brokers;
+use crate::base::prelude::*;
 
 const PROTOCOLS: &str = "group.coordinator.rebalance.protocols";
 

@@ -1,6 +1,6 @@
 //! KL640: Kafka is unpacked on Alpine, which has no bash for its scripts.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(built) = &cx.node.built else { return };

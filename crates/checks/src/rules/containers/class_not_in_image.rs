@@ -3,7 +3,7 @@
 //! Sources: confluentinc/kafka-images, whose cp-kafka lacks the plugins of cp-server; the Dockerfiles of the other images, which have
 //! Kafka's own classes only.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.

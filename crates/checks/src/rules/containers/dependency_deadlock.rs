@@ -1,7 +1,7 @@
 //! KL610: voters that wait until a node is healthy, although that node needs a majority of the voters to become healthy.
 
-use super::health_command::{TOOLS, is_one_command};
-use crate::rules::prelude::*;
+use crate::base::lookups::health_command::{TOOLS, is_one_command};
+use crate::base::prelude::*;
 use reading::compose::Dependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

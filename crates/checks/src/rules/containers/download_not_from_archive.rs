@@ -2,7 +2,7 @@
 //!
 //! Source: the download page of Kafka (apache/kafka-site#194, #624, #638 and #809).
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Download;
 
 const ARCHIVE: &str = "archive.apache.org/dist/kafka/";

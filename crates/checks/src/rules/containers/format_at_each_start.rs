@@ -2,8 +2,8 @@
 //!
 //! Source: `StorageTool` and `Formatter` in Kafka. A stopped container keeps its files, so the directory is formatted when it starts again.
 
-use crate::rules::platform::containers::restarts_same_container;
-use crate::rules::prelude::*;
+use crate::base::platform::containers::restarts_same_container;
+use crate::base::prelude::*;
 use knowledge::script::{ClusterId, Format};
 use model::storage::dirs::dirs;
 use model::storage::mounts::has_named_mount;

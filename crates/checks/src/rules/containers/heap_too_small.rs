@@ -3,8 +3,9 @@
 //! Source: `LogCleaner.CleanerThread` and `SkimpyOffsetMap`, which allocate their buffer at the start. The limits were measured with Kafka 3.9.2
 //! on Java 17: with 128 MiB for the cleaner, it starts from 160 MiB on with the G1 collector, and from 220 MiB on with the serial one.
 
-use super::memory::{MEBIBYTE, heap_of, limit_of, shown};
-use crate::rules::prelude::*;
+use super::memory::limit_of;
+use crate::base::lookups::heap_size::{MEBIBYTE, heap_of, shown};
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(judge(cx, cx.node).map(|finding| finding.key("KAFKA_HEAP_OPTS")));

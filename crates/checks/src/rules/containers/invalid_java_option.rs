@@ -2,8 +2,8 @@
 //!
 //! Source: OpenJDK 17, which was asked for each of them; JEP 158 and 271 (Java 9), JEP 363 (Java 14).
 
-use super::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use model::ScriptFile;
 use reading::size::Units;

@@ -2,7 +2,7 @@
 //!
 //! Source: the upgrade notes of 4.0: brokers and tools need Java 17 (KIP-1013).
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const NEEDED: u32 = 17;
 

@@ -1,6 +1,6 @@
 //! KL641: a container that only creates topics, and that Docker starts again whenever it has finished.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in cx.model.processes().map(|(_, process)| process).filter(|process| process.is_job) {

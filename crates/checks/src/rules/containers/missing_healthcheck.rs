@@ -1,6 +1,6 @@
 //! KL614: a service that waits for the health of a node that has no health check.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     if cx.deployment.fragment {

@@ -3,20 +3,16 @@
 mod base_image_without_bash;
 pub(super) mod broken_healthcheck;
 mod class_not_in_image;
-pub(super) mod copied_scripts;
 mod dependency_deadlock;
 mod download_not_from_archive;
 mod format_at_each_start;
-mod health_command;
 mod heap_too_small;
 mod invalid_java_option;
 mod java_too_old;
 mod job_starts_again;
-pub(crate) mod jvm;
 pub(crate) mod memory;
 mod missing_container_file;
 mod missing_healthcheck;
-pub(super) mod mounted_scripts;
 mod moved_config_file;
 pub(super) mod name_hidden_by_healthcheck;
 mod read_only_config_folder;
@@ -27,9 +23,9 @@ mod tool_not_in_image;
 mod unread_config_file;
 mod wrong_user;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     run(missing_container_file::script::check, &[KL617]),
     node(broken_healthcheck::check, &[KL609]),
     deployment(broken_healthcheck::connect::check, &[KL609]),

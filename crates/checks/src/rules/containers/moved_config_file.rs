@@ -2,7 +2,7 @@
 //!
 //! Source: apache/kafka#18389 (KAFKA-18229), which moved these files to `config` in 4.0.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const FOLDER: &str = "config/kraft/";
 

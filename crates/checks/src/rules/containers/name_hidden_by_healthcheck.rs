@@ -4,8 +4,9 @@
 //! `daemon/cluster/executor/container/controller.go`).
 
 use super::broken_healthcheck::connect::rest_host;
-use super::health_command::is_one_command;
-use crate::rules::prelude::*;
+use crate::base::faults::hidden_name::finding;
+use crate::base::lookups::health_command::is_one_command;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let stacks = super::start_commands::stacks(cx);
@@ -92,8 +93,4 @@ fn connect(service: &Process) -> Option<Finding> {
         "The image's own health check never succeeds, so Swarm keeps replacing the task. Add hostname: \
          {host}, which the container always knows."
     )))
-}
-
-pub(crate) fn finding(place: Slice<'_>, message: String) -> Finding {
-    Finding::at(Code::KL616, place, message).label("not in the DNS yet").key("healthcheck")
 }

@@ -2,7 +2,7 @@
 //!
 //! Source: confluentinc/kafka-images `configure` ("dub path /etc/kafka/ writable"); apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image::WrittenFolders;
 use model::storage::volumes::volume_at;
 

@@ -2,8 +2,8 @@
 //!
 //! Source: the upgrade notes of 3.0 (`--zookeeper`) and 4.0 (KIP-499: `--broker-list`; `--whitelist`); the classes in each release.
 
-use super::health_command::TOOLS;
-use crate::rules::prelude::*;
+use crate::base::lookups::health_command::TOOLS;
+use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::kafka::version::Parts;
 use knowledge::spelling::is_near;

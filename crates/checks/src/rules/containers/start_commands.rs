@@ -2,7 +2,7 @@
 //!
 //! Sources: compose-go `types/project.go` (profiles); docker/cli `cli/compose/types/types.go`, and moby#46827, for `docker stack deploy`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -3,12 +3,12 @@
 //! Sources: `docker compose run --help`; apache/kafka `bin/kafka-run-class.sh`, which reads the same variables for tools and for the server.
 
 use super::broken_healthcheck::address::only_on_host;
-use super::broken_healthcheck::command::{Asked, asked, tool};
 use super::broken_healthcheck::inherited::{Taken, taken};
-use super::copied_scripts;
-use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::{Misnamed, misnamed};
-use crate::rules::prelude::*;
+use crate::base::lookups::copied_scripts;
+use crate::base::lookups::health_target::{Asked, asked, tool};
+use crate::base::lookups::mounted_scripts::mounted_script;
+use crate::base::prelude::*;
 use model::connections::{Route, on_port};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

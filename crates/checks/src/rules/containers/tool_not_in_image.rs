@@ -1,7 +1,7 @@
 //! KL626: a container that runs a Kafka tool under a name that its image does not know.
 
-use super::mounted_scripts::mounted_script;
-use crate::rules::prelude::*;
+use crate::base::lookups::mounted_scripts::mounted_script;
+use crate::base::prelude::*;
 use knowledge::image;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {

@@ -2,7 +2,7 @@
 //!
 //! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

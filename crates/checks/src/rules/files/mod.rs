@@ -3,16 +3,16 @@
 mod broken_start_script;
 mod contradictions;
 mod missing_reference;
-pub(super) mod partly_seen;
+pub(crate) mod partly_seen;
 mod setting_as_java_property;
 mod setting_not_passed;
 mod starts_other_file;
 mod template_among_services;
 mod unread;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     run(missing_reference::check, &[KL009]),
     deployment(missing_reference::windows_path::check, &[KL009]),
     run(broken_start_script::check, &[KL017]),

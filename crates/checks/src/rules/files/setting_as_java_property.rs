@@ -2,9 +2,8 @@
 //!
 //! Source: `kafka.Kafka` reads its settings from a file and from `--override`, and no system properties.
 
-use crate::rules::containers::jvm;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::{cost, jvm};
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(jvm::variables(cx.node).find_map(|(name, value)| finding(name, value)));

@@ -2,8 +2,8 @@
 //!
 //! Compose only replaces `${NAME}` in the compose file by it: https://docs.docker.com/compose/how-tos/environment-variables/
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use model::EnvEntry;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,7 +1,7 @@
 //! KL620: a unit or a script starts Kafka with another file than the one that was prepared for the node.
 
-use crate::rules::engine::alike;
-use crate::rules::prelude::*;
+use crate::base::finding::alike;
+use crate::base::prelude::*;
 
 pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let without_playbook = cx.members().filter(|node| node.host.is_none());

@@ -1,6 +1,6 @@
 //! KL021: the common settings of several nodes stand under `services`, where Compose starts them as one more container.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in

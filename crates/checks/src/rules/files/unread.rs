@@ -1,8 +1,8 @@
 //! KL903 for whatever looks like a deployment and was not read, and KL002 for a manifest that does not parse.
 
-use crate::diagnostic::mask::message;
-use crate::rules::platform::wording::supply::{FINISHED_FILE, OR_FINISHED_FILE};
-use crate::rules::prelude::*;
+use crate::base::diagnostic::mask::message;
+use crate::base::prelude::*;
+use crate::base::wording::supply::{FINISHED_FILE, OR_FINISHED_FILE};
 use model::{Form, Unread};
 use reading::container::Gap;
 

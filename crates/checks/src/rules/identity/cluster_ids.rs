@@ -1,6 +1,6 @@
 //! The cluster id that a node ends up with, where it comes from, and how ids are compared.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use knowledge::kafka::placeholder;
 

@@ -1,7 +1,7 @@
 //! KL130 and KL133 for ids that a playbook draws or derives: they can differ whatever their values are.
 
 use super::cluster_ids::effective;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use reading::jinja::{StandIn, StandInKind};
 

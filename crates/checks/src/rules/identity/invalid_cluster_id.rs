@@ -1,6 +1,6 @@
 //! KL132: an id that is not a 16-byte UUID in URL-safe base64. `kafka-storage format` checks this up to 3.6.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use knowledge::kafka::placeholder::is_blanked;
 

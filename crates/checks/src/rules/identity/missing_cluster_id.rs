@@ -3,8 +3,8 @@
 use std::cell::OnceCell;
 
 use super::cluster_ids::effective;
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use crate::base::advice::new_lines;
+use crate::base::prelude::*;
 use knowledge::image::MissingId;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 

@@ -1,16 +1,16 @@
 //! Cluster ids and formatted directories.
 
 mod cluster_id_mismatch;
-pub(super) mod cluster_ids;
+pub(crate) mod cluster_ids;
 mod generated_ids;
 mod invalid_cluster_id;
 mod missing_cluster_id;
 mod random_cluster_id;
 mod stale_meta_properties;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     founding(&cluster_id_mismatch::CHECK, &[KL130, KL133]),
     state(cluster_id_mismatch::running::check, &[KL130]),
     cluster(missing_cluster_id::check, &[KL131]),

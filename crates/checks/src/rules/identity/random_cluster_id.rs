@@ -1,7 +1,7 @@
 //! KL133: format commands that each generate a new cluster id.
 
 use super::generated_ids::HELP;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::Format;
 use model::scripted::Scripted;

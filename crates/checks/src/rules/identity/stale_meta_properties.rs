@@ -3,8 +3,8 @@
 //! Sources: `BrokerMetadataCheckpoint` (up to 3.6), `MetaPropertiesEnsemble` (3.7 and later), and booted clusters.
 
 use super::cluster_ids::source;
-use crate::rules::prelude::*;
-use crate::rules::quorum::format_command;
+use crate::base::lookups::format_refusals;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
 use model::Meta;
 
@@ -34,7 +34,7 @@ fn is_v0(meta: &Meta) -> bool {
 
 fn push(out: &mut Sink, node: &Node, refusing: VersionSet, finding: Finding) {
     // If a format command in the files refuses the directory, the finding is reported there.
-    let refusing = refusing.without(format_command::notices(node));
+    let refusing = refusing.without(format_refusals::notices(node));
     out.extend(refusal(node, refusing, RefusedBy::Broker, finding));
 }
 

@@ -1,8 +1,8 @@
 //! KL222: advertised listeners on a node that is only a controller.
 
 use super::node_settings::is_blank;
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use crate::base::advice::new_lines;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

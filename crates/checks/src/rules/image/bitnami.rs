@@ -5,7 +5,7 @@
 
 use super::bitnami_2023;
 use super::node_settings::{has, is_blank};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::version::Parts;
 use model::Entry;
 
@@ -121,8 +121,8 @@ fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
     let (_, place) = passwords.or(users)?;
     let message = format!(
         "the Bitnami image reads {} and {} for {node}",
-        crate::english::count(names, "user"),
-        crate::english::count(words, "password")
+        crate::base::english::count(names, "user"),
+        crate::base::english::count(words, "password")
     );
     let mut finding = Finding::at(Code::KL612, place.slice(), message)
         .label(if passwords.is_some() { "KAFKA_CLIENT_PASSWORDS" } else { "KAFKA_CLIENT_PASSWORDS is not set" })

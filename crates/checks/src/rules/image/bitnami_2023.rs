@@ -3,7 +3,7 @@
 //! Sources: `kafka_validate` in `libkafka.sh` of `bitnami/kafka/3.4`; bitnami/containers#31580, #32673, #33271.
 
 use super::node_settings::has;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image::bitnami_scripts::Scripts;
 
 const ID: &str = "KAFKA_CFG_NODE_ID";

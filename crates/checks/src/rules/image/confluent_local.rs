@@ -3,7 +3,7 @@
 //! Source: `local/include/etc/confluent/docker` in confluentinc/kafka-images; `ub.go` in confluentinc/common-docker.
 
 use super::node_settings::{is_blank, is_partly_known};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -2,9 +2,9 @@
 
 use super::node_settings::{from_variables, has, lacking};
 use super::whole_node;
-use crate::english::count as counted;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::english::count as counted;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

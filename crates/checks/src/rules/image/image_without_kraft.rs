@@ -1,7 +1,7 @@
 //! KL605: an image without KRaft mode, or with KRaft mode switched off.
 
 use super::node_settings::has;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

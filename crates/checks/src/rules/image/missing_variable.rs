@@ -2,9 +2,9 @@
 
 use super::node_settings::{has, is_blank};
 use super::whole_node;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::listener_plan::{ListenerPlan, own_voter_port};
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::listener_plan::{ListenerPlan, own_voter_port};
+use crate::base::prelude::*;
 use knowledge::image::demand::{Demand, When};
 use model::Entry;
 

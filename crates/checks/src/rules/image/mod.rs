@@ -14,9 +14,9 @@ mod refused_variable;
 mod whole_node;
 mod wrong_variable_prefix;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     node(advertised_on_controller::check, &[KL222]),
     node(wrong_variable_prefix::check, &[KL601]),
     node(ignored_variable::overwritten::check, &[KL602]),

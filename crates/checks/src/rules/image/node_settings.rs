@@ -1,6 +1,6 @@
 //! What a node sets, leaves blank or lacks.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// True for a blank text. A text with unknown parts is not blank.
 pub(super) fn is_blank(text: &Text) -> bool {

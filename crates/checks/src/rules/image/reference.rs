@@ -1,7 +1,7 @@
 //! KL606, KL607, KL613: the image that a node or a program beside it names.
 
-use crate::rules::platform::wording::bitnami::legacy_image;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::bitnami::legacy_image;
 use knowledge::image;
 use model::storage::keeper;
 

@@ -1,7 +1,7 @@
 //! KL612: a variable that makes the image's entrypoint stop.
 
 use super::node_settings::{is_blank, is_partly_known};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -1,10 +1,10 @@
 //! The advice for a container that lacks most of its configuration: all that a single node needs.
 
 use super::node_settings::has;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::listener_plan::{Entry, ListenerPlan};
-use crate::rules::lookups::numbers::number;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::listener_plan::{Entry, ListenerPlan};
+use crate::base::lookups::numbers::number;
+use crate::base::prelude::*;
 
 /// They are higher by default than one broker allows.
 const NUMBERS: [&str; 3] = [

@@ -1,8 +1,8 @@
 //! KL601: a variable with the prefix of another image, or spelt differently.
 
 use super::node_settings::{has, is_blank, lacking};
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::image::style;
 use knowledge::image::variable::without_prefix;
 use knowledge::spelling::is_slip;

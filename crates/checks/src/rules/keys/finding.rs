@@ -1,12 +1,12 @@
 //! The parts of a finding about a key: its place, its name in the text, and the edit that renames it.
 
 use super::owner::Owner;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image::style;
 use reading::text::Edit;
 
 /// A finding about a setting's key.
-pub(super) fn at(code: crate::diagnostic::Code, setting: &Setting, message: String) -> Finding {
+pub(super) fn at(code: crate::base::diagnostic::Code, setting: &Setting, message: String) -> Finding {
     Finding::at(code, setting.name.slice(), message).key(setting.key())
 }
 

@@ -6,8 +6,8 @@
 use super::finding::{at, rename, shown};
 use super::loss::meant_as;
 use super::owner::Owner;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 
 /// The mechanisms with a dash in their names, as variables without `___` spell them.
 const DOTTED: [(&str, &str); 2] =

@@ -1,9 +1,9 @@
 //! What a misplaced or unknown key was meant to do, and whether it is costly that this does not happen.
 
 use super::owner::Owner;
-use crate::finding::Meant;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::finding::Meant;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::kafka::catalog::Nearest;
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is harmless or unknown.

@@ -3,8 +3,8 @@
 use super::finding::{at, shown};
 use super::loss;
 use super::owner::Owner;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::prelude::*;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();

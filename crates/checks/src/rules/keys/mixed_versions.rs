@@ -1,6 +1,6 @@
 //! KL508: brokers that are too old for the metadata version of their controllers.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_early());

@@ -14,9 +14,9 @@ pub(crate) mod unknown_key;
 mod walk;
 mod zookeeper_key;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     node(walk::of_node, &[KL501, KL502, KL503, KL504, KL506, KL507, KL509, KL510]),
     run(walk::of_clients, &[KL501, KL502, KL503, KL504, KL506, KL509]),
     run(unknown_key::topic_setting::check, &[KL501]),

@@ -1,6 +1,6 @@
 //! The node or client whose keys are checked.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// The program whose settings are checked.
 pub(super) struct Owner<'m> {

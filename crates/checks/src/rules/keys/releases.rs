@@ -4,8 +4,8 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::{Owner, runs_kraft};
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::kafka::catalog::{ChangeKind, KeyChange};
 
 /// What a server does with an unknown key.

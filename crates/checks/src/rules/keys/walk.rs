@@ -5,7 +5,7 @@
 
 use super::owner::Owner;
 use super::{config_provider, listener_prefix, misplaced_key, releases, unknown_key, zookeeper_key};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -6,7 +6,7 @@
 use super::finding::{at, shown};
 use super::owner::{Owner, runs_kraft};
 use super::releases;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::catalog::ChangeKind;
 
 /// True for a key that KL507 reports.

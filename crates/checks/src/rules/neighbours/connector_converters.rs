@@ -3,7 +3,7 @@
 //! Sources: `Worker.java` of Kafka Connect, in which a connector with its own converter gets none of the worker's settings for it;
 //! `AbstractKafkaAvroSerDeConfig`; `PreparedStatementBinder` and `RecordValidator` of the JDBC sink.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

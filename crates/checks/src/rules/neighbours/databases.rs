@@ -1,6 +1,6 @@
 //! The databases that connectors ask, as far as containers beside their workers run them.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// A kind of database.
 pub(super) struct Kind {

@@ -1,7 +1,7 @@
 //! Programs that can be members of the same group, because they are of one kind and run together.
 
-use super::beside::{beside, of_absent_brokers, servers};
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::{beside, of_absent_brokers, servers};
+use crate::base::prelude::*;
 use knowledge::neighbour::{Group, karapace};
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
@@ -49,16 +49,4 @@ pub(super) fn run_together(cx: &Context<'_>, a: &Neighbour, b: &Neighbour) -> bo
         return a.folder != b.folder || one.name.as_str() != other.name.as_str();
     }
     one.workload().runs_with(other.workload())
-}
-
-/// The value of a key with a default; `None` if it is unknown.
-pub(crate) fn value<'n>(
-    neighbour: &'n Neighbour,
-    (key, default): (&str, Option<&'n str>),
-) -> Option<&'n str> {
-    match neighbour.get(key) {
-        Some(setting) => setting.value.known().map(str::trim),
-        None if neighbour.is_complete => default,
-        None => None,
-    }
 }

@@ -2,7 +2,7 @@
 //!
 //! Source: `ConnectorConfig` and `SinkConnectorConfig` of Kafka Connect 4.3.1, which were given each of these.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use regex::Regex;
 

@@ -1,8 +1,8 @@
 //! KL815: a user or password is set, but not the switch that makes the program use it.
 
-use super::beside::{may_get_elsewhere, may_get_more_variables};
 use super::unread_login_setting::{is_misspelt, lookalike};
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::{may_get_elsewhere, may_get_more_variables};
+use crate::base::prelude::*;
 use knowledge::neighbour::login::{Login, Own, Used};
 use knowledge::neighbour::{Scheme, connect, fits};
 use model::Link;

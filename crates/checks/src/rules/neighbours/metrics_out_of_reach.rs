@@ -1,8 +1,8 @@
 //! KL825: a program that asks a broker for its metrics, but gets none.
 
-use super::beside::beside;
-use crate::rules::containers::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use knowledge::neighbour::KAFKA_EXPORTER;
 use model::Scrape;
 

@@ -1,6 +1,6 @@
 //! KL874: MirrorMaker has the name of a cluster in its list or in a flow, but no address for it.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::mirror_maker;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,6 +1,6 @@
 //! KL819: two MirrorMakers that mirror each other's topics, but call a cluster by different names; and one that has two names for the same cluster.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::mirror_maker;
 use model::Link;

@@ -4,7 +4,7 @@
 
 use std::cell::LazyCell;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::connect;
 
 const BYTES: &str = "org.apache.kafka.connect.converters.ByteArrayConverter";

@@ -3,8 +3,8 @@
 //! Source: `Worker.baseProducerConfigs`, `baseConsumerConfigs` and `connectorClientConfigOverrides` of Kafka Connect, and its package
 //! `connector.policy`.
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::neighbour::connect::{self, has_own_clients};
 
 /// Settings that people give to a worker for the sake of its connectors. Without a prefix, they only reach the worker's own topics.

@@ -3,7 +3,7 @@
 //! Sources: `HistorizedRelationalDatabaseConnectorConfig` and `KafkaSchemaHistory` of debezium/debezium; `SinkConnectorConfig` and
 //! `MirrorConnectorConfig` of Kafka Connect.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// The databases whose connectors keep a history.
 const WITH_HISTORY: [&str; 5] = [".mysql.", ".mariadb.", ".sqlserver.", ".oracle.", ".db2."];

@@ -2,7 +2,7 @@
 //!
 //! Source: `JaasContext` (3.0 … 4.4). A client looks for `KafkaClient`; a broker for `KafkaServer`, or `internal.KafkaServer` for one listener.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use knowledge::neighbour::login::{Login, Used};
 

@@ -1,7 +1,6 @@
 //! Programs beside the brokers: Connect, Schema Registry, user interfaces, exporters and others. The facts about them are in
 //! [`knowledge::neighbour`].
 
-pub(crate) mod beside;
 mod client_too_old_for_broker;
 mod connector_converters;
 mod databases;
@@ -43,9 +42,9 @@ mod url_without_scheme;
 mod value_changed_on_its_way;
 mod variable_not_read;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     run(missing_program_variable::check, &[KL810]),
     run(missing_program_variable::component::check, &[KL810]),
     cluster(program_needs_zookeeper::check, &[KL811]),

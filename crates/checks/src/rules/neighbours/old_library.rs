@@ -1,6 +1,6 @@
 //! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::library::SPRING_BOOT;
 use knowledge::neighbour::release::{is_since, numbers};
 use model::UsedLibrary;

@@ -1,6 +1,6 @@
 //! KL821: connectors that are mounted or installed where the Connect worker does not look for them.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::connect;
 
 /// Confluent's start script puts the jars there on the class path.

@@ -3,7 +3,7 @@
 //! Sources: `checkWalLevel` in `PostgresConnectorTask` and `PLUGIN_NAME` in `PostgresConnectorConfig` of debezium/debezium.
 
 use super::databases::asked;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const PLUGIN: &str = "plugin.name";
 

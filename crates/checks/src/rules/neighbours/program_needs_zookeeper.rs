@@ -1,8 +1,8 @@
 //! KL811: a program that looks for Kafka through ZooKeeper, beside a cluster in KRaft mode.
 
-use super::beside::beside;
-use crate::rules::lookups::links::hosts;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::lookups::links::hosts;
+use crate::base::prelude::*;
 use knowledge::neighbour::{Parser, ZooKeeper, login};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -1,6 +1,6 @@
 //! KL827: a program that ends if Kafka does not answer yet, beside a broker that starts at the same time.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use reading::compose::Dependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

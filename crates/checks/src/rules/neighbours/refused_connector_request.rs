@@ -2,7 +2,7 @@
 //!
 //! Source: the answers of a worker of Kafka 4.3.1.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::connect;
 use knowledge::script::{Envelope, Request};
 

@@ -2,9 +2,9 @@
 //!
 //! Source: `RestService.configure` and `UserInfoCredentialProvider` in confluentinc/schema-registry.
 
-use super::beside::may_get_elsewhere;
 use super::unusable_http_login::demands_login;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::may_get_elsewhere;
+use crate::base::prelude::*;
 use knowledge::neighbour::{KSQLDB, SPRING, connect};
 
 const URL: &str = "schema.registry.url";

@@ -1,6 +1,6 @@
 //! KL823: a variable that this release of a program no longer reads, because it has another name.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{Renamed, connect};
 

@@ -1,6 +1,6 @@
 //! KL817: `PLAINTEXT://kafka:9092` for a program that does not accept a scheme there.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::Scheme;
 use model::Link;
 

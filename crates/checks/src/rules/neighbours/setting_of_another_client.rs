@@ -1,6 +1,6 @@
 //! KL830: a setting in source code that belongs to another client than the one that the code uses.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for found in &cx.model.foreign_settings {

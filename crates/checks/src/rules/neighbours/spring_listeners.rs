@@ -1,6 +1,6 @@
 //! KL832, KL833: a listener of a Spring application that has no consumer group, or cannot create its messages.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::SpringListener;
 
 const JSON: [&str; 2] = ["serializer.JsonDeserializer", "serializer.JacksonJsonDeserializer"];

@@ -1,7 +1,7 @@
 //! KL828: a topic that a program uses, but that nothing creates.
 
-use super::beside::beside;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::prelude::*;
 
 const AUTOMATIC: &str = "auto.create.topics.enable";
 

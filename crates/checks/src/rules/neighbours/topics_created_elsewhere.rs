@@ -2,7 +2,7 @@
 //!
 //! Source: Spring Boot's `PropertiesKafkaConnectionDetails` and `KafkaAutoConfiguration.kafkaAdmin`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::SPRING;
 use knowledge::neighbour::variables::bare;
 

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use super::databases::{Asked, asked};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names = LazyCell::new(|| -> HashSet<String> {

@@ -1,7 +1,7 @@
 //! KL862: a setting for the login or for encryption that the program does not know: a misspelt one, or that of another client library.
 
-use crate::rules::keys::unknown_key::client_setting::OF_LIBRDKAFKA;
-use crate::rules::prelude::*;
+use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
+use crate::base::prelude::*;
 use knowledge::neighbour::login::{Login, Own};
 use knowledge::neighbour::variables::bare;
 use knowledge::spelling;

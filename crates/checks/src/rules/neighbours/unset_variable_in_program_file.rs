@@ -1,6 +1,6 @@
 //! KL875: the file of a program takes the brokers' address from a variable that its container does not have.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::spelling;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

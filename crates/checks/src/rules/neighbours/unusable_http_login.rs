@@ -2,7 +2,7 @@
 //!
 //! Sources: see the rule's page.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use knowledge::neighbour::connect;
 use knowledge::neighbour::release::Releases;

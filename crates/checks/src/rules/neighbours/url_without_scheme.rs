@@ -3,7 +3,7 @@
 //! Sources: `RestService` of the Schema Registry client; kafka-ui, AKHQ and Kafdrop also give the
 //! value to a URL parser.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
 

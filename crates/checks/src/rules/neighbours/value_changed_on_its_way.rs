@@ -2,8 +2,8 @@
 //!
 //! The messages never contain the value, which is nearly always a password.
 
-use crate::finding::Meant;
-use crate::rules::prelude::*;
+use crate::base::finding::Meant;
+use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use knowledge::neighbour::login::{Login, is_on};
 use knowledge::neighbour::release::Releases;

@@ -1,6 +1,6 @@
 //! KL829: a service sets a variable under another name than the one that its program reads.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::neighbour::connect;
 

@@ -2,7 +2,7 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::voter;
 use model::links::{Barrier, Link};
 use model::quorum::has_static_voters;

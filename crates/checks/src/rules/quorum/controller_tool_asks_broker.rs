@@ -2,8 +2,8 @@
 //!
 //! Source: the tools of apache/kafka that have both options, such as `MetadataQuorumCommand`.
 
-use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::{Asked, asked};
+use crate::base::prelude::*;
 use model::connections::{Route, on_port};
 
 const OPTION: &str = "--bootstrap-controller";

@@ -2,7 +2,7 @@
 //!
 //! Source: booted clusters of 3.6.2, which ignores it, 3.9.2 and 4.3.1.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let checking = VersionSet::since((3, 7, 0));

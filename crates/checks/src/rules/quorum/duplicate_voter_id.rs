@@ -1,6 +1,6 @@
 //! KL112: the same id twice in a voter list. Kafka silently keeps only the last entry.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for listed in cx.listed() {

@@ -2,12 +2,12 @@
 //!
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
-use crate::rules::lookups::formats;
-use crate::rules::prelude::*;
-use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
+use crate::base::lookups::format_refusals::{faults, log_dirs};
+use crate::base::lookups::formats;
+use crate::base::prelude::*;
+use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
 use knowledge::script::Format;
 use model::Meta;
-use model::quorum::has_static_voters;
 use model::scripted::Scripted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -50,36 +50,6 @@ fn of_likely_format(cx: &Context<'_>, node: &Node) -> Sink {
 pub(super) fn has_open_choice(node: &Node) -> bool {
     let (first, others): (Vec<_>, Vec<_>) = node.formats.iter().partition(|format| format.makes_voters());
     !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
-}
-
-/// The releases whose format tool rejects the directories of `node` before the server gets to them.
-pub(crate) fn notices(node: &Node) -> VersionSet {
-    let (mut on, formats) = (VersionSet::NONE, node.formats.iter().filter(|f| !f.looks_for_meta));
-    for (fault, releases) in formats.flat_map(|f| faults(node, f).0) {
-        if matches!(fault.kind, Kind::Directory(_)) && fault.at.is_some() {
-            on = on.or(releases);
-        }
-    }
-    on
-}
-
-fn faults<'n>(node: &'n Node, format: &Format) -> (Vec<(Fault, VersionSet)>, Vec<&'n Meta>) {
-    let (dirs, metas) = directories(node);
-    let setting = |key: &str| match node.settings.get(key) {
-        Some(setting) => setting.value.known().map_or(Setting::Unknown, Setting::Known),
-        None if node.incomplete.is_some() => Setting::Unknown,
-        None => Setting::Unset,
-    };
-    let server = Server {
-        roles: node.roles(),
-        id: node.id(),
-        has_voters: has_static_voters(node),
-        setting: &setting,
-        controller_listener: controller_listener(node),
-        log_dirs: log_dirs(node).len(),
-        directories: dirs,
-    };
-    (storage_tool::faults(&format.words, &server, node.versions), metas)
 }
 
 fn of_node(node: &Node, format: &Format, out: &mut Sink) {
@@ -157,64 +127,6 @@ fn takes_no_role(node: &Node) -> VersionSet {
         (true, true) => VersionSet::before((4, 2, 0)),
         (true, false) => VersionSet::between((4, 0, 0), (4, 2, 0)),
     }
-}
-
-/// Host and port of the first controller listener, as the tool finds them: from the advertised listeners, else from `listeners`.
-fn controller_listener(node: &Node) -> Option<(&str, &str)> {
-    let (_, names) = node.controller_names()?;
-    let name = names.iter().next()?.known()?.to_uppercase();
-    let (_, opened) = node.listeners()?;
-    let advertised = node.advertised().and_then(|(_, a)| a.named(&name));
-    let listener = advertised.or_else(|| opened.named(&name))?;
-    Some((listener.host.known()?, listener.port_text.known()?))
-}
-
-/// The known elements of `log.dirs`.
-fn log_dirs(node: &Node) -> Vec<&str> {
-    let setting = node.settings.log_dirs();
-    setting.into_iter().flat_map(|s| list::filled(s.value.slice())).filter_map(|e| e.known()).collect()
-}
-
-/// The log directories, and the `meta.properties` found for some of them.
-fn directories(node: &Node) -> (Vec<Directory<'_>>, Vec<&Meta>) {
-    let mut paths = log_dirs(node);
-    let metadata = node.settings.get("metadata.log.dir").and_then(|s| s.value.known());
-    paths.extend(metadata.map(str::trim));
-    paths.order();
-    paths.dedup();
-
-    let (mut directories, mut metas) = (Vec::new(), Vec::new());
-    let only = paths.len() == 1 && node.metas.len() == 1;
-    for dir in &paths {
-        let mut meta = node.metas.iter().find(|m| only || may_be(&m.folder, dir));
-        let has_unique_name =
-            paths.iter().filter(|p| path::file_name(p) == path::file_name(dir)).count() == 1;
-        if meta.is_none() && has_unique_name {
-            let name = path::file_name(dir.trim_end_matches('/'));
-            meta = node.metas.iter().find(|m| path::file_name(&m.folder) == name);
-        }
-        metas.extend(meta);
-
-        let stored = meta.map(|m| Stored {
-            version: m.version.as_ref(),
-            cluster_id: m.cluster_id.as_ref(),
-            node_id: m.node_id.as_ref(),
-            broker_id: m.broker_id.as_ref(),
-            directory_id: m.directory_id.as_ref(),
-        });
-        directories.push(Directory { path: dir, meta: stored });
-    }
-    (directories, metas)
-}
-
-/// Whether `folder`, a path in our input, can be the directory that the node calls `dir`: one path must end with the other.
-fn may_be(folder: &str, dir: &str) -> bool {
-    let dir = path::join("", dir);
-    let ends = |long: &str, short: &str| {
-        let rest = long.strip_suffix(short.trim_start_matches('/'));
-        !short.is_empty() && rest.is_some_and(|rest| rest.is_empty() || rest.ends_with('/'))
-    };
-    ends(folder, &dir) || ends(&dir, folder)
 }
 
 fn code(kind: Kind) -> Code {

@@ -2,7 +2,7 @@
 //!
 //! Source: `StorageTool`, which formats the directories of its own `--config`; `KafkaRaftServer.initializeLogDirs`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::storage::dirs::dirs;
 
 /// The log directory in the sample files `config/kraft/*.properties` of Kafka 3, and `config/server.properties` of Kafka 4.

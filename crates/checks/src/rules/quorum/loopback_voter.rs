@@ -1,6 +1,6 @@
 //! KL120: localhost in the voter list of nodes that do not share a network stack.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::{Barrier, Link, Peers, Source};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -2,10 +2,10 @@
 //!
 //! Source: real migrations on 3.6.2 and 3.9.2.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
-use crate::rules::startup::protocols;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::protocols;
+use crate::base::prelude::*;
 use model::InterBroker;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";

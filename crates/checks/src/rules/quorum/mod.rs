@@ -22,9 +22,9 @@ mod voter_count;
 mod voter_without_node;
 mod voters_differ;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     founding(&duplicate_node_id::CHECK, &[KL101]),
     cluster(duplicate_voter_id::check, &[KL112]),
     cluster(duplicate_voter_address::check, &[KL136]),

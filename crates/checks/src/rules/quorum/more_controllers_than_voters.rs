@@ -1,7 +1,7 @@
 //! KL114 without ids: one workload or template has more controllers than its list has voters.
 
-use crate::rules::lookups::voter_lists::Listed;
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::Listed;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut workloads = Groups::default();

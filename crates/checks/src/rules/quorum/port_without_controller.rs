@@ -1,6 +1,6 @@
 //! KL117 and KL124 without hosts or ids: a controller that an entry means does not have its port.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 use model::quorum::may_be_controller;
 

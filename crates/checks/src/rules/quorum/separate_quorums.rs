@@ -5,9 +5,9 @@
 use std::sync::LazyLock;
 
 use super::format_command::has_open_choice;
-use crate::rules::lookups::formats;
-use crate::rules::prelude::*;
-use knowledge::image::Formatting;
+use crate::base::lookups::dynamic_quorum::image_needs_voters;
+use crate::base::lookups::formats;
+use crate::base::prelude::*;
 use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
 use model::quorum::has_static_voters;
@@ -74,17 +74,6 @@ fn careless_releases() -> VersionSet {
         releases.iter().fold(VersionSet::NONE, |all, r| all.or(VersionSet::parse(r)))
     });
     *RELEASES
-}
-
-/// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
-pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if image_facts(node).formatting != Formatting::Plain || !node.formats.is_empty() {
-        return false;
-    }
-    // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
-    let mut rest = node.entry.iter().flat_map(|e| &e.rest);
-    let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
-    is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
 }
 
 /// KL126: the entrypoint formats without any initial voters.

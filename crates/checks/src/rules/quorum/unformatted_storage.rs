@@ -1,6 +1,6 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));

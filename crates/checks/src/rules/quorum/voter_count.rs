@@ -1,7 +1,7 @@
 //! KL121, KL141: an even number of voters, or a single one for several brokers.
 
-use crate::rules::lookups::voter_lists::Listed;
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::Listed;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(list) = cx.listed().iter().find(|l| l.node.is_controller()).or(cx.listed().first()) else {

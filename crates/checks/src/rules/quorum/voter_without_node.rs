@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::rules::lookups::voter_lists::leads_to;
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::leads_to;
+use crate::base::prelude::*;
 use model::connections::is_missing_copy;
 use model::quorum::may_be_controller;
 use reading::compose::Problem;

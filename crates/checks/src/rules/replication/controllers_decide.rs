@@ -1,10 +1,10 @@
 //! KL314, KL317: settings of brokers in whose place the dedicated controllers use their own.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::lookups::numbers::{Number, number};
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::prelude::*;
 
 const FACTOR: &str = "default.replication.factor";
 const PARTITIONS: &str = "num.partitions";

@@ -4,14 +4,13 @@ mod controllers_decide;
 mod in_sync;
 mod replication_exceeds_brokers;
 mod setting_drift;
-pub(super) mod transactions;
 mod unclean_election;
 mod unreplicated_internal_topic;
 mod unreplicated_topic;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     brokers(replication_exceeds_brokers::check, &[KL310]),
     brokers(replication_exceeds_brokers::confluent_topics::check, &[KL310]),
     cluster(in_sync::check, &[KL311, KL312, KL316]),

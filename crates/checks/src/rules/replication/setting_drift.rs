@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// Defaults for topics, and limits for clients, that each broker applies by itself.
 const KEYS: [&str; 19] = [

@@ -1,7 +1,7 @@
 //! KL315: a replica that lacks messages may become the leader.
 
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::prelude::*;
 
 const KEY: &str = "unclean.leader.election.enable";
 

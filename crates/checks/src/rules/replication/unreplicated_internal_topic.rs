@@ -1,10 +1,10 @@
 //! KL313: a cluster of several brokers that keeps a single copy of Kafka's own topics.
 
-use super::transactions;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::lookups::numbers::number;
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::numbers::number;
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::lookups::transactions;
+use crate::base::prelude::*;
 
 const TOPICS: [(&str, &str); 2] = [
     (

@@ -1,10 +1,10 @@
 //! KL318: topics with a single replica: by a command in a cluster that has brokers for more, or in production by default.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::lookups::numbers::number;
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::numbers::number;
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::prelude::*;
 use model::Topic;
 
 const OFFSETS: &str = "offsets.topic.replication.factor";

@@ -1,7 +1,7 @@
 //! KL721: a command gives rights to users, but no node checks any.
 
-use crate::rules::advice::authorization::standard_authorizer;
-use crate::rules::prelude::*;
+use crate::base::advice::authorization::standard_authorizer;
+use crate::base::prelude::*;
 use knowledge::kafka::voter;
 use knowledge::script::Call;
 

@@ -1,6 +1,6 @@
 //! Recognises the authorizer that Kafka has for KRaft mode.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// The authorizer, if it is the one that Kafka has for KRaft mode.
 pub(super) fn standard_authorizer(node: &Node) -> Option<&Setting> {

@@ -3,9 +3,9 @@
 //! Source: booted clusters of 3.6.2 and 4.3.1.
 
 use super::node_not_authorized::{guard, user_of};
-use crate::rules::advice::authorization::add_super_user;
-use crate::rules::lookups::calls::Side;
-use crate::rules::prelude::*;
+use crate::base::advice::authorization::add_super_user;
+use crate::base::lookups::calls::Side;
+use crate::base::prelude::*;
 use knowledge::kafka::principal;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

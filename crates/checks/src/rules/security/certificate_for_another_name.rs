@@ -4,7 +4,7 @@
 
 use std::net::IpAddr;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const CHECK: &str = "ssl.endpoint.identification.algorithm";
 

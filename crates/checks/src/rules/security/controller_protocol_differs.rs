@@ -3,8 +3,8 @@
 //! Source: booted clusters of 3.6.2, 3.9.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let calls = cx.calls(Side::Controllers);

@@ -1,7 +1,7 @@
 //! KL709: passwords that everybody knows, from an image or an example.
 
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::prelude::*;
 
 /// From the documentation of Kafka and its images, and common placeholders.
 const KNOWN: [&str; 14] = [

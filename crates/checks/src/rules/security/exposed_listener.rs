@@ -1,9 +1,9 @@
 //! KL707, KL708: listeners without encryption or without a login that others can reach.
 
 use super::listener_without_users::enables;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::platform::wording::container::of_operator;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::prelude::*;
+use crate::base::wording::container::of_operator;
 use model::is_local;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -3,8 +3,8 @@
 //! Different names are fine if every broker has all of them. Source: booted clusters of 3.6.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::rules::lookups::calls::Side;
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::Side;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let calls = cx.calls(Side::Brokers).iter().filter_map(|c| {

@@ -3,7 +3,7 @@
 //! Source: `StandardAuthorizer.getConfiguredSuperUsers`, `SecurityUtils.parseKafkaPrincipal` (3.2 … 4.4).
 
 use super::authorizer::standard_authorizer;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::{placeholder, principal};
 
 const RULES: &str = "ssl.principal.mapping.rules";

@@ -3,7 +3,7 @@
 //! Source: `PlainServerCallbackHandler`: a user is an option `user_NAME` of the module. `username` and `password` are what the node itself
 //! shows to others. The class of a module registers its mechanism when Java loads it; tried on nodes of 4.1.2.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Module;
 
 const ENABLED: &str = "sasl.enabled.mechanisms";

@@ -3,7 +3,7 @@
 //! Source: `RemoteLogManager.configureRLMM`, `TopicBasedRemoteLogMetadataManagerConfig` (3.6 … 4.4): its clients get only the address
 //! and the protocol from the broker.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const LISTENER: &str = "remote.log.metadata.manager.listener.name";
 const MANAGER: &str = "remote.log.metadata.manager.class.name";

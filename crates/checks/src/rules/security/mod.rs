@@ -21,13 +21,12 @@ mod open_super_user;
 mod scram_between_controllers;
 mod scram_too_early;
 mod scram_user_not_created;
-pub(super) mod scram_users;
 mod unknown_sasl_mechanism;
 mod user_without_rights;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     cluster(inter_broker_listener_differs::check, &[KL232]),
     cluster(controller_protocol_differs::check, &[KL233]),
     cluster(controller_listener_name_differs::check, &[KL235]),

@@ -1,8 +1,8 @@
 //! KL712, and KL232 and KL233 for mechanisms: a node logs in at another one that does not accept it.
 
 use super::majority::by_count;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::prelude::*;
 use model::{Answer, Login, Misfit, Refusal};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -5,9 +5,9 @@
 use super::authorizer::standard_authorizer;
 use super::invalid_super_users::{commas, joined_users};
 use super::majority::by_count;
-use crate::rules::advice::authorization::add_super_user;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::advice::authorization::add_super_user;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::prelude::*;
 use knowledge::kafka::{placeholder, principal};
 
 const SUPER: &str = "super.users";

@@ -2,8 +2,8 @@
 //!
 //! Source: `SslFactory` and `DefaultSslEngineFactory` (3.0 … 4.4): without a key store, a client has no certificate to show.
 
-use crate::rules::lookups::calls::Side;
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::Side;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {

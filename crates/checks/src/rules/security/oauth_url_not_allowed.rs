@@ -3,8 +3,8 @@
 //! Source: `ConfigurationUtils.throwIfURLIsNotAllowed` (4.0 and later); in 3.9 every address is allowed unless the property is set.
 //! `DefaultJwtValidator.configure` (4.1.0 to 4.1.2).
 
-use crate::rules::containers::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use knowledge::image;
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";

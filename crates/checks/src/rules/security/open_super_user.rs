@@ -4,7 +4,7 @@
 
 use super::exposed_listener::is_reachable;
 use super::node_not_authorized::guard;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

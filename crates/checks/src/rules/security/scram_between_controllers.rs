@@ -3,8 +3,8 @@
 //! Seen on real clusters (`oracle/kafka/boot`), with 3.9.2 and 4.3.1: each controller refuses the others until it has
 //! read the users from the metadata, which it only does once a leader is elected.
 
-use crate::rules::lookups::calls::Side;
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::Side;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut calls = cx.calls(Side::Controllers).iter().filter(|call| call.is_answered());

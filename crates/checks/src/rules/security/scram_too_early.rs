@@ -2,8 +2,8 @@
 //!
 //! Source: KIP-900; `kafka-storage format --add-scram` and `ScramImage` exist since 3.5.
 
-use crate::rules::platform::bitnami_logins::source_of_mechanisms;
-use crate::rules::prelude::*;
+use crate::base::platform::bitnami_logins::source_of_mechanisms;
+use crate::base::prelude::*;
 
 const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
 

@@ -2,9 +2,9 @@
 //!
 //! Source: KIP-900. The users are in the cluster's metadata, so those of the nodes must exist before the first start.
 
-use super::scram_users;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::scram_users;
+use crate::base::prelude::*;
 use knowledge::image::Formatting;
 use knowledge::kafka::placeholder;
 

@@ -3,7 +3,7 @@
 //! Source: `SaslServerAuthenticator`, `JaasContext`, and real nodes of 3.9.2 and 4.1.2. Kafka accepts any name, because a plugin may have
 //! mechanisms of its own.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 
 const MECHANISMS: [&str; 5] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAPI", "OAUTHBEARER"];

@@ -3,8 +3,8 @@
 //! Source: `StandardAuthorizer`: without an ACL, only super users may use a resource.
 
 use super::node_not_authorized::{Guard, guard};
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut reported = HashSet::default();

@@ -5,8 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use super::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, limit, number, possible_brokers};
-use crate::rules::prelude::*;
+use crate::base::lookups::size_limits::{
+    MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, limit, number, possible_brokers,
+};
+use crate::base::prelude::*;
 use knowledge::script::DynamicSetting;
 use model::inferred::Inferred;
 use model::{Topic, TopicFile};

@@ -1,8 +1,8 @@
 //! KL406: a producer's batch that is larger than its request, its buffer or the brokers' limit.
 
-use super::client_limits::{clients, written};
-use super::limits::{brokers, smallest, topic_limits};
-use crate::rules::prelude::*;
+use crate::base::lookups::client_limits::{clients, written};
+use crate::base::lookups::size_limits::{brokers, smallest, topic_limits};
+use crate::base::prelude::*;
 
 /// Kafka's own defaults (`ProducerConfig`), the same in every release.
 const BATCH: i64 = 16_384;

@@ -1,9 +1,9 @@
 //! KL402: fetch sizes below the largest message. Fetching still works, with one batch per fetch (KIP-74).
 
-use super::client_limits::{clients, written};
-use super::limits::{brokers, limit, smallest, topic_limits};
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::client_limits::{clients, written};
+use crate::base::lookups::size_limits::{brokers, limit, smallest, topic_limits};
+use crate::base::prelude::*;
 
 const WHY: &str = "Nothing fails, but with large messages each fetch returns only one batch, which is slow.";
 

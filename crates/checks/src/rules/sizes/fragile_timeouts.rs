@@ -1,9 +1,9 @@
 //! KL405: timeouts that Kafka accepts, but with which nodes or clients are thrown out again and again.
 
-use super::client_limits::{clients, written};
-use super::limits::brokers;
-use crate::rules::lookups::numbers::{Number, number};
-use crate::rules::prelude::*;
+use crate::base::lookups::client_limits::{clients, written};
+use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::size_limits::brokers;
+use crate::base::prelude::*;
 
 const BEAT: &str = "broker.heartbeat.interval.ms";
 const SESSION: &str = "broker.session.timeout.ms";

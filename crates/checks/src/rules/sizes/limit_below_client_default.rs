@@ -1,8 +1,8 @@
 //! KL412: limits of a broker that reject clients with default settings.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::lookups::numbers::number;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::numbers::number;
+use crate::base::prelude::*;
 
 struct Limit {
     key: &'static str,

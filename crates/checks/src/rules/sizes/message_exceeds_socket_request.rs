@@ -1,8 +1,8 @@
 //! KL403: message limits above the limit of a request or of a log segment.
 
-use super::client_limits::{ProducerLimit, producer_limits};
-use super::limits::{Limit, TopicLimit, brokers, limit, number, smallest, topic_limits};
-use crate::rules::prelude::*;
+use crate::base::lookups::client_limits::{ProducerLimit, producer_limits};
+use crate::base::lookups::size_limits::{Limit, TopicLimit, brokers, limit, number, smallest, topic_limits};
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -2,18 +2,16 @@
 
 mod accepted;
 mod batch_exceeds_request;
-pub(super) mod client_limits;
 mod fetch_below_message_size;
 mod fragile_timeouts;
 mod limit_below_client_default;
-pub(super) mod limits;
 mod message_exceeds_socket_request;
 mod message_size_mismatch;
 mod oversized_request_limit;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     founding(&message_size_mismatch::CHECK, &[KL401]),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),

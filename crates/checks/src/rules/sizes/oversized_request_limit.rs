@@ -1,10 +1,10 @@
 //! KL411: a request limit so high that a TLS client at a plaintext port makes the broker reserve hundreds of megabytes.
 
-use super::limits::limit;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
-use crate::rules::startup::channels;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::channels;
+use crate::base::lookups::size_limits::limit;
+use crate::base::prelude::*;
 
 const KEY: &str = "socket.request.max.bytes";
 const DEFAULT: i64 = 104_857_600;

@@ -2,8 +2,8 @@
 //!
 //! Source: `AclAuthorizer.configure` (3.0 … 3.9), the class path of later releases, and real nodes of each minor release.
 
-use crate::rules::advice::authorization::standard_authorizer;
-use crate::rules::prelude::*;
+use crate::base::advice::authorization::standard_authorizer;
+use crate::base::prelude::*;
 
 const KEY: &str = "authorizer.class.name";
 

@@ -10,9 +10,9 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 use std::sync::LazyLock;
 
 use super::listeners::Found;
-use super::{listeners as say, partly_known, protocols};
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use super::{listeners as say, partly_known};
+use crate::base::advice::{new_lines, protocols};
+use crate::base::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
 use knowledge::kafka::role::Roles;
 use knowledge::kafka::version::Parts;

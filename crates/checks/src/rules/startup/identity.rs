@@ -3,9 +3,9 @@
 //! Sources: `KafkaConfig`, `KRaftConfigs`, `AbstractKafkaConfig.populateSynonyms`, `QuorumConfig`, with the real class run on
 //! 3.0 … 4.4.
 
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::advice::new_lines;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::new_lines;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

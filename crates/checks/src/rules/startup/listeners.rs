@@ -1,10 +1,10 @@
 //! The findings about listeners, one function each. `endpoints` decides when to report them.
 
-use super::protocols;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::advice::listener_plan::{ListenerPlan, meant_for_controllers, own_voter_port};
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::listener_plan::{ListenerPlan, meant_for_controllers, own_voter_port};
+use crate::base::advice::protocols;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
 use model::InterBroker;
 

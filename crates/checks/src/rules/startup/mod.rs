@@ -1,25 +1,23 @@
 //! The checks that Kafka itself makes when a node starts, in Kafka's order, one file per topic.
 
 mod authorizer;
-pub(super) mod channels;
 mod controller_listener;
 mod endpoints;
 mod identity;
 mod listeners;
 mod logins;
 mod partly_known;
-pub(super) mod protocols;
 mod relations;
 mod security;
 mod storage;
 mod stores;
-pub(super) mod values;
+pub(crate) mod values;
 mod voters;
 mod zookeeper;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     node(identity::check, &[KL102, KL103, KL104, KL105, KL110, KL123, KL125]),
     node(voters::check, &[KL111, KL113, KL114, KL115]),
     founding(&controller_listener::CHECK, &[KL210, KL216]),

@@ -2,7 +2,7 @@
 
 use super::listeners as say;
 use super::listeners::Found;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 use knowledge::kafka::role::Roles;
 

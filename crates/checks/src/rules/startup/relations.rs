@@ -6,7 +6,7 @@
 use std::sync::LazyLock;
 
 use super::values::unsound;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::version::{Parts, Release};
 use reading::words::starts_with_any;
 

@@ -3,9 +3,9 @@
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4. It checks every role, controllers too.
 
 use super::values;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

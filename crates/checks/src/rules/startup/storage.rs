@@ -2,8 +2,8 @@
 //!
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

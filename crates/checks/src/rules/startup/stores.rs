@@ -3,8 +3,8 @@
 //! Source: `DefaultSslEngineFactory.createKeystore`, `createTruststore`, `SslFactory.configure`, and real nodes of 3.0.2, 3.3.2,
 //! 3.6.2, 3.9.2, 4.0.0 and 4.3.1.
 
-use super::channels::{Channel, known};
-use crate::rules::prelude::*;
+use crate::base::lookups::channels::{Channel, known};
+use crate::base::prelude::*;
 use knowledge::kafka::trust_store;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

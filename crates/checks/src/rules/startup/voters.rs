@@ -2,7 +2,7 @@
 //!
 //! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::voter::{Fault, Voters};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -3,8 +3,8 @@
 //!
 //! Source: `KafkaConfig.validateValues` of 3.0 … 3.9, with the real class run.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::prelude::*;
 use knowledge::kafka::accepted_values::version_rank;
 use knowledge::kafka::role::Roles;
 

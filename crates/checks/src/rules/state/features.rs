@@ -3,8 +3,8 @@
 //! Sources: `Feature.latestProduction` in each release; for Confluent Server, `kraft/dynamic-quorum/README.md`
 //! in confluentinc/confluent-kubernetes-examples.
 
-use crate::rules::lookups::minor_release::MinorRelease;
-use crate::rules::prelude::*;
+use crate::base::lookups::minor_release::MinorRelease;
+use crate::base::prelude::*;
 use reading::state::{State, Value};
 
 const METADATA: &str = "metadata.version";

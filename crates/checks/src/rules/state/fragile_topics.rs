@@ -1,8 +1,8 @@
 //! KL312, KL313, KL318: real topics that stop while one broker is down.
 
-use crate::rules::lookups::numbers::number;
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::lookups::numbers::number;
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::prelude::*;
 use reading::state::Number;
 
 /// Kafka's own topics, with the key for their replicas and with what needs them.

@@ -3,18 +3,16 @@
 //! A state may be old or incomplete, so no finding here is an error. Rules that only take one more fact from
 //! it, such as the limit of a topic, stay in their own themes.
 
-pub(super) mod catching_up;
 pub(super) mod drift;
 pub(super) mod features;
 mod fragile_topics;
 mod node_ids;
-pub(super) mod values;
-pub(super) mod view;
+pub(crate) mod values;
 mod voters;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     state(node_ids::check, &[KL101, KL940]),
     state(voters::check, &[KL114, KL116]),
     state(drift::settings_differ::check, &[KL940]),

@@ -1,8 +1,8 @@
 //! KL101, KL940: the ids of the nodes that run are not those in the files.
 
-use super::view::{Member, OneState};
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::context::state::{Member, OneState};
+use crate::base::prelude::*;
 
 pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
     out.extend(cx.members.iter().filter_map(|member| other_id(cx, *member)));

@@ -1,7 +1,7 @@
 //! The value of a key in the files and in a state, in a form that can be compared.
 
-use crate::diagnostic::mask;
-use crate::rules::prelude::*;
+use crate::base::diagnostic::mask;
+use crate::base::prelude::*;
 use knowledge::kafka::spelling::normalise;
 use knowledge::kafka::synonyms;
 use reading::state::{Broker, State, Value};
@@ -32,12 +32,12 @@ pub(crate) fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 }
 
 /// The same in the file that a broker was started with.
-pub(super) fn real_setting<'b>(broker: &'b Broker, key: &str) -> Option<(&'b String, &'b Value)> {
+pub(crate) fn real_setting<'b>(broker: &'b Broker, key: &str) -> Option<(&'b String, &'b Value)> {
     family(key).into_iter().find_map(|key| broker.from_file.get_key_value(key))
 }
 
 /// The dynamic value that wins over that file, and its key.
-pub(super) fn dynamic_setting<'s, 'k>(
+pub(crate) fn dynamic_setting<'s, 'k>(
     state: &'s State,
     id: Option<i32>,
     key: &'k str,
@@ -55,7 +55,7 @@ pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
 }
 
 /// What the broker of `node` has from its file. Kafka leaves some keys out, and those are unknown.
-pub(super) fn in_state(broker: &Broker, node: &Node, key: &str) -> Option<String> {
+pub(crate) fn in_state(broker: &Broker, node: &Node, key: &str) -> Option<String> {
     match real_setting(broker, key) {
         Some((key, value)) => Some(canonical(key, value.known()?)),
         None if family(key).iter().any(|key| broker.listed.contains_key(*key)) => default(node, key),

@@ -1,11 +1,11 @@
 //! KL114, KL116: the voters of the running quorum are not the controllers in the files.
 
 use super::values::in_state;
-use super::view::{Member, OneState};
-use crate::english::join_all;
-use crate::rules::advice::existing_data::KEEP_VOTERS;
-use crate::rules::platform::wording::generated::is_only_modelled;
-use crate::rules::prelude::*;
+use crate::base::advice::existing_data::KEEP_VOTERS;
+use crate::base::context::state::{Member, OneState};
+use crate::base::english::join_all;
+use crate::base::prelude::*;
+use crate::base::wording::generated::is_only_modelled;
 use reading::state::{Quorum, Value};
 
 const VOTERS: &str = "controller.quorum.voters";

@@ -1,7 +1,7 @@
 //! KL611: a cluster node whose data is neither in a named volume nor in a claim.
 
-use crate::rules::platform::wording::keep_disk::terms;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper, lost_dirs};

@@ -1,6 +1,6 @@
 //! KL321: values that Kafka accepts, but that break replication, compaction or topics.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 struct Harmful {
     key: &'static str,

@@ -2,7 +2,7 @@
 //!
 //! Source: `RemoteLogManager`, `ControllerConfigurationValidator`, and real clusters of 3.9.2 and 4.1.2.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const ENABLE: &str = "remote.log.storage.system.enable";
 const MANAGER: &str = "remote.log.storage.manager.class.name";

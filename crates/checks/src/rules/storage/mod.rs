@@ -15,9 +15,9 @@ mod unwritable_data_directory;
 mod volume_misses_log_dirs;
 mod volume_over_programs;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     cluster(shared_log_dirs::check, &[KL302]),
     node(temporary_log_dirs::check, &[KL303]),
     node(volume_misses_log_dirs::check, &[KL304]),

@@ -2,7 +2,7 @@
 //!
 //! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
 use model::storage::volumes::volume_at;

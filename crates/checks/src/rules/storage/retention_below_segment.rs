@@ -3,7 +3,7 @@
 //! Source: `UnifiedLog.deleteRetentionSizeBreachedSegments`: a segment is only deleted if what remains is not below the limit, and never
 //! the one that is being written.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const RETENTION: &str = "log.retention.bytes";
 const SEGMENT: &str = "log.segment.bytes";

@@ -1,6 +1,6 @@
 //! KL305: several log directories on a broker whose metadata version does not support them.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
 

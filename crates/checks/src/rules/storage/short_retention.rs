@@ -1,7 +1,7 @@
 //! KL320: a retention time that was probably meant in another unit, or that Kafka does not keep to.
 
-use crate::rules::lookups::numbers::number;
-use crate::rules::prelude::*;
+use crate::base::lookups::numbers::number;
+use crate::base::prelude::*;
 
 const KEY: &str = "log.retention.ms";
 const SECOND: i64 = 1000;

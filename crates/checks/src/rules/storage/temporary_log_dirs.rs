@@ -1,6 +1,7 @@
 //! KL303: data in a temporary folder of the host.
 
-use crate::rules::prelude::*;
+use crate::base::faults::temporary_data::severity;
+use crate::base::prelude::*;
 use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
 
@@ -33,8 +34,4 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     .advise(Advice::keep_disk(node, &dirs, None))
     .key("log.dirs");
     out.push(finding);
-}
-
-pub(crate) fn severity(cx: &OneNode<'_>) -> Severity {
-    if cx.settings_of(cx.node).production { Severity::Warning } else { Severity::Info }
 }

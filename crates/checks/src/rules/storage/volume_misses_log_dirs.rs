@@ -1,8 +1,8 @@
 //! KL304: a data volume mounted where Kafka does not store its data.
 
-use crate::english::capitalized;
-use crate::rules::platform::wording::keep_disk::terms;
-use crate::rules::prelude::*;
+use crate::base::english::capitalized;
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
 use model::storage::dirs::dirs;
 use model::storage::keeper::{image_volume, lost_dirs};

@@ -1,7 +1,7 @@
 //! KL307: a volume at the folder where the image has Kafka's programs.
 
-use crate::rules::platform::wording::keep_disk::terms;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk::terms;
 use knowledge::image::scripts::start_scripts;
 use model::storage::volumes::volume_at;
 

@@ -2,7 +2,7 @@
 //!
 //! Source: the Bash manual, "Escape Character"; systemd.syntax(7).
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// How many lost lines are searched for a sign of Kafka.
 const MOST_LINES: usize = 64;

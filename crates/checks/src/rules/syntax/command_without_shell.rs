@@ -3,8 +3,8 @@
 //! Source: compose-go `types/command.go`: a string is split into words, and no shell runs them. `sh -c` takes one word as the command; the
 //! others are its arguments (POSIX `sh`).
 
-use crate::rules::platform::wording::container::wording;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::container::wording;
 use knowledge::image;
 use knowledge::image::scripts::mentions_entrypoint;
 

@@ -2,8 +2,8 @@
 //!
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
-use crate::rules::containers::copied_scripts;
-use crate::rules::prelude::*;
+use crate::base::lookups::copied_scripts;
+use crate::base::prelude::*;
 use model::Saved;
 use reading::source::File;
 

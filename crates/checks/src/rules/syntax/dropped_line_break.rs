@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use super::known_keys::is_known;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::DocumentKind;
 use reading::source::File;
 

@@ -2,7 +2,7 @@
 //!
 //! Source: Jackson, with which Connect reads requests. By default, it allows neither comments nor a comma at the end.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use reading::source::Content;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,6 +1,6 @@
 //! KL860: a login in JAAS form that Java cannot read, in a file of its own, a script, a manifest, or a setting of a program.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
 use model::JaasFile;

@@ -2,7 +2,7 @@
 //!
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::{Document, DocumentKind};
 use reading::properties::{Problem, Property};
 

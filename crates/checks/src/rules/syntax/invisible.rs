@@ -1,7 +1,7 @@
 //! KL004: invisible characters in the settings of a properties file or a container.
 
 use super::known_keys::{is_known, refuses};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::{Document, DocumentKind};
 use reading::invisible;
 use reading::properties::Problem;

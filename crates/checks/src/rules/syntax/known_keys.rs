@@ -1,6 +1,6 @@
 //! Which keys Kafka knows in each kind of properties file, and which values it refuses for them.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::accepted_values;
 use model::DocumentKind;
 

@@ -4,7 +4,6 @@ mod broken_continuation;
 mod command_without_shell;
 mod crlf_script;
 mod dropped_line_break;
-pub(crate) mod helm_numbers;
 mod invalid_connector_json;
 mod invalid_jaas;
 mod invalid_properties;
@@ -21,9 +20,9 @@ mod unset_variable;
 mod values;
 mod wrapped_list;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
-pub(super) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     run(problems::check, &[KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014]),
     file(properties::check, &[KL001, KL004, KL005, KL006, KL012, KL014]),
     file(dropped_line_break::check, &[KL012]),

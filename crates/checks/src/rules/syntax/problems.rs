@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{properties, unset_variable};
-use crate::rules::containers::jvm;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::{cost, jvm};
+use crate::base::prelude::*;
 use knowledge::image::style;
 use knowledge::neighbour::Parser;
 use model::Table;

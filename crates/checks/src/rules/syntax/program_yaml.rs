@@ -1,6 +1,6 @@
 //! KL002 in the configuration file of a program beside Kafka.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

@@ -3,8 +3,8 @@
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
 use super::known_keys::{is_known, refuses, scopes};
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::{Document, DocumentKind};
 use reading::properties::Property;

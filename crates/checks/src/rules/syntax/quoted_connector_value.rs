@@ -1,6 +1,6 @@
 //! KL014: quotes around a value in the property file of a connector.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// How the keys end whose values never have quotes. Queries, separators and names of tables may.
 const PLAIN: [&str; 8] = [".class", ".converter", ".dbname", ".hostname", ".uri", ".url", ".user", "topics"];

@@ -1,6 +1,6 @@
 //! KL002, KL003, KL008, KL022, KL675: mistakes in the files of Ansible, Helm and Kustomize.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::slip::{Mistake, NameKind, Slip};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,7 +1,7 @@
 //! KL014: a list that a template prints with Python's brackets and quotes.
 
 use super::known_keys::is_known;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::DocumentKind;
 
 const MOVE_DATA: &str = "If the node has run like this, its data is in folders with these signs in their \

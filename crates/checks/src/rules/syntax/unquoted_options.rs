@@ -2,7 +2,7 @@
 //!
 //! Source: systemd.exec(5), systemd.syntax(7); the Bash manual, `export`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.

@@ -2,7 +2,7 @@
 
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::DocumentKind;
 use reading::invisible;

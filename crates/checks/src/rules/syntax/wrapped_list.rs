@@ -2,7 +2,7 @@
 //! the address for a separator, so that line becomes a setting.
 
 use super::known_keys::is_known;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 use reading::properties::Property;
 

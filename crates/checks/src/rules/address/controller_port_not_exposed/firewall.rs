@@ -1,7 +1,7 @@
 //! A firewall on the machine of a controller that keeps its peers out.
 
-use crate::english::capitalized;
-use crate::rules::prelude::*;
+use crate::base::english::capitalized;
+use crate::base::prelude::*;
 use model::firewall::{Action, Loss, Manager, Wall};
 
 pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {

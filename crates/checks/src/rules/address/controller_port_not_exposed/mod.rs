@@ -8,13 +8,13 @@ mod unpublished;
 
 use std::collections::BTreeMap;
 
-use crate::rules::engine::alike;
-use crate::rules::founding::outcome::{
+use crate::base::finding::alike;
+use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, OPEN_PORT, Outcome, Reliance, SERVERS, Subject,
     USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 use model::links::{Barrier, Gap, Link, Way};
 use model::quorum::is_meant_as_controller;
 

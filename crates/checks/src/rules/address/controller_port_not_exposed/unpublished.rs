@@ -1,11 +1,11 @@
 //! A controller in a container whose port is not published where the nodes look for it.
 
-use crate::finding::advice::PortToOpen;
+use crate::base::finding::advice::PortToOpen;
+use crate::base::lookups::projects::project_of;
+use crate::base::lookups::voter_lists::is_on_loopback;
+use crate::base::prelude::*;
 use crate::rules::address::only_exposed;
-use crate::rules::address::projects::project_of;
 use crate::rules::address::publish_fix::publish;
-use crate::rules::lookups::voter_lists::is_on_loopback;
-use crate::rules::prelude::*;
 use model::is_local;
 use model::links::{Barrier, Link, Source};
 

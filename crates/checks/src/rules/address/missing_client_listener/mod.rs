@@ -4,7 +4,7 @@
 
 pub(crate) mod odd_one;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::runs;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

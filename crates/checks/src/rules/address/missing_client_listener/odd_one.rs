@@ -2,7 +2,7 @@
 //!
 //! A client uses the same protocol and login for every broker, and has to reach each of them.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use model::links::runs;
 

@@ -1,8 +1,8 @@
 //! What a broker no longer offers to the clients of one of its earlier listeners.
 
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
 use model::connections::way_in;
 use model::{Answer, Login, Misfit};
 

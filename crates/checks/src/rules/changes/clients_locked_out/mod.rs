@@ -5,9 +5,9 @@ pub(super) mod passwords_shifted;
 mod words;
 
 use super::together::{Found, once_per_value};
-use super::view::Pair;
-use crate::rules::platform::rolling::is_meant_to_last;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::platform::rolling::is_meant_to_last;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 use loss::Loss;
 use model::connections;

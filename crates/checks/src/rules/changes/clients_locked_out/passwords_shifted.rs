@@ -1,9 +1,9 @@
 //! Bitnami's list of users changes so that those who stay get other passwords.
 
+use crate::base::changes::view::Pair;
+use crate::base::platform::bitnami_logins::{self, OF_CLIENTS};
+use crate::base::prelude::*;
 use crate::rules::changes::together::once;
-use crate::rules::changes::view::Pair;
-use crate::rules::platform::bitnami_logins::{self, OF_CLIENTS};
-use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.brokers_with_data(), |pair| judge(cx, pair)));

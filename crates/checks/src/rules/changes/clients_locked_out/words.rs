@@ -1,7 +1,7 @@
 //! What a finding says about each loss.
 
 use super::loss::{Loss, Lost};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// `client` is a program of the earlier files that it hits.
 pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: Option<&str>) -> Finding {

@@ -6,9 +6,9 @@ use super::advice::{LEAVE_SHARED_DIR, TO_MOVE};
 use super::image_family_changed;
 use super::repairs::Repairs;
 use super::together::once_per_place;
-use super::view::{ChangedDirs, Pair};
-use crate::rules::platform::wording::{old_disks, old_place};
-use crate::rules::prelude::*;
+use crate::base::changes::view::{ChangedDirs, Pair};
+use crate::base::prelude::*;
+use crate::base::wording::{old_disks, old_place};
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
 

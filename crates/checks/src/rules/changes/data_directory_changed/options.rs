@@ -1,8 +1,8 @@
 //! KL952: the command that starts a Compose project gets a `-p` or an `--env-file` that selects other disks.
 
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
 use model::launch::{Launch, Start};
 
 pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {

@@ -5,10 +5,10 @@
 mod successors;
 
 use super::advice::{NEW_CLUSTER, TO_MOVE};
-use super::view::{Pair, may_have_data};
-use super::whole::WholeChange;
-use crate::rules::platform::wording::old_disks;
-use crate::rules::prelude::*;
+use crate::base::changes::view::{Pair, may_have_data};
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
+use crate::base::wording::old_disks;
 use model::change::ClusterChange;
 use successors::{Successors, own_folder};
 

@@ -1,7 +1,7 @@
 //! Who may get the disks of an earlier node that has no later one of its own.
 
-use super::super::whole::WholeChange;
-use crate::rules::prelude::*;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 use model::change::{disks, machine_names};
 
 /// What the later revision has in place of such nodes.

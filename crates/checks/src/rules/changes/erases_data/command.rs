@@ -1,8 +1,8 @@
 //! KL974: a new command or task deletes a data directory or its volume.
 
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use crate::rules::changes::together::{once, once_per_place};
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
 use model::handling::Handling;
 use model::launch::{Deploy, Launch, Removal};
 use model::storage::disks::{DataDir, Disk};

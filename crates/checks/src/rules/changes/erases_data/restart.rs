@@ -3,12 +3,12 @@
 //! Replicas are no excuse. Real clusters have lost their committed offsets this way, and all replicas of a
 //! partition when the nodes restarted without waiting.
 
-use crate::rules::changes::view::{Pair, has_partitions};
-use crate::rules::engine::health::Health;
-use crate::rules::engine::revision::Revision;
-use crate::rules::platform::rolling::{is_erased_by_restart, leaves_container_data};
-use crate::rules::platform::wording::keep_disk::terms_in_revision;
-use crate::rules::prelude::*;
+use crate::base::changes::view::{Pair, has_partitions};
+use crate::base::context::health::Health;
+use crate::base::context::revision::Revision;
+use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk::terms_in_revision;
 
 /// Can a restart erase data? Only then does this rule need to know the restarts.
 pub fn has_data_at_stake(revision: &Revision) -> bool {

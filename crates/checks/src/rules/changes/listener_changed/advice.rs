@@ -1,13 +1,13 @@
 //! How a cluster gets another listener between its nodes.
 
+use crate::base::changes::view::Pair;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::dynamic_quorum::SERVERS;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{ListenerKeys, Part, input_of, listener_keys};
 use crate::rules::changes::advice::{NEW_CLUSTER, full_stop, tools_before};
-use crate::rules::changes::quorum::SERVERS;
 use crate::rules::changes::rollout::peer::Obstacle;
 use crate::rules::changes::rollout::refusals::Refusal;
-use crate::rules::changes::view::Pair;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::platform::wording::generated::{ListenerKeys, Part, input_of, listener_keys};
-use crate::rules::prelude::*;
 
 const ADD_TO_CONTROLLERS: &str = "In the old files, add the new listener to the controllers, with a name and \
                                   a port of its own, at the end of controller.listener.names.";

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use crate::base::lookups::calls::Side;
 use crate::rules::changes::rollout::peer::Peer;
-use crate::rules::lookups::calls::Side;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Handshake<'m> {

@@ -3,14 +3,14 @@
 mod advice;
 mod handshake;
 
-use super::quorum::SERVERS;
 use super::rollout::peer::{Obstacle, Peer};
 use super::rollout::refusals::Refusal;
 use super::together::{Found, once_per_value};
-use super::view::Pair;
-use crate::rules::lookups::calls::Side;
-use crate::rules::platform::rolling::is_meant_to_last;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::lookups::calls::Side;
+use crate::base::lookups::dynamic_quorum::SERVERS;
+use crate::base::platform::rolling::is_meant_to_last;
+use crate::base::prelude::*;
 use handshake::Handshake;
 use model::OwnLogin;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::saved;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::once;
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
 use crate::rules::state::values::{canonical, in_files, setting};
 use knowledge::script::DynamicSetting;
 

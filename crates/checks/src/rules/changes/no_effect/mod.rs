@@ -8,8 +8,8 @@ mod scram;
 use super::advice::tools_after;
 use super::together::{Found, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
-use super::view::Pair;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 
 /// A key that only counts for new topics.
 struct TopicDefault {

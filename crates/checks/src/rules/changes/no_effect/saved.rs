@@ -1,11 +1,11 @@
 //! A setting that changes in the files, while the saved state has a dynamic value for it.
 
-use crate::rules::advice::existing_data::CHECK_RETENTION;
+use crate::base::advice::existing_data::CHECK_RETENTION;
+use crate::base::changes::view::Pair;
+use crate::base::platform::operators::operator_updates;
+use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{Found, once_per_value};
-use crate::rules::changes::view::Pair;
-use crate::rules::platform::operators::operator_updates;
-use crate::rules::prelude::*;
 use crate::rules::state::drift::dynamic_values::{describe, let_files_win};
 use crate::rules::state::values::{canonical, in_files, setting};
 use knowledge::kafka::data_keys::{Stake, stake};

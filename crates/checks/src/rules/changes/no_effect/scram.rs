@@ -1,12 +1,12 @@
 //! Users for SCRAM that a cluster with data does not get, because only formatting creates them.
 
+use crate::base::changes::view::Pair;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::scram_users;
+use crate::base::platform::bitnami_logins::{self, Logins, OF_BROKERS, OF_CLIENTS, OF_CONTROLLERS};
+use crate::base::prelude::*;
 use crate::rules::changes::advice::{tools_after, tools_before};
 use crate::rules::changes::together::once;
-use crate::rules::changes::view::Pair;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::platform::bitnami_logins::{self, Logins, OF_BROKERS, OF_CLIENTS, OF_CONTROLLERS};
-use crate::rules::prelude::*;
-use crate::rules::security::scram_users;
 use knowledge::script::{Format, ScramUser, formatted_users};
 
 const SIDES: [Side; 2] = [Side::Brokers, Side::Controllers];

@@ -11,45 +11,7 @@ pub(crate) mod partitions;
 pub(super) mod peer;
 pub(super) mod refusals;
 
-use crate::rules::engine::revision::Revision;
-use model::change::NodeChange;
 use model::{Model, Node};
-use reading::state::State;
-
-/// One cluster on its way from one revision to the next.
-#[derive(Debug, Clone, Copy)]
-pub struct Transition<'m> {
-    /// The earlier revision.
-    pub before: &'m Revision,
-    /// What the later one defines.
-    pub model: &'m Model,
-    /// All nodes of the cluster.
-    pub nodes: &'m [NodeChange<'m>],
-    /// What Kafka's tools have said about it.
-    pub state: Option<&'m State>,
-}
-
-/// What to do with nodes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Action {
-    /// Stop them.
-    Stop,
-    /// Stop them, and start them with the later files.
-    Restart,
-    /// Start them with the later files.
-    Start,
-    /// Apply the new number of copies.
-    Scale,
-}
-
-/// One step. Its nodes do not wait for each other.
-#[derive(Debug)]
-pub struct Step<'m> {
-    /// What happens.
-    pub action: Action,
-    /// To whom.
-    pub nodes: Vec<NodeChange<'m>>,
-}
 
 /// What does not work during a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -65,41 +27,6 @@ pub enum Outage {
         /// How many must be in sync.
         needed: usize,
     },
-}
-
-impl<'m> Transition<'m> {
-    /// Its nodes before the change.
-    pub fn earlier(self) -> impl Iterator<Item = &'m Node> {
-        self.nodes.iter().filter_map(|node| node.before)
-    }
-
-    /// Its nodes after the change.
-    pub fn later(self) -> impl Iterator<Item = &'m Node> {
-        self.nodes.iter().filter_map(|node| node.after)
-    }
-
-    /// The later nodes that are controllers in both revisions.
-    pub fn staying_controllers(self) -> impl Iterator<Item = &'m Node> {
-        let former = self.nodes.iter().filter(|node| node.before.is_some_and(Node::is_controller));
-        former.filter_map(|node| node.after).filter(|new| new.is_controller())
-    }
-}
-
-impl<'m> Step<'m> {
-    /// The ids of the nodes that are down meanwhile, as far as they are known.
-    pub fn down(&self) -> Vec<i32> {
-        match self.action {
-            Action::Stop | Action::Restart => {
-                self.nodes.iter().filter_map(|node| node.before?.id()).collect()
-            }
-            Action::Start | Action::Scale => Vec::new(),
-        }
-    }
-
-    /// Its nodes as the later files have them, or else as they were.
-    pub fn latest(&self) -> impl Iterator<Item = &'m Node> {
-        self.nodes.iter().filter_map(|node| node.after.or(node.before))
-    }
 }
 
 /// How many processes a node stands for.

@@ -1,6 +1,6 @@
 //! Whether two containers of different revisions share a network. Docker only resolves names inside one.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Networking;
 
 /// The networks of one container.

@@ -1,9 +1,9 @@
 //! The order in which the nodes get a change.
 
 use super::refusals::Refusal;
-use super::{Action, Step, Transition};
-use crate::rules::platform::rolling;
-use crate::rules::prelude::*;
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::platform::rolling;
+use crate::base::prelude::*;
 use model::change::NodeChange;
 
 /// Steps during which the cluster keeps running, if it can.

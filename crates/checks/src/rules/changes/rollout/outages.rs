@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::{Action, Outage, Step, Transition, copies};
+use super::{Outage, copies};
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::prelude::*;
 use crate::rules::changes::values::Number;
-use crate::rules::prelude::*;
 
 /// The nodes that run at one moment.
 #[derive(Default)]

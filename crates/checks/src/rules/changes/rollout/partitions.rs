@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::Transition;
+use crate::base::changes::transition::Transition;
+use crate::base::prelude::*;
 use crate::rules::changes::values::Number;
-use crate::rules::prelude::*;
 use reading::state::{Partition, State};
 
 const MINIMUM: &str = "min.insync.replicas";

@@ -1,9 +1,9 @@
 //! Whether one node can connect to another and log in there. The two may be of different revisions.
 
 use super::networks::Networks;
-use crate::rules::changes::quorum::SERVERS;
-use crate::rules::lookups::calls::{Call, Side};
-use crate::rules::prelude::*;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::dynamic_quorum::SERVERS;
+use crate::base::prelude::*;
 use crate::rules::security::node_not_authorized::{guard, user_of};
 use crate::rules::security::node_without_certificate::has_no_key;
 use knowledge::kafka::voter;

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use super::copies;
 use super::peer::{Obstacle, Peer};
-use super::{Step, Transition, copies};
-use crate::rules::changes::quorum::bootstrap_servers;
-use crate::rules::lookups::calls::Side;
-use crate::rules::prelude::*;
+use crate::base::changes::transition::{Step, Transition};
+use crate::base::lookups::calls::Side;
+use crate::base::lookups::dynamic_quorum::bootstrap_servers;
+use crate::base::prelude::*;
 use model::change::NodeChange;
 
 /// With one of these wrong, the earlier files do not show how a node that runs connects.

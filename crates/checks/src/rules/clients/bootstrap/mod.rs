@@ -3,8 +3,8 @@
 pub(crate) mod port_not_published;
 pub(crate) mod waits_for_nobody;
 
-use crate::rules::platform::kubernetes::pod_names::other_namespace;
-use crate::rules::prelude::*;
+use crate::base::platform::kubernetes::service_names::other_namespace;
+use crate::base::prelude::*;
 use knowledge::neighbour::variables::names_servers;
 use model::Networking;
 use model::connections::{Answer, Onward, Place, Route};

@@ -1,6 +1,6 @@
 //! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::connections::Route;
 
 /// How many connections of a cluster are looked at.

@@ -1,8 +1,8 @@
 //! KL801: a container that waits until a port of a node is open, which that node does not have.
 
-use crate::rules::containers::broken_healthcheck::command::asked;
-use crate::rules::containers::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::asked;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use model::connections::{Route, on_port};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {

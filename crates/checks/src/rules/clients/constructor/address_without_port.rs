@@ -1,6 +1,6 @@
 //! KL804 in programs beside the brokers: a bootstrap server without a port, or a list where only one address is allowed.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::library::Library;
 use knowledge::neighbour::{Scheme, variables};

@@ -1,7 +1,7 @@
 //! `bootstrap.servers` and `bootstrap.controllers`.
 
 use super::{ALL, Answer, At, Check, Fault, fault_if};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::address::HostPort;
 
 pub(super) const CHECKS: &[Check] = &[

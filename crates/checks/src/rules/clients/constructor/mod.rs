@@ -13,14 +13,14 @@ mod sasl;
 mod ssl;
 mod unsecured;
 
+use std::borrow::Cow;
 use std::cell::Cell;
 
-use knowledge::kafka::class;
-use std::borrow::Cow;
-
-use crate::rules::engine::refusal::refusal_of_client;
-use crate::rules::prelude::*;
+use crate::base::finding::refusal::refusal_of_client;
+use crate::base::lookups::config_providers::has_providers;
+use crate::base::prelude::*;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
+use knowledge::kafka::class;
 use knowledge::kafka::java::trim;
 use knowledge::kafka::version::{Parts, Release};
 
@@ -260,12 +260,6 @@ fn diagnostic(
     }
     finding.quiet = quiet;
     finding.help(check.help).severity(severity)
-}
-
-/// Is there a configuration provider, so that a `${…}` may stand for anything? A name without a class does not count.
-pub(crate) fn has_providers(settings: &KafkaSettings) -> bool {
-    let named = settings.get("config.providers").map_or("", |s| s.value.as_str());
-    named.split(',').any(|name| settings.get(&format!("config.providers.{name}.class")).is_some())
 }
 
 /// Releases in which the form of a value cannot be judged.

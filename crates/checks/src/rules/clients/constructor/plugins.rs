@@ -1,7 +1,7 @@
 //! Settings that name classes.
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 
 const HELP: &str = "Write the full name of a class that this release of Kafka has, and that is made for this. A class of your own must be \

@@ -1,7 +1,7 @@
 //! Settings that a constructor compares.
 
 use super::{Answer, At, Check, Fault, Known, Unknown, fault_if};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::version::Parts;
 
 const PRODUCER: &[Scope] = &[Scope::Producer];

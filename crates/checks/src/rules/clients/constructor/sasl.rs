@@ -1,7 +1,7 @@
 //! `security.protocol`, the SASL mechanism and `sasl.jaas.config`: a constructor logs in before it connects.
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, fault_if, unsecured};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas::{self, Entry};
 

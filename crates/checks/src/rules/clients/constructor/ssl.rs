@@ -1,7 +1,7 @@
 //! SSL: key and trust store, PEM texts, algorithms. A constructor loads them all. Whether the files exist is not checked.
 
 use super::{ALL, Answer, At, Check, Known, Unknown, fault_if, trim};
-use crate::diagnostic::Code;
+use crate::base::diagnostic::Code;
 use knowledge::kafka::class::Found;
 use knowledge::kafka::pem::{self, Pem};
 

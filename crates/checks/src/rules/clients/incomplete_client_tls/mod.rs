@@ -5,7 +5,7 @@
 pub(crate) mod store_passwords;
 pub(crate) mod store_with_scheme;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::trust_store;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::login::Login;

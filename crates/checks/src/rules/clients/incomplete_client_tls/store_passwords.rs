@@ -1,6 +1,6 @@
 //! KL809: containers that open the same key or trust store with different passwords. The store itself is not read.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = cx.members().map(|node| (&node.name, node.process, &node.settings));

@@ -2,7 +2,7 @@
 //!
 //! Source: `DefaultSslEngineFactory` of Kafka 4.3.1, run with both schemes.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_programs = cx.model.neighbours.iter().map(|neighbour| &neighbour.settings);

@@ -3,7 +3,7 @@
 pub(crate) mod hosted_kafka;
 pub(crate) mod scram_login;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::login::{self, By, Credentials, Used};
 use model::connections::Place;
 use model::{Answer, Login, Misfit, Refusal};

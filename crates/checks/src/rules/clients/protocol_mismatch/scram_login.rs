@@ -1,7 +1,7 @@
 //! KL807: a client whose user for SCRAM is created with another password, or for the other mechanism.
 
-use crate::rules::prelude::*;
-use crate::rules::security::scram_users::{self, Difference};
+use crate::base::lookups::scram_users::{self, Difference};
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.scram_users.is_empty() {

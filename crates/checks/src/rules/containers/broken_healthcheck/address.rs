@@ -1,8 +1,8 @@
 //! Health checks that connect to a port or an address where no listener answers, or the wrong one.
 
 use super::checked::Checked;
-use super::command::{Asked, asked, tool};
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::{Asked, asked, tool};
+use crate::base::prelude::*;
 use model::connections::{Answer, Route, Wanted, on_port};
 
 const ZOOKEEPER: u16 = 2181;

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::command::asked;
-use crate::finding::advice::{NewProbe, OldTest, ProbeChange};
-use crate::rules::platform::wording::probe::terms;
-use crate::rules::prelude::*;
+use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
+use crate::base::lookups::health_target::asked;
+use crate::base::prelude::*;
+use crate::base::wording::probe::terms;
 use knowledge::image::contents::Contents;
 use model::health::{HealthCheck, Test};
 

@@ -3,7 +3,7 @@
 //! (confluentinc/kafka-images `kafka-connect-base/include/etc/confluent/docker/healthcheck.sh`).
 
 use super::waiting;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     if cx.deployment.fragment {

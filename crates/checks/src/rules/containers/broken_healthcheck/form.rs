@@ -6,8 +6,8 @@
 use std::fmt::Display;
 
 use super::checked::Checked;
-use crate::rules::platform::wording::probe::terms;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::probe::terms;
 use knowledge::image::contents::Contents;
 use model::health::{HealthCheck, Test};
 

@@ -3,11 +3,12 @@
 //! Sources: apache/kafka `bin/kafka-run-class.sh`; moby `daemon/health.go`, which gives a check the environment of the container.
 
 use super::checked::Checked;
-use super::command::tool;
-use crate::finding::advice::ProbeChange;
+use crate::base::finding::advice::ProbeChange;
+use crate::base::lookups::health_target::tool;
+use crate::base::lookups::heap_size;
+use crate::base::lookups::inherited_ports::{Opener, VARIABLES, opener};
+use crate::base::prelude::*;
 use crate::rules::containers::memory;
-use crate::rules::lookups::inherited_ports::{Opener, VARIABLES, opener};
-use crate::rules::prelude::*;
 
 /// A port that Kafka has opened because of a variable, and that each tool with the same variable tries to open again.
 pub(in crate::rules::containers) struct Taken {
@@ -68,7 +69,7 @@ pub(super) fn heap(
     let node = checked.node;
     let (limit, most) = memory::limit_of(cx.model, node.process?)?;
     let (name, value) = node.variable("KAFKA_HEAP_OPTS")?;
-    let heap = memory::heap(value.known()?)?;
+    let heap = heap_size::heap(value.known()?)?;
 
     // A tool uses little of its heap, so half as much again is enough for a large one.
     let fits = heap.saturating_add(heap.min(1 << 30).max(heap / 2)) <= most;
@@ -78,7 +79,7 @@ pub(super) fn heap(
     let word = &command.words.first()?.text;
     let message = format!(
         "{checked} starts a second JVM with a heap of {}, for which the memory limit has no room",
-        memory::shown(heap)
+        heap_size::shown(heap)
     );
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label(format!("inherits {name}"))

@@ -1,8 +1,8 @@
 //! Health checks that ask a listener with login or encryption, but bring neither.
 
 use super::checked::Checked;
-use super::command::{asked, tool};
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::{asked, tool};
+use crate::base::prelude::*;
 use model::connections::on_port;
 
 pub(super) fn missing(checked: &Checked<'_>, command: &Command) -> Option<Finding> {

@@ -1,9 +1,9 @@
 //! Health checks that run a program which the image of the node does not have.
 
 use super::checked::Checked;
-use super::command::tool;
+use crate::base::lookups::health_target::tool;
+use crate::base::prelude::*;
 use crate::rules::containers::tool_not_in_image::misnamed;
-use crate::rules::prelude::*;
 
 pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Finding> {
     let Checked { node, process, .. } = checked;

@@ -3,7 +3,6 @@
 
 pub(crate) mod address;
 mod checked;
-pub(crate) mod command;
 pub(crate) mod connect;
 mod form;
 pub(super) mod inherited;
@@ -13,8 +12,8 @@ pub(crate) mod program;
 mod timing;
 mod trust;
 
-use super::mounted_scripts::mounted_script;
-use crate::rules::prelude::*;
+use crate::base::lookups::mounted_scripts::mounted_script;
+use crate::base::prelude::*;
 use checked::Checked;
 use knowledge::image::scripts::replaces_scripts;
 use model::health::{CheckKind, Test, health_checks};

@@ -1,9 +1,9 @@
 //! KL609 for programs beside Kafka: a health check that Docker does not run as it is meant, or whose program the image lacks. And for
 //! ogunalp/kafka-native, which has no tools.
 
-use super::command::{deciding, tool};
 use super::form;
-use crate::rules::prelude::*;
+use crate::base::lookups::health_target::{deciding, tool};
+use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::image::contents::{self, Probe};
 use model::health::health_checks;

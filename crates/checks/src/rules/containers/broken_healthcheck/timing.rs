@@ -1,10 +1,10 @@
 //! Health checks that get too little time.
 
 use super::checked::Checked;
-use super::command::tool;
-use crate::finding::advice::ProbeChange;
-use crate::rules::platform::wording::probe::terms;
-use crate::rules::prelude::*;
+use crate::base::finding::advice::ProbeChange;
+use crate::base::lookups::health_target::tool;
+use crate::base::prelude::*;
+use crate::base::wording::probe::terms;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(

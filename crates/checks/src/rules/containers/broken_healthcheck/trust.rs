@@ -1,9 +1,9 @@
 //! How much of a check can be judged. A derived image or a start script may change anything.
 
 use super::checked::Checked;
-use super::command::{deciding, only, tool};
-use crate::rules::containers::health_command::is_one_command;
-use crate::rules::prelude::*;
+use crate::base::lookups::health_command::is_one_command;
+use crate::base::lookups::health_target::{deciding, only, tool};
+use crate::base::prelude::*;
 use knowledge::image::contents::Contents;
 use knowledge::image::scripts::replaces_scripts;
 use model::Pod;

@@ -6,8 +6,8 @@
 pub(crate) mod program;
 pub(crate) mod script;
 
-use super::jvm;
-use crate::rules::prelude::*;
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use knowledge::spelling;
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 

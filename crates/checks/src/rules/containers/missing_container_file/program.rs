@@ -1,7 +1,7 @@
 //! KL617 for the programs beside the brokers: a key or trust store, a JAAS file or a Java agent at a path where their container has no file.
 
 use super::{Needed, by_options, lacking, shows_all_files};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::fits;
 use knowledge::neighbour::login::Login;
 use model::Tool;

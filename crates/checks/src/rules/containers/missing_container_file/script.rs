@@ -2,7 +2,7 @@
 
 use std::cell::LazyCell;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::spelling::is_near;
 
 /// How many scripts of a folder are compared.

@@ -6,7 +6,7 @@
 
 pub(crate) mod program;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(if cx.node.image.family == Family::Bitnami { overwritten(cx) } else { unread(cx) });

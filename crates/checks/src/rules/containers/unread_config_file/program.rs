@@ -1,6 +1,6 @@
 //! KL620 for the programs beside the brokers: a configuration file at a path where the image does not look for one.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::AKHQ;
 
 /// Their images start with a file in another format, with none, or with any file in a folder.

@@ -3,7 +3,7 @@
 //! Source: apache/kafka `bin/kafka-server-start.sh`, which only looks for `-daemon` in the first place, and `Kafka.getPropsFromArgs`;
 //! tried with 3.9.2 and 4.3.1.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::script::ServerStart;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {

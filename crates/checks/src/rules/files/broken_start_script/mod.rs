@@ -6,7 +6,7 @@ pub(crate) mod arguments;
 pub(crate) mod not_executable;
 pub(crate) mod shell_signs;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::script::starts_server;
 use model::ScriptFile;
 

@@ -2,9 +2,9 @@
 //!
 //! Source: execve(2), `EACCES`. A mounted or copied file keeps the mode that it has on the host.
 
-use crate::rules::containers::copied_scripts;
-use crate::rules::containers::mounted_scripts::mounted_script;
-use crate::rules::prelude::*;
+use crate::base::lookups::copied_scripts;
+use crate::base::lookups::mounted_scripts::mounted_script;
+use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::image::dockerfile::Built;
 

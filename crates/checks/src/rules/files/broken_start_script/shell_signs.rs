@@ -2,7 +2,7 @@
 //!
 //! Source: the Bash manual, "Redirections"; systemd.service(5), "Command lines".
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::script::Edit;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {

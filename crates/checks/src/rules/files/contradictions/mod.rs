@@ -4,7 +4,7 @@
 mod one_node;
 mod services;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::inferred::Inferred;
 
 const LIMITS: &str = "Only the literal values of this file were compared.";

@@ -1,8 +1,8 @@
 //! Literal settings of one node that contradict each other.
 
-use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
-use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
+use crate::base::prelude::*;
 use model::{Excerpt, InterBroker};
 
 pub(super) fn check(excerpt: &Excerpt) -> impl Iterator<Item = Finding> {

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::rules::advice::existing_data::{KEEP_CLUSTER_ID, KEEP_VOTERS};
-use crate::rules::prelude::*;
-use crate::rules::sizes::limits::MESSAGE_MAX_BYTES;
+use crate::base::advice::existing_data::{KEEP_CLUSTER_ID, KEEP_VOTERS};
+use crate::base::lookups::size_limits::MESSAGE_MAX_BYTES;
+use crate::base::prelude::*;
 use model::Excerpt;
 
 pub(super) fn check(excerpts: &[Excerpt]) -> Vec<Finding> {

@@ -4,7 +4,7 @@ pub(super) mod windows_path;
 
 use std::cell::LazyCell;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::{Absent, Table};
 use reading::compose::{Problem, WindowsPath};
 use reading::container::MountKind;

@@ -1,6 +1,6 @@
 //! KL009: a path with backslashes, which Compose only finds on Windows.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use reading::compose::WindowsPath;
 
 const WHY: &str = "On Linux and macOS, a backslash is part of the name";

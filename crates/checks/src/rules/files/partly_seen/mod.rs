@@ -7,8 +7,8 @@ pub(super) mod saved_output;
 pub(super) mod set_aside;
 mod values;
 
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 use model::is_finished;
 use reading::compose::{Problem, WindowsPath};
 use reading::source::ReadError;

@@ -1,8 +1,8 @@
 //! KL903: the state has the settings of some nodes, but not of all.
 
-use crate::english::join_all;
-use crate::rules::prelude::*;
-use crate::rules::state::view::{Member, OneState};
+use crate::base::context::state::{Member, OneState};
+use crate::base::english::join_all;
+use crate::base::prelude::*;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Reason {

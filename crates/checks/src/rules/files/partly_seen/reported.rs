@@ -1,8 +1,8 @@
 //! The gaps that have a finding. `--strict` adds one for each other gap that keeps a check from its answer.
 
 use super::values;
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 
 /// Their lines. A comment accepts all gaps of a line, and none of the next.
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! KL903: the saved file of a node contradicts the other files, so one of them is not what runs.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::finished::{Difference, Finished};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,7 +1,7 @@
 //! KL903: a saved output that is empty, cut short or refused.
 
-use crate::rules::prelude::*;
-use crate::rules::state::view::OneState;
+use crate::base::context::state::OneState;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     for flaw in &cx.state.flaws {

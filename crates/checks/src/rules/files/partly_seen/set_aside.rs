@@ -1,6 +1,6 @@
 //! KL903 for a sample or a backup that may be the file of a node after all.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::inferred::{Inferred, SetAside};
 use model::quorum;
 

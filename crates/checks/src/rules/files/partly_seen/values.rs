@@ -1,9 +1,9 @@
 //! KL903 for the settings of a node whose values are unknown.
 
 use super::skipped;
-use crate::diagnostic::trace;
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
+use crate::base::diagnostic::trace;
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
 use model::finished::FOUNDING_KEYS;
 

@@ -1,8 +1,8 @@
 //! KL133: one node draws a new cluster id, and another one takes its id from elsewhere.
 
 use super::given::Given;
+use crate::base::prelude::*;
 use crate::rules::identity::generated_ids::HELP;
-use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
 use knowledge::script::Format;
 

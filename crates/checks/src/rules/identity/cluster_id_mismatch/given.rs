@@ -1,8 +1,8 @@
 //! The cluster ids of one cluster, in the form in which they are compared.
 
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use reading::jinja::StandIn;
 

@@ -3,9 +3,9 @@
 //! They change nothing by themselves, but show with which id each node is meant to be formatted.
 
 use super::given::Given;
+use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{as_stored, effective, source};
 use crate::rules::identity::missing_cluster_id::variable;
-use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
 use knowledge::kafka::placeholder;
 

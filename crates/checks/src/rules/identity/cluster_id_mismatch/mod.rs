@@ -12,12 +12,12 @@ mod values;
 
 use super::cluster_ids::{effective, source};
 use super::{generated_ids, random_cluster_id};
-use crate::rules::founding::outcome::{
+use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Lack, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
     USES_ZOOKEEPER, does_not_apply,
 };
-use crate::rules::platform::wording::supply;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::supply;
 use given::Given;
 
 /// Many keep the id as a secret, so `--strict` does not ask for it.

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::context::state::OneState;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{Part, input_of};
 use crate::rules::identity::cluster_ids::{comparable, effective};
-use crate::rules::platform::wording::generated::{Part, input_of};
-use crate::rules::prelude::*;
-use crate::rules::state::view::OneState;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {

@@ -1,7 +1,7 @@
 //! KL130: cluster ids that differ, where one comes from a Secret. The finding shows neither of them.
 
 use super::given::Given;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// A place that gives a node its cluster id.
 struct Occurrence<'m> {

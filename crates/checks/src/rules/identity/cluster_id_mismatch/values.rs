@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::given::Given;
+use crate::base::lookups::voter_lists::agreed_voters;
+use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
-use crate::rules::lookups::voter_lists::agreed_voters;
-use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use model::quorum::may_be_controller;
 

@@ -4,8 +4,8 @@ pub(crate) mod overwritten;
 pub(crate) mod without_variables;
 
 use super::node_settings::is_blank;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::image::{of_family, style, variable};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use model::Entry;

@@ -1,6 +1,6 @@
 //! KL602: variables that Debezium's image overwrites with values of its own.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -2,9 +2,9 @@
 //!
 //! Source: `CoordinatorRuntime`, which starts with 512 KiB from 4.0.1 on.
 
-use crate::rules::containers::memory::{MEBIBYTE, heap_of, shown};
-use crate::rules::prelude::*;
-use crate::rules::sizes::limits::brokers;
+use crate::base::lookups::heap_size::{MEBIBYTE, heap_of, shown};
+use crate::base::lookups::size_limits::brokers;
+use crate::base::prelude::*;
 
 const KEY: &str = "message.max.bytes";
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod coordinator_buffers;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const KEY: &str = "offsets.topic.compression.codec";
 

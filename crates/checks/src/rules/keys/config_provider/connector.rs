@@ -2,7 +2,7 @@
 //!
 //! Source: `Worker.initConfigTransformer`, and `ConfigTransformer`, which leaves such a reference as it is.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::provider;
 
 const PROVIDERS: &str = "config.providers";

@@ -8,7 +8,7 @@ pub(crate) mod connector;
 
 use super::finding::shown;
 use super::owner::Owner;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::provider;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {

@@ -2,9 +2,9 @@
 
 mod value;
 
-use crate::policy::{Comparison, Demand, Policy};
-use crate::rules::prelude::*;
-use crate::settings::Settings;
+use crate::base::policy::{Comparison, Demand, Policy};
+use crate::base::prelude::*;
+use crate::base::settings::Settings;
 use knowledge::kafka::listener::PROTOCOLS;
 use knowledge::kafka::role::Roles;
 use knowledge::kubernetes::is_dropped;

@@ -1,6 +1,6 @@
 //! The value that a policy judges: what Kafka works with, even if another key sets it.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::listener::upper;
 use knowledge::kafka::synonyms;
 use model::InterBroker;

@@ -1,23 +1,11 @@
 //! KL501 in programs beside the brokers: a setting that is passed on to a Kafka client, which does not know it.
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
+use crate::base::prelude::*;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{Parser, SPRING, base};
 use knowledge::spelling;
-
-/// Names of librdkafka, and what Kafka's own clients have instead.
-pub(crate) const OF_LIBRDKAFKA: [(&str, &str); 9] = [
-    ("sasl.mechanisms", "sasl.mechanism"),
-    ("sasl.username", "sasl.jaas.config"),
-    ("sasl.password", "sasl.jaas.config"),
-    ("metadata.broker.list", "bootstrap.servers"),
-    ("ssl.ca.location", "ssl.truststore.location"),
-    ("ssl.certificate.location", "ssl.keystore.location"),
-    ("ssl.key.location", "ssl.keystore.location"),
-    ("ssl.key.password", ""),
-    ("enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm"),
-];
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

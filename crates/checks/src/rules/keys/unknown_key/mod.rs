@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use super::finding::{at, rename, shown};
 use super::loss;
 use super::owner::Owner;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::accepted_values;
 use knowledge::kafka::catalog::Nearest;
 

@@ -2,7 +2,7 @@
 //!
 //! Seen on real brokers of 3.9.2 and 4.3.1 (`oracle/kafka/boot`): unlike other unknown keys, Kafka refuses it.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for topic in &cx.model.topics {

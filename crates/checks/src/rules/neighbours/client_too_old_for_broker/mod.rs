@@ -2,8 +2,8 @@
 
 pub(crate) mod scram;
 
-use super::beside::beside;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::prelude::*;
 use knowledge::neighbour::release::{is_since, numbers};
 use knowledge::neighbour::{self, Protocol};
 

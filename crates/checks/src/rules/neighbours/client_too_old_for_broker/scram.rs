@@ -2,7 +2,7 @@
 //!
 //! Sources: confluentinc/librdkafka#4895; edenhill/kcat#462; the recorded cluster `kcat-scram`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::release::{is_since, numbers};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -2,7 +2,7 @@
 //!
 //! Source: opentelemetry-collector-contrib `internal/kafka/configkafka`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::COLLECTOR;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -2,7 +2,7 @@
 //!
 //! Source: `set_sasl_config` in logstash-plugins/logstash-integration-kafka.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::LOGSTASH;
 use model::Link;
 

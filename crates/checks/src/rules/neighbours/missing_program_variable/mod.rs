@@ -3,8 +3,8 @@
 pub(crate) mod component;
 pub(crate) mod kerberos;
 
-use crate::rules::platform::wording::container::wording;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::container::wording;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};

@@ -4,7 +4,7 @@
 
 pub(crate) mod of_kafka;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;

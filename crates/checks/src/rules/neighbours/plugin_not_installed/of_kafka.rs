@@ -4,7 +4,7 @@
 //! folder of their own; confluentinc/cli#3086 and confluentinc/cp-demo#485 for the interceptors.
 
 use super::is_untouched;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{KSQLDB, connect};
 

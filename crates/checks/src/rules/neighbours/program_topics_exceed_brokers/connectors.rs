@@ -3,9 +3,9 @@
 //! Sources: `SinkConnectorConfig`, `TopicCreationConfig` and `MirrorSourceConfig` of Kafka Connect; the licence settings of
 //! Confluent's commercial connectors.
 
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::neighbours::beside::{beside, leads_to};
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::{beside, leads_to};
+use crate::base::lookups::brokers::Brokers;
+use crate::base::prelude::*;
 
 /// Topics that a connector creates in the cluster of its worker.
 struct Topics {

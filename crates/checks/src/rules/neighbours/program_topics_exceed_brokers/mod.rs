@@ -5,10 +5,11 @@ pub(crate) mod spring;
 
 use std::cmp::Reverse;
 
-use super::beside::{beside, leads_to};
-use crate::english::join_all;
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::prelude::*;
+use crate::base::english::join_all;
+use crate::base::lookups::beside::beside;
+use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::program_replicas::{factor, is_source, is_target};
+use crate::base::prelude::*;
 use knowledge::neighbour::{Created, Topic, mirror_maker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
@@ -78,62 +79,4 @@ pub(super) fn name_of(neighbour: &Neighbour, topic: &Topic, setting: Option<&Set
         None if neighbour.process.is_some() => neighbour.program.variable(topic.key),
         None => topic.key.to_owned(),
     }
-}
-
-/// The replication factor that the program asks for; `None` if it is unknown or does not matter here.
-pub(crate) fn factor<'n>(
-    cx: &OneCluster<'_>,
-    neighbour: &'n Neighbour,
-    topic: &Topic,
-) -> Option<(u32, Option<&'n Setting>)> {
-    let is_created = match topic.created {
-        Created::Always | Created::Capped => true,
-        Created::With(key) => {
-            neighbour.get(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
-        }
-        Created::AtSource => is_source(cx, neighbour),
-        Created::AtTarget => is_target(cx, neighbour),
-    };
-    // A single cluster or flow may have a value of its own. `heartbeats.topic.replication.factor` is another topic's.
-    let is_other = |key: &str| {
-        neighbour
-            .program
-            .topics
-            .iter()
-            .any(|other| other.key.len() > topic.key.len() && key.ends_with(other.key))
-    };
-    let is_own = |s: &Setting| {
-        s.key().strip_suffix(topic.key).is_some_and(|rest| rest.ends_with('.')) && !is_other(s.key())
-    };
-    if !is_created || neighbour.settings.iter().any(is_own) {
-        return None;
-    }
-    if let Some(setting) = neighbour.get(topic.key) {
-        return Some((setting.value.number()?, Some(setting)));
-    }
-
-    let default = topic.default?;
-    if !neighbour.is_complete || cx.may_get(neighbour, topic.key) {
-        return None;
-    }
-
-    Some((default, None))
-}
-
-fn is_source(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
-    mirrors(cx, neighbour, |flow, alias| flow.starts_with(&format!("{alias}->")))
-}
-
-fn is_target(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
-    mirrors(cx, neighbour, |flow, alias| flow.ends_with(&format!("->{alias}")))
-}
-
-/// Is this cluster, under its alias, part of a flow `a->b` that is enabled?
-fn mirrors(cx: &OneCluster<'_>, neighbour: &Neighbour, is_part: impl Fn(&str, &str) -> bool) -> bool {
-    let flows = neighbour.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
-    let flows: Vec<&str> = flows.filter_map(|s| s.key().strip_suffix(".enabled")).collect();
-    neighbour.links().filter(|link| leads_to(cx, neighbour, link)).any(|link| {
-        let alias = link.base.trim_end_matches('.');
-        flows.iter().any(|flow| is_part(flow, alias))
-    })
 }

@@ -2,9 +2,9 @@
 //!
 //! Source: `KafkaAdmin.initialize` of Spring for Apache Kafka, which logs the failure and goes on.
 
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::neighbours::beside::beside;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::lookups::brokers::Brokers;
+use crate::base::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::Link;
 

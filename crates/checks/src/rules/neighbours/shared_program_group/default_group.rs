@@ -3,9 +3,9 @@
 //!
 //! Sources: telegraf `plugins/inputs/kafka_consumer`, opentelemetry-collector-contrib `receiver/kafkareceiver`.
 
-use crate::rules::neighbours::beside::beside;
+use crate::base::lookups::beside::beside;
+use crate::base::prelude::*;
 use crate::rules::neighbours::groups::run_together;
-use crate::rules::prelude::*;
 use knowledge::neighbour::base;
 
 /// The addresses of a reader, the key of its group beside them, and the default.

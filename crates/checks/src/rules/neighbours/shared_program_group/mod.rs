@@ -2,9 +2,10 @@
 
 pub(crate) mod default_group;
 
-use super::beside::beside;
-use super::groups::{pairs, value};
-use crate::rules::prelude::*;
+use super::groups::pairs;
+use crate::base::lookups::beside::beside;
+use crate::base::lookups::program_values::value;
+use crate::base::prelude::*;
 use knowledge::neighbour::Group;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

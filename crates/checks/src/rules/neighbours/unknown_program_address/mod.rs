@@ -2,8 +2,9 @@
 
 pub(crate) mod mirrors;
 
-use super::groups::{pairs, value};
-use crate::rules::prelude::*;
+use super::groups::pairs;
+use crate::base::lookups::program_values::value;
+use crate::base::prelude::*;
 use knowledge::kafka::address::{host_of, is_loopback};
 use knowledge::neighbour::{Group, connect};
 

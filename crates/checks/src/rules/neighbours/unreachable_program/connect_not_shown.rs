@@ -2,7 +2,7 @@
 //!
 //! Sources: confluentinc/cp-all-in-one#94, #123; tchiotludo/akhq#170, #208.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
 

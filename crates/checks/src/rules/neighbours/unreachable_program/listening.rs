@@ -1,7 +1,7 @@
 //! A program that listens where its published port, its health check or other containers do not get.
 
 use super::{Web, old_port, port_setting, urls};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::Parser;
 use model::health::{Test, health_checks};
 

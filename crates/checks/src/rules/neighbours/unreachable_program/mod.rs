@@ -5,7 +5,7 @@ mod listening;
 mod request;
 mod services;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::certificate;
 use knowledge::neighbour::connect::CONNECT;
 use knowledge::neighbour::library::is_line;

@@ -1,7 +1,7 @@
 //! One request of a container, and why it does not arrive: the host, the port or the scheme is wrong.
 
 use super::{JOLOKIA, REGISTRY_URL, Web, services};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
 use knowledge::spelling::is_slip;

@@ -1,8 +1,8 @@
 //! The same in Kubernetes, where pods reach a program through a Service, with its name and its ports.
 
 use super::Web;
-use crate::rules::platform::kubernetes::service_names::may_exist;
-use crate::rules::prelude::*;
+use crate::base::platform::kubernetes::service_names::may_exist;
+use crate::base::prelude::*;
 use model::Service;
 
 /// Those that lead to the program, as far as they are certain.

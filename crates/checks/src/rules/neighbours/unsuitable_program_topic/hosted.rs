@@ -1,9 +1,10 @@
 //! KL822: a program that creates topics with a replication factor that a hosted Kafka does not allow.
 
-use crate::english::join_all;
-use crate::rules::neighbours::beside::{of_absent_brokers, servers};
-use crate::rules::neighbours::program_topics_exceed_brokers::{factor, name_of};
-use crate::rules::prelude::*;
+use crate::base::english::join_all;
+use crate::base::lookups::beside::{of_absent_brokers, servers};
+use crate::base::lookups::program_replicas::factor;
+use crate::base::prelude::*;
+use crate::rules::neighbours::program_topics_exceed_brokers::name_of;
 use knowledge::kafka::hosted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -2,8 +2,8 @@
 
 pub(crate) mod hosted;
 
-use super::beside::beside;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::beside;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::APICURIO;
 use knowledge::neighbour::release::Releases;

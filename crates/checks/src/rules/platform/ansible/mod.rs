@@ -3,7 +3,7 @@
 mod unit_starts_other_file;
 mod voters_without_aliases;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] =
     &[cluster(voters_without_aliases::check, &[KL119]), node(unit_starts_other_file::check, &[KL620])];

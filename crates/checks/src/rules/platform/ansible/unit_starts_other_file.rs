@@ -1,6 +1,6 @@
 //! KL620: a task writes the settings of a server to one path, and its unit starts Kafka with another.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(super) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -2,7 +2,7 @@
 //!
 //! Source: `kafka_controller_quorum_voters` in the role `variables` of 8.3.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(cx.members().find_map(|node| finding(cx, node)));

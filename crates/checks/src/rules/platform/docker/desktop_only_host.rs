@@ -1,6 +1,6 @@
 //! KL248: a container that uses host.docker.internal, which only Docker Desktop knows without further settings.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Platform;
 use model::connections::Place;
 

@@ -6,7 +6,7 @@ mod option_behind_image;
 mod replicated_service;
 mod volume_for_a_file;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     deployment(volume_for_a_file::check, &[KL617]),

@@ -2,7 +2,7 @@
 //!
 //! Source: the documentation of Docker's bridge driver: on the default network, containers only reach each other by address.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Networking;
 use model::connections::Place;
 

@@ -1,6 +1,6 @@
 //! KL617: `docker run -v app.yml:/app/app.yml`. Without a slash, Docker takes the name of a file for that of a volume.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const ENDS: [&str; 10] = ["conf", "config", "jks", "json", "p12", "pem", "properties", "toml", "yaml", "yml"];
 

@@ -1,6 +1,6 @@
 //! KL675: a value for Kafka's ports, ids or disks that Kubernetes refuses.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::admission::{Admission, BadValue, Fault};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {

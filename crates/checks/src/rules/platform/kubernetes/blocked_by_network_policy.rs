@@ -1,7 +1,7 @@
 //! KL251: a NetworkPolicy that lets no connection through which a node needs.
 
 use super::operator_labels;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::connections::Place;
 use model::{Labels, NetworkPolicy, NodeRef, Resources};
 

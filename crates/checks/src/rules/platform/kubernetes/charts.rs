@@ -1,7 +1,7 @@
 //! KL670 for a misspelt key in the values of a chart, and KL903 for dependencies that were left out.
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let notes = &cx.model.chart_notes;

@@ -2,8 +2,8 @@
 //!
 //! Source: Kubernetes, "Configure volume permission and ownership change policy for Pods".
 
-use crate::rules::prelude::*;
-use crate::rules::storage::foreign_folder;
+use crate::base::faults::folder_in_log_dirs;
+use crate::base::prelude::*;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::{Pod, PodVolume};
@@ -91,7 +91,7 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let disk = disks.first()?;
 
     // A folder that is certainly there has its own finding.
-    if !node.is_broker() || pod.removes_lost_found || foreign_folder::judge(cx, node, dirs).is_some() {
+    if !node.is_broker() || pod.removes_lost_found || folder_in_log_dirs::judge(cx, node, dirs).is_some() {
         return None;
     }
 
@@ -100,8 +100,8 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let finding = Finding::at(Code::KL308, disk.target.slice(), message)
         .label("the top of the disk")
         .severity(severity_on(cx, disk))
-        .help(foreign_folder::HELP)
-        .advise(foreign_folder::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))
+        .help(folder_in_log_dirs::HELP)
+        .advise(folder_in_log_dirs::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))
         .key("log.dirs");
     Some(finding)
 }

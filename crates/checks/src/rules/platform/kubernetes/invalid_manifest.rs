@@ -2,8 +2,8 @@
 
 use std::mem::discriminant;
 
-use crate::english::join_all;
-use crate::rules::prelude::*;
+use crate::base::english::join_all;
+use crate::base::prelude::*;
 use knowledge::schema::Type;
 use model::{Flaw, InvalidField, InvalidObject};
 

@@ -2,7 +2,7 @@
 //!
 //! Source: the kubelet's `makeEnvironmentVariables`.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::spelling;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {

@@ -17,7 +17,6 @@ mod quorum_names;
 mod redrawn_cluster_id;
 mod replicated_pod;
 mod service_link;
-pub(crate) mod service_names;
 mod service_port;
 mod service_without_pods;
 mod shell_variable;
@@ -25,7 +24,7 @@ pub(crate) mod strimzi;
 mod volumes;
 mod voters;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     run(charts::check, &[KL670, KL903]),

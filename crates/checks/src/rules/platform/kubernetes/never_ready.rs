@@ -1,9 +1,9 @@
 //! KL616 in Kubernetes: a pod that needs a Service or other pods to become ready, which wait for it.
 
-use crate::finding::advice::{NewProbe, OldTest, ProbeChange};
-use crate::rules::containers::broken_healthcheck::command::{asked, deciding, tool};
-use crate::rules::containers::name_hidden_by_healthcheck::finding;
-use crate::rules::prelude::*;
+use crate::base::faults::hidden_name::finding;
+use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
+use crate::base::lookups::health_target::{asked, deciding, tool};
+use crate::base::prelude::*;
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
 use knowledge::kafka::voter::Voters;
 use model::connections::{Route, on_port};

@@ -1,6 +1,6 @@
 //! What to do about a wrong node id if each pod derives its id from its number.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 /// Adds that to the help. Nobody can give a single pod another id.
 pub(crate) fn advise(found: &mut Sink, model: &Model) {

@@ -1,6 +1,6 @@
 //! The labels by which people select the pods of an operator. The pods have more.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Operator;
 
 /// Empty if no operator makes the node.

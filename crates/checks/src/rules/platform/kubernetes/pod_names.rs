@@ -2,8 +2,8 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 
-use super::service_names::may_exist;
-use crate::rules::prelude::*;
+use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
+use crate::base::prelude::*;
 use model::connections::{Place, Route};
 use model::{Networking, Pod};
 
@@ -37,26 +37,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             found.and_then(|all| all.into_iter().next()).filter(|finding| seen.insert(finding.primary.span)),
         );
     }
-}
-
-/// The names that Services give to the pods of a node.
-fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
-    cx.process_of(node).into_iter().flat_map(|process| process.instance.aliases()).map(|alias| alias.as_str())
-}
-
-/// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.
-pub(crate) fn other_namespace<'m, 't>(
-    cx: &Context<'m>,
-    node: &Node,
-    host: Slice<'t>,
-) -> Option<(Slice<'t>, &'m str)> {
-    let own = cx.model.namespace(node.process?)?;
-    let name = host.as_str().trim_end_matches('.').trim_end_matches(".cluster.local").strip_suffix(".svc")?;
-    let (rest, written) = host.range(0..name.len()).rsplit_once(b'.')?;
-    let service = rest.as_str().rsplit('.').next()?;
-    let is_wrong =
-        written.known().is_some_and(|written| written != own) && names(cx, node).any(|name| name == service);
-    is_wrong.then_some((written, own))
 }
 
 fn wrong_namespace(code: Code, who: String, (written, own): (Slice<'_>, &str)) -> Finding {

@@ -2,9 +2,8 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 
-use super::pod_names::other_namespace;
-use super::service_names::may_exist;
-use crate::rules::prelude::*;
+use crate::base::platform::kubernetes::service_names::{may_exist, other_namespace};
+use crate::base::prelude::*;
 use model::StatefulSet;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";

@@ -1,6 +1,6 @@
 //! KL133: a chart that generates a new cluster id each time that it is rendered.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(cx.members().find_map(|node| drawn_by_chart(cx, node)));

@@ -1,6 +1,6 @@
 //! KL608: a pod with a fixed node id that runs several times.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(several_pods(cx, cx.node));

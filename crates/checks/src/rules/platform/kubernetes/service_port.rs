@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use crate::rules::address::unbindable_listener;
-use crate::rules::prelude::*;
+use crate::base::faults::foreign_address;
+use crate::base::prelude::*;
 use model::{Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
@@ -84,8 +84,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(ways.iter().find_map(|way| to_inner_listener(node, &ways, *way)));
     for listener in node.listeners().iter().flat_map(|(_, all)| all.iter()) {
         if let Some((service, _)) = ways_to(listener.host.as_str()).first() {
-            let finding =
-                unbindable_listener::finding(node, &listener, "the name of a Service, not of the pod");
+            let finding = foreign_address::finding(node, &listener, "the name of a Service, not of the pod");
             out.push(
                 finding.severity(Severity::Warning).related_text(&service.name, "has an address of its own"),
             );

@@ -2,7 +2,7 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();

@@ -2,7 +2,7 @@
 //!
 //! https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (node, pod) in cx.model.pods() {

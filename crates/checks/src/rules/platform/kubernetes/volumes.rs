@@ -1,8 +1,8 @@
 //! KL017, KL303, KL629: volumes of pods whose files do not last, or cannot be run or changed.
 
-use crate::rules::platform::wording::keep_disk::terms;
-use crate::rules::prelude::*;
-use crate::rules::storage::temporary_log_dirs::severity;
+use crate::base::faults::temporary_data::severity;
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk::terms;
 use model::storage::dirs::dirs;
 use reading::container::MountKind;
 

@@ -3,10 +3,10 @@
 //! Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity
 
 use super::quorum_names::without_pods;
-use super::service_names::is_defined;
-use crate::rules::lookups::voter_lists::Listed;
-use crate::rules::prelude::*;
-use crate::rules::quorum::voter_address_mismatch;
+use crate::base::faults::voter_address;
+use crate::base::lookups::voter_lists::Listed;
+use crate::base::platform::kubernetes::service_names::is_defined;
+use crate::base::prelude::*;
 use model::{Pod, StatefulSet};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -33,7 +33,7 @@ fn wrong_port(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulS
     let prefix = format!("{}-", set.name.as_str());
     let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == Resolved::Own;
     let mut own = cx.links.listed_on(node).iter().filter(|link| link.asked.host().is_some_and(is_own));
-    own.find_map(|link| voter_address_mismatch::finding(cx, &[link]))
+    own.find_map(|link| voter_address::finding(cx, &[link]))
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.

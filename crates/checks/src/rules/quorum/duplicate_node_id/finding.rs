@@ -1,8 +1,8 @@
 //! Which of the nodes with one id has to change, and how.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::lookups::voter_lists::{is_on_loopback, is_own_address};
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::voter_lists::{is_on_loopback, is_own_address};
+use crate::base::prelude::*;
 use model::inferred::Inferred;
 use model::quorum::is_meant_as_controller;
 use model::state::{address_in_files, address_of};

@@ -8,11 +8,11 @@ pub(super) mod template;
 
 use std::collections::BTreeMap;
 
-use crate::rules::founding::outcome::{
+use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
     does_not_apply,
 };
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 const KEYS: &[&str] = &["node.id", "broker.id"];
 

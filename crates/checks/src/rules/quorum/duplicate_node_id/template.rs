@@ -1,7 +1,7 @@
 //! Without an inventory: a template gives one id to all hosts of a group.
 
 use super::finding::WHY;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -1,6 +1,6 @@
 //! KL140 for an inventory: the hosts of one group get one template, and each is its own only voter.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let earlier = out.iter().filter(|finding| finding.code == Code::KL140);

@@ -3,8 +3,8 @@
 
 pub(super) mod group;
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
 use model::quorum::is_meant_as_controller;

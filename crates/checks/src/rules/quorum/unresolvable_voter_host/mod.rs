@@ -5,9 +5,9 @@ pub(crate) mod misspelt;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
-use crate::rules::address::projects::in_one_project;
-use crate::rules::lookups::voter_lists::Listed;
-use crate::rules::prelude::*;
+use crate::base::lookups::projects::in_one_project;
+use crate::base::lookups::voter_lists::Listed;
+use crate::base::prelude::*;
 use model::EndpointKind;
 use model::links::{Barrier, Link};
 

@@ -2,8 +2,8 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::rules::lookups::formats;
-use crate::rules::prelude::*;
+use crate::base::lookups::formats;
+use crate::base::prelude::*;
 use knowledge::kafka::storage_tool::{self, InitialController};
 use model::connections::{Route, on_port};
 use model::quorum::has_static_voters;

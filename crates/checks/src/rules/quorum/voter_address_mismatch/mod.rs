@@ -2,17 +2,14 @@
 //!
 //! Only if all nodes agree on the entry; otherwise KL116 reports it.
 
-mod fault;
 pub(crate) mod initial_controllers;
 mod unopened_port;
 
-use crate::rules::prelude::*;
-use fault::Fault;
+use crate::base::faults::voter_address::{VOTERS, finding};
+use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 use model::quorum::is_meant_as_controller;
 use reading::text::Same;
-
-const VOTERS: &str = "controller.quorum.voters";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.links.of_quorum().all(|link| link.barrier().is_none()) {
@@ -61,31 +58,6 @@ fn of_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
         return None;
     }
     finding(cx, entries)
-}
-
-/// For the entries that several lists have for one voter.
-pub(crate) fn finding(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
-    let fault = entries.iter().find_map(|link| Fault::of(cx, link))?;
-    let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
-
-    let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)
-        .severity(fault.severity)
-        .label(format!("where other nodes look for node {}", shown.asked.id?))
-        .help(format!(
-            "The other nodes look for a controller only at its address in this list. If this node is elected leader, brokers cannot \
-             register. {}",
-            fault.advice
-        ))
-        .node(shown.to?)
-        .keys([VOTERS, fault.key, "controller.listener.names"]);
-    for (value, message) in fault.evidence {
-        finding = finding.related_value(value, message);
-    }
-    for link in entries.iter().filter(|link| link.from != shown.from) {
-        finding =
-            finding.related_value(link.asked.entry, format!("the entry on {}", link.from)).node(link.from);
-    }
-    Some(finding)
 }
 
 /// One text configures all voters, so each of them has its listeners, whatever id it gets.

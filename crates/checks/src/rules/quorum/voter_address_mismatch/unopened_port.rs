@@ -1,6 +1,6 @@
 //! A voter whose roles or controller listener are not written down. If no listener at all has its port, the port is wrong anyway.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 use model::quorum::is_meant_as_controller;
 

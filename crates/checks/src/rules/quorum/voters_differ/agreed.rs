@@ -1,9 +1,9 @@
 //! The answer if no two lists differ. It holds if all of them are known, and their links lead to the controllers.
 
-use crate::rules::founding::outcome::{
+use crate::base::outcome::{
     Judgement, Missing, Outcome, ROLES, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::links::{Gap, Link, Way};
 use model::quorum::is_meant_as_controller;
 

@@ -1,7 +1,7 @@
 //! How one voter list differs from another. Order, spaces and the letter case of hosts do not matter.
 
-use crate::rules::lookups::voter_lists::Listed;
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::Listed;
+use crate::base::prelude::*;
 use reading::text::Same;
 
 #[derive(Clone, Copy)]

@@ -1,8 +1,8 @@
 //! What it means for a node that its voter list differs from the reference.
 
 use super::difference::{Difference, differences};
-use crate::rules::lookups::voter_lists::{Listed, is_on_loopback, leads_to};
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::{Listed, is_on_loopback, leads_to};
+use crate::base::prelude::*;
 use model::quorum::is_meant_as_controller;
 
 /// If more nodes than this claim a host, that proves nothing.

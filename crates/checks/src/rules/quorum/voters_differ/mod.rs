@@ -9,13 +9,13 @@ mod mismatch;
 pub(super) mod other_cluster;
 mod reference;
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::existing_data::KEEP_VOTERS;
-use crate::rules::founding::outcome::{
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::existing_data::KEEP_VOTERS;
+use crate::base::lookups::voter_lists::{Listed, agreed_voters};
+use crate::base::outcome::{
     self, Founding, FoundingCheck, Judgement, Members, ROLES, Reliance, SERVERS, Subject, VOTERS,
 };
-use crate::rules::lookups::voter_lists::{Listed, agreed_voters};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use difference::{Difference, agree, describe};
 use mismatch::{Mismatch, Outcome};
 

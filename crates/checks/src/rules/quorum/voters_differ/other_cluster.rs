@@ -2,7 +2,7 @@
 //!
 //! Its list agrees with that of the cluster which it joins, so only a look at both clusters shows the fault.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::quorum;
 
 /// A cluster whose controllers are all in the files.

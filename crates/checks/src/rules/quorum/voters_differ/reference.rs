@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 
 use super::difference::agree;
-use crate::rules::lookups::voter_lists::{Listed, leads_to};
-use crate::rules::prelude::*;
+use crate::base::lookups::voter_lists::{Listed, leads_to};
+use crate::base::prelude::*;
 
 /// How many spellings are compared in pairs. Real clusters have far fewer.
 const MOST_SPELLINGS: usize = 64;

@@ -2,12 +2,12 @@
 
 pub(crate) mod program_topics;
 
-use super::transactions;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::lookups::numbers::{Number, number};
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::lookups::transactions;
+use crate::base::prelude::*;
 use model::Topic;
 
 /// Up to 3.6, writes with acks=all fail if a topic has fewer replicas than must be in sync. Later, all of its replicas are enough

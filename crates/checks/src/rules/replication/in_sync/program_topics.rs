@@ -1,11 +1,11 @@
 //! KL311 for the topics that a program beside Kafka creates: fewer replicas than must be in sync.
 
-use crate::rules::lookups::numbers::number;
-use crate::rules::lookups::object_storage::replaces_replicas;
-use crate::rules::neighbours::beside::{beside, may_get_more_variables};
-use crate::rules::neighbours::groups::value;
-use crate::rules::neighbours::program_topics_exceed_brokers::factor;
-use crate::rules::prelude::*;
+use crate::base::lookups::beside::{beside, may_get_more_variables};
+use crate::base::lookups::numbers::number;
+use crate::base::lookups::object_storage::replaces_replicas;
+use crate::base::lookups::program_replicas::factor;
+use crate::base::lookups::program_values::value;
+use crate::base::prelude::*;
 
 const KEY: &str = "min.insync.replicas";
 

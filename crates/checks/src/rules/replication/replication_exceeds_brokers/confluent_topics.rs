@@ -1,8 +1,8 @@
 //! KL310 for the topics that Confluent Server creates for itself.
 
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::brokers::Brokers;
+use crate::base::prelude::*;
 
 /// Their factors. The default is 3 for all of them.
 const FACTORS: [(&str, &str); 4] = [

@@ -4,12 +4,12 @@ pub(crate) mod confluent_topics;
 
 use std::cell::LazyCell;
 
-use super::transactions;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::fewer_replicas::for_brokers;
-use crate::rules::lookups::brokers::Brokers;
-use crate::rules::lookups::numbers::{Number, number};
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::fewer_replicas::for_brokers;
+use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::transactions;
+use crate::base::prelude::*;
 use knowledge::script::Call;
 use model::{Feature, Topic};
 

@@ -1,10 +1,10 @@
 //! Brokers of one cluster with different limits.
 
 use super::raise;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{self, Cap, UNKNOWN};
-use crate::rules::sizes::limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
 
 const DIFFERENT: &str = "brokers of one cluster accept messages of different sizes";
 const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \

@@ -1,7 +1,7 @@
 //! Compares what a producer may send with what the cluster accepts.
 
 use super::producers::{Basis, Producer};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, UNKNOWN};
 use model::inferred::Inferred;
 use model::size_limits::NearbyLimits;

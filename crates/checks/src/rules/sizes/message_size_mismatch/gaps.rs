@@ -2,11 +2,11 @@
 
 use super::comparison::{Fit, Limits};
 use super::producers::{Producer, Producers, Unknown};
-use crate::rules::founding::outcome::{Missing, Subject, first_hole};
-use crate::rules::prelude::*;
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
+use crate::base::outcome::{Missing, Subject, first_hole};
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
-use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
-use crate::rules::sizes::limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
 use model::LooseLimit;
 use model::inferred::Inferred;
 use reading::state::{Number, State};

@@ -3,11 +3,11 @@
 use std::fmt;
 
 use super::producers::Producer;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::prelude::*;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
-use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
-use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
 
 /// A limit that the user has written on a broker.
 #[derive(Clone, Copy)]

@@ -13,11 +13,11 @@ mod producers_keep_default;
 mod raise;
 mod rejections;
 
-use super::limits::{MESSAGE_MAX_BYTES, broker_limits, possible_brokers};
-use crate::rules::founding::outcome::{
+use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, possible_brokers};
+use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
 };
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use comparison::{Fit, Limits};
 use misplaced::Misplaced;
 use producers::Producers;

@@ -1,8 +1,8 @@
 //! The producers of a cluster: how much each may send, and to which topics.
 
-use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
-use crate::rules::sizes::limits::number;
+use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
+use crate::base::lookups::size_limits::number;
+use crate::base::prelude::*;
 use model::inferred::Inferred;
 use model::size_limits::LikelyProducer;
 

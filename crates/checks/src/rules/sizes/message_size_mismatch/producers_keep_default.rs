@@ -4,9 +4,9 @@
 //! `CONFIGURATION.md`.
 
 use super::producers;
-use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
-use crate::rules::sizes::limits::{BrokerLimit, MESSAGE_MAX_BYTES, number};
+use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
+use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, number};
+use crate::base::prelude::*;
 use knowledge::neighbour::connect;
 
 const WORKER_KEY: &str = "producer.max.request.size";

@@ -1,9 +1,9 @@
 //! The advice to raise a limit in the place where it takes effect.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for};
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder, UNKNOWN};
-use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for};
 
 /// The alternative to a lower limit of the producer. `None` if such messages fit no request or segment.
 pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes: i64) -> Option<Advice> {

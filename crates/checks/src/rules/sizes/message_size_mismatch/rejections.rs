@@ -4,10 +4,10 @@ use super::comparison::{Fit, Limits};
 use super::misplaced::Misplaced;
 use super::producers::{Basis, Producer};
 use super::raise;
-use crate::rules::prelude::*;
+use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
+use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
+use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Cap, Holder};
-use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, clients, written};
-use crate::rules::sizes::limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 
 const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
 

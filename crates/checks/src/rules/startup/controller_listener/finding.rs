@@ -1,10 +1,10 @@
 //! The words of KL216, and which of the two listeners should move.
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::advice::listener_plan::own_voter_port;
-use crate::rules::advice::new_lines::removal;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::listener_plan::own_voter_port;
+use crate::base::advice::new_lines::removal;
+use crate::base::prelude::*;
 use model::InterBroker;
 
 const INTER_BROKER_NAME: &str = "inter.broker.listener.name";

@@ -6,11 +6,11 @@
 mod finding;
 
 use super::{listeners, partly_known};
-use crate::rules::founding::outcome::{
+use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, Outcome, ROLES, Reliance, Subject, USES_ZOOKEEPER,
     does_not_apply,
 };
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::InterBroker;
 
 const NAMES: &str = "controller.listener.names";

@@ -6,11 +6,11 @@
 
 pub(crate) mod unusable;
 
-use super::channels::{Channel, known};
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::key_spelling::spelled;
-use crate::rules::containers::jvm;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::lookups::channels::{Channel, known};
+use crate::base::lookups::jvm;
+use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
 

@@ -3,8 +3,8 @@
 //! Source: `OAuthBearerUnsecuredLoginCallbackHandler`, `OAuthBearerValidatorCallbackHandler`, `KerberosLogin.getServiceName`,
 //! `Krb5LoginModule`, and real nodes of 3.9.2 and 4.1.2.
 
-use crate::rules::prelude::*;
-use crate::rules::startup::channels::Channel;
+use crate::base::lookups::channels::Channel;
+use crate::base::prelude::*;
 use model::Module;
 
 const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";

@@ -6,10 +6,10 @@
 pub(crate) mod plugins;
 pub(crate) mod tls;
 
-use crate::rules::clients::constructor::has_providers;
-use crate::rules::engine::refusal::refusal_of_client;
-use crate::rules::prelude::*;
-use crate::rules::syntax::helm_numbers::has_exponent_from_helm;
+use crate::base::finding::refusal::refusal_of_client;
+use crate::base::lookups::config_providers::has_providers;
+use crate::base::lookups::helm_numbers::has_exponent_from_helm;
+use crate::base::prelude::*;
 use knowledge::kafka::accepted_values::{self, Judgement};
 use knowledge::kafka::address::is_host_char;
 use knowledge::kafka::catalog::Type;

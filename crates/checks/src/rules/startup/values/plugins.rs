@@ -3,7 +3,7 @@
 //! Source: `KafkaConfig`, `KafkaMetricsReporter.startReporters`, `DynamicMetricsReporters`, `ReplicaManager`, and real nodes of 3.9.2 and
 //! 4.1.2. `crates/knowledge/catalog/classes.tsv` has Kafka's own plugins.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::spelling;
 
 const AUTHORIZER: &str = "authorizer.class.name";

@@ -2,8 +2,8 @@
 //!
 //! Source: `DefaultSslEngineFactory`, `SslPrincipalMapper`, `sun.security.x509.HostnameChecker`, and real nodes of 3.9.2 and 4.1.2.
 
-use crate::rules::prelude::*;
-use crate::rules::startup::channels::{Channel, known};
+use crate::base::lookups::channels::{Channel, known};
+use crate::base::prelude::*;
 
 const IDENTIFICATION: &str = "ssl.endpoint.identification.algorithm";
 const RULES: &str = "ssl.principal.mapping.rules";

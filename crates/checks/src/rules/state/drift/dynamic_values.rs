@@ -1,14 +1,14 @@
 //! KL940: a dynamic setting gives brokers another value than their files do.
 
 use super::settings_differ;
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::advice::existing_data::CHECK_RETENTION;
-use crate::rules::lookups::cost;
-use crate::rules::platform::operators::operator_updates;
-use crate::rules::platform::wording::generated::is_only_modelled;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::existing_data::CHECK_RETENTION;
+use crate::base::context::state::{Member, OneState};
+use crate::base::lookups::cost;
+use crate::base::platform::operators::operator_updates;
+use crate::base::prelude::*;
+use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{canonical, in_files, quotable, setting};
-use crate::rules::state::view::{Member, OneState};
 use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{State, Value};
 

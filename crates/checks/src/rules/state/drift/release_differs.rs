@@ -1,8 +1,8 @@
 //! KL940: the cluster was upgraded, but its files were not. KL960 reports the nodes that a change starts.
 
-use crate::rules::prelude::*;
+use crate::base::context::state::OneState;
+use crate::base::prelude::*;
 use crate::rules::state::features::{place_of_release, restarts, too_old};
-use crate::rules::state::view::OneState;
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let mut by_release = Groups::default();

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::rules::advice::assignments::Assignments;
-use crate::rules::platform::wording::generated::is_only_modelled;
-use crate::rules::prelude::*;
+use crate::base::advice::assignments::Assignments;
+use crate::base::context::state::{Member, OneState};
+use crate::base::prelude::*;
+use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{
     dynamic_setting, family, in_files, in_state, quotable, real_setting, setting,
 };
-use crate::rules::state::view::{Member, OneState};
 use knowledge::image::samples::is_general_line;
 use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{Broker, Value};

@@ -2,8 +2,8 @@
 //!
 //! Source: `ChannelBuilders`.
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 
 const KEY: &str = "ssl.client.auth";
 

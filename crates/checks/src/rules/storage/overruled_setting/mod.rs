@@ -2,8 +2,8 @@
 
 pub(crate) mod certificates_with_sasl;
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::kafka::synonyms;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -2,7 +2,7 @@
 
 pub(crate) mod mount;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::image::contents::Contents;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};

@@ -2,8 +2,8 @@
 //!
 //! Source: moby `daemon/volumes_unix.go`, which makes missing host folders.
 
-use crate::rules::containers::mounted_scripts::mounted_script;
-use crate::rules::prelude::*;
+use crate::base::lookups::mounted_scripts::mounted_script;
+use crate::base::prelude::*;
 use knowledge::image;
 use model::storage::dirs::dirs;
 

@@ -3,9 +3,10 @@
 //! Source: `nodePortListLength`, `externalIPListLength` and `externalAccessAutoDiscoveryRBAC` in the chart's
 //! `_helpers.tpl`.
 
-use super::words::{key, refused};
-use crate::english::count;
-use crate::rules::prelude::*;
+use super::words::refused;
+use crate::base::english::count;
+use crate::base::platform::bitnami_release::key;
+use crate::base::prelude::*;
 use knowledge::bitnami_chart::Version;
 use knowledge::schema;
 use model::{BitnamiRelease, ChartValue};

@@ -1,10 +1,11 @@
 //! KL670: a key in the values that has no effect.
 
-use super::super::charts::typo;
 use super::lost_value::{Lost, is_below};
-use super::words::{chart, key};
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use super::words::chart;
+use crate::base::lookups::cost;
+use crate::base::platform::bitnami_release::key;
+use crate::base::prelude::*;
+use crate::rules::platform::kubernetes::charts::typo;
 use knowledge::bitnami_chart::{self, Instead, Version};
 use model::{ChartValue, Lack};
 

@@ -1,7 +1,7 @@
 //! What it costs that the chart ignores a key of its values.
 
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use knowledge::bitnami_chart;
 use model::{BitnamiRelease, ChartValue};
 

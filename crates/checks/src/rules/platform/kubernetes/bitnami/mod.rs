@@ -8,7 +8,7 @@ mod refused_values;
 mod unread;
 pub(crate) mod words;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     run(ignored_value::check, &[KL670]),

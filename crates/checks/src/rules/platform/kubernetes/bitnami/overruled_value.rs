@@ -2,10 +2,10 @@
 //!
 //! Sources: the StatefulSets in bitnami/charts, `bitnami/kafka/templates`; bitnami/charts#16275 and #16276.
 
-use super::words::{chart, key};
-use crate::rules::containers::memory;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use super::words::chart;
+use crate::base::lookups::{cost, heap_size};
+use crate::base::platform::bitnami_release::key;
+use crate::base::prelude::*;
 use knowledge::bitnami_chart::{self, Version};
 use knowledge::image::bitnami_scripts::Scripts;
 use model::BitnamiRelease;
@@ -46,7 +46,7 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
         return None;
     }
 
-    let is_same_size = memory::heap(wanted).is_some_and(|size| memory::heap(default) == Some(size));
+    let is_same_size = heap_size::heap(wanted).is_some_and(|size| heap_size::heap(default) == Some(size));
     let [shared, own, controller, broker] =
         ["heapOpts", own.as_str(), "controller.heapOpts", "broker.heapOpts"].map(|path| key(release, path));
     let message = format!("{shared} has no effect, because the default of {own} wins");

@@ -3,8 +3,9 @@
 //! Source: `kafka.validateValues` in the chart's `_helpers.tpl`.
 
 use super::external_access;
-use super::words::{key, refused};
-use crate::rules::prelude::*;
+use super::words::refused;
+use crate::base::platform::bitnami_release::key;
+use crate::base::prelude::*;
 use knowledge::bitnami_chart::Version;
 use model::BitnamiRelease;
 

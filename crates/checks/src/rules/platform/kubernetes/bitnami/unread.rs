@@ -1,7 +1,7 @@
 //! KL903 for a release whose nodes are not known, or only in part.
 
-use crate::rules::platform::wording::supply::{FINISHED_FILE, OR_FINISHED_FILE};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
+use crate::base::wording::supply::{FINISHED_FILE, OR_FINISHED_FILE};
 use model::finished::Finished;
 use model::{BitnamiRelease, Lack};
 

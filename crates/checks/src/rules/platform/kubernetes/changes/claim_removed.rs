@@ -1,7 +1,7 @@
 //! KL970: the claim with the data of a node is no longer in the files, although the node still uses it.
 
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::prelude::*;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     let mut reported = HashSet::default();

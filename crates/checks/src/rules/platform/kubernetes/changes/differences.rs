@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::{Field, ObjectName};
 use reading::size::Units;
 

@@ -15,8 +15,8 @@ mod update_refused;
 mod user_lost;
 mod volume_removed;
 
-use crate::finding::Finding;
-use crate::rules::engine::check::*;
+use crate::base::check::*;
+use crate::base::finding::Finding;
 use model::{Clusters, Model, Operator};
 
 pub(crate) const CHECKS: &[Check] = &[

@@ -1,11 +1,11 @@
 //! KL970 and KL971: a deployer, an overlay or a command applies the same manifest to another namespace.
 
 use super::topics::{self, TopicChange};
+use crate::base::changes::view::Pair;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
+use crate::base::wording::old_disks;
 use crate::rules::changes::advice::NEW_CLUSTER;
-use crate::rules::changes::view::Pair;
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::platform::wording::old_disks;
-use crate::rules::prelude::*;
 use model::TopicResource;
 use model::applied::{Applied, Placed};
 use model::deployer::{self, Move};

@@ -7,9 +7,9 @@
 use std::cmp::Ordering;
 
 use super::differences::{Difference, growth, in_fields, kubectl, report};
-use crate::rules::changes::safeguard::before_deleting_pods;
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use crate::rules::changes::save_data::before_deleting_pods;
 use model::admission::{FixedObject, Updates};
 
 /// If a claim leaves these out, the cluster fills them in. The new value may be that one.

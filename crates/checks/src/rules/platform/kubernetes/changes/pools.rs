@@ -1,9 +1,9 @@
 //! A cluster of Strimzi and its node pools in two revisions.
 
 use super::differences::Difference;
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_before;
-use crate::rules::changes::view::Pair;
-use crate::rules::prelude::*;
 use model::{Pool, StrimziCluster};
 
 pub(super) struct Pools<'m> {

@@ -5,7 +5,7 @@
 
 use super::differences::{Difference, kubectl, report};
 use super::pools::{self, Pools, controllers};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::strimzi::Release;
 use model::Pool;
 

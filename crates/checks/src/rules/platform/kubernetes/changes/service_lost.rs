@@ -1,6 +1,6 @@
 //! KL972: a client still asks a Service that no longer leads to a broker at that port.
 
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Service;
 use model::connections::{self, Route};
 

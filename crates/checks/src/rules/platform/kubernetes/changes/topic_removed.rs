@@ -4,8 +4,8 @@
 
 use super::differences::{Difference, report};
 use super::topics::{self, TopicChange};
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::prelude::*;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 use model::{Operator, TopicResource};
 
 const SECOND_TOPIC: &str = "add a second KafkaTopic, move the producers, and remove the old one when the \

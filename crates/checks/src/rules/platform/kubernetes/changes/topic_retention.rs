@@ -1,10 +1,10 @@
 //! KL962 for a KafkaTopic: the topic keeps less than it did.
 
 use super::topics;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 use crate::rules::changes::retention_lowered::{LIMITS, Limit, lost_by_policy};
 use crate::rules::changes::values::Number;
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::prelude::*;
 use model::TopicResource;
 
 const POLICY: &str = "cleanup.policy";

@@ -1,8 +1,8 @@
 //! The resources `KafkaTopic` in two revisions.
 
-use crate::rules::changes::view::Pair;
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::prelude::*;
+use crate::base::changes::view::Pair;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 use model::TopicResource;
 
 /// A resource of the earlier files whose topic an operator manages.

@@ -5,11 +5,11 @@
 use std::cmp::Ordering;
 
 use super::differences::{Difference, growth, in_fields, kubectl, report};
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use crate::base::wording::generated::{Part, input_of};
 use crate::rules::changes::advice::NEW_CLUSTER;
-use crate::rules::changes::safeguard::before_deleting_pods;
-use crate::rules::changes::view::Pair;
-use crate::rules::platform::wording::generated::{Part, input_of};
-use crate::rules::prelude::*;
+use crate::rules::changes::save_data::before_deleting_pods;
 use model::storage::disks::{DataDir, Disk};
 use model::{ClaimTemplate, FixedSpec};
 

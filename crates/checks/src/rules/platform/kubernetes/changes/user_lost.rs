@@ -1,7 +1,7 @@
 //! KL972: a program still needs the Secret of a KafkaUser that is removed, or gets another kind of login.
 
-use crate::rules::changes::whole::WholeChange;
-use crate::rules::prelude::*;
+use crate::base::changes::whole::WholeChange;
+use crate::base::prelude::*;
 use model::applied::{Applied, Location, SecretSource, SecretUse};
 
 const LOGINS: [&str; 3] = ["scram-sha-512", "tls", "tls-external"];

@@ -6,8 +6,8 @@
 use super::differences::{kubectl, report};
 use super::pools::{self, Pools};
 use super::storage_ignored::forbidden;
+use crate::base::prelude::*;
 use crate::rules::changes::advice::NEW_CLUSTER;
-use crate::rules::prelude::*;
 use model::{Pool, PoolStorage, PoolVolume};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {

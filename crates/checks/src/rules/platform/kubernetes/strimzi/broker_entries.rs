@@ -3,7 +3,7 @@
 //! Source: `validateBrokerIDs` in strimzi-kafka-operator `ListenersValidator.java`.
 
 use super::resources::clusters;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::strimzi_details::{ListenerHosts, StrimziDetails};
 use model::{StrimziCluster, StrimziListener};
 

@@ -3,8 +3,8 @@
 //! Source: `KafkaCluster.getServicePorts` and `ListenersUtils.internalListeners` of strimzi-kafka-operator.
 
 use super::resources::clusters;
-use crate::rules::platform::kubernetes::service_names::is_defined;
-use crate::rules::prelude::*;
+use crate::base::platform::kubernetes::service_names::is_defined;
+use crate::base::prelude::*;
 use model::connections::Place;
 use model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
 

@@ -3,9 +3,9 @@
 //! Source: strimzi-kafka-operator `KafkaClusterSpec.java` and its documentation about node pools.
 
 use super::resources::{all, clusters};
-use crate::rules::advice::fewer_replicas::for_brokers;
-use crate::rules::lookups::cost;
-use crate::rules::prelude::*;
+use crate::base::advice::fewer_replicas::for_brokers;
+use crate::base::lookups::cost;
+use crate::base::prelude::*;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.

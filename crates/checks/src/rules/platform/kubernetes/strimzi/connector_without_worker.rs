@@ -3,7 +3,7 @@
 //! Source: strimzi-kafka-operator `AbstractConnectOperator`.
 
 use super::resources::{all, clusters};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::StrimziWorker;
 
 const ANNOTATION: &str = "strimzi.io/use-connector-resources";

@@ -4,7 +4,7 @@
 
 use super::broker_entries::{brokers, describe, hosts_of, needs_hosts};
 use super::resources::clusters;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::{StrimziCluster, StrimziListener};
 

@@ -13,7 +13,7 @@ mod unknown_alias;
 mod unsupported;
 mod users;
 
-use crate::rules::engine::check::*;
+use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     operator(users::check, &[KL705, KL719]),

@@ -3,7 +3,7 @@
 //! Source: strimzi-kafka-operator `StorageUtils.java`, `VolumeUtils.java` and `StorageDiff.java`.
 
 use super::resources::clusters;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::Pool;
 use model::strimzi_details::{StorageField, StorageGap, StrimziDetails};
 

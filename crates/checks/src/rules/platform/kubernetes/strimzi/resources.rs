@@ -1,6 +1,6 @@
 //! The resources of Strimzi in all deployments.
 
-use crate::rules::engine::context::Context;
+use crate::base::context::Context;
 use model::{Strimzi, StrimziCluster};
 
 /// The resources of one kind in all deployments.

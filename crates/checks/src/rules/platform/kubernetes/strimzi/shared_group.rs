@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 
 use super::resources::all;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use model::StrimziWorker;
 

@@ -1,7 +1,7 @@
 //! KL631: a topic or a user whose label names another cluster than the one beside it.
 
 use super::resources::{all, clusters};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use model::{StrimziCluster, TopicOrUser};
 

@@ -1,7 +1,7 @@
 //! KL874: a `KafkaMirrorMaker2` that uses the alias of a cluster which is not in its list.
 
 use super::resources::all;
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::StrimziMirror;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -1,8 +1,8 @@
 //! KL676: a cluster that the installed release of Strimzi, or any release, does not run.
 
 use super::resources::clusters;
-use crate::english::join_all;
-use crate::rules::prelude::*;
+use crate::base::english::join_all;
+use crate::base::prelude::*;
 use knowledge::strimzi::Release;
 use model::StrimziCluster;
 use model::applied::Applied;

@@ -3,7 +3,7 @@
 //! Source: Strimzi's documentation, "Authorization": it applies to all listeners.
 
 use super::resources::{all, clusters};
-use crate::rules::prelude::*;
+use crate::base::prelude::*;
 use model::{StrimziCluster, StrimziListener};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

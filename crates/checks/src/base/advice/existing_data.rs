@@ -1,0 +1,77 @@
+//! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
+
+use crate::base::prelude::*;
+use knowledge::image::variable::without_prefix;
+use knowledge::kafka::data_keys::{Stake, stake};
+
+pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
+    the others and erase all topics (`kraftlint explain KL116` shows a safe way).";
+const COPY_DATA: &str = "If the node has data, first stop it and copy the data to the new place.";
+const MAY_MOVE: &str =
+    "If this moves the directory of a node that has data, first stop the node and copy the data there.";
+const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
+const KEEP_NODE_ID: &str = "A node that has data must keep the id in its meta.properties.";
+pub(crate) const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
+const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
+const SAVE_TOPICS: &str =
+    "If nodes have data, first copy the topics that you need to another cluster: quorums cannot be merged.";
+pub(crate) const CHECK_RETENTION: &str =
+    "If the cluster has data, check the value first: Kafka deletes what exceeds it, for good.";
+
+/// The precaution for all findings of a rule. If only some need one, their check adds it.
+pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {
+    use Code::*;
+    let is_about_node = !finding.nodes.is_empty();
+    match finding.code {
+        KL101 | KL102 | KL103 | KL115 | KL608 => Some(KEEP_NODE_ID),
+        KL110 | KL112 | KL121 | KL141 => Some(KEEP_VOTERS),
+        KL114 => Some(
+            "If the cluster has data, keep the ids and voters that it has run with (`kraftlint explain KL116` says why).",
+        ),
+        KL122 => Some(KEEP_QUORUM),
+        KL127 | KL128 | KL140 => Some(SAVE_TOPICS),
+        KL131 => Some(KEEP_CLUSTER_ID),
+        KL302 => Some("If it has data, leave it to the node whose id is in its meta.properties."),
+        KL303 | KL304 | KL309 | KL611 => Some(COPY_DATA),
+        KL307 | KL308 if is_about_node => Some(MAY_MOVE),
+        KL305 => Some("Before you drop a directory that has data, reassign its partitions."),
+        KL323 => Some("If the broker has data, check the limit first: smaller segments are deleted sooner."),
+        KL605 => Some(MIGRATE),
+        KL501 | KL601 if finding.severity == Severity::Info => None,
+        // These make a value count that does not count today.
+        KL004 | KL012 | KL014 | KL018 | KL020 | KL314 | KL330 | KL501 | KL506 | KL601 | KL602
+            if finding.client.is_none() =>
+        {
+            match finding.keys.iter().filter_map(|key| stake_of(key)).min()? {
+                Stake::Directory => Some(MAY_MOVE),
+                Stake::Retention => Some(CHECK_RETENTION),
+                Stake::Identity => Some(KEEP_NODE_ID),
+                Stake::Voters => Some(KEEP_VOTERS),
+                Stake::Election => None,
+            }
+        }
+        // The dynamic value that goes may be the higher one.
+        KL965 if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => Some(CHECK_RETENTION),
+        KL620 if is_about_node => {
+            Some("If the node has data, first check the ids, log.dirs and retention in the file.")
+        }
+        _ => None,
+    }
+}
+
+/// Does this precaution ask the user to stop the node?
+pub(crate) fn stops_node(precaution: &str) -> bool {
+    [COPY_DATA, MAY_MOVE].contains(&precaution)
+}
+
+/// What a key decides, which may be misspelt or a variable.
+fn stake_of(written: &str) -> Option<Stake> {
+    let mut name = written;
+    while let Some(rest) = without_prefix(name) {
+        name = rest;
+    }
+
+    let key = name.to_ascii_lowercase().replace('_', ".");
+    let meant = || stake(catalog::nearest(&[Scope::Server], &key, catalog::all_releases())?.key);
+    stake(&key).or_else(meant)
+}

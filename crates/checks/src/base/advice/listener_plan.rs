@@ -1,0 +1,244 @@
+//! The listeners that advice gives a node, with everything that must change along with them: ports, the protocol map and the voters.
+
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::protocols::{self, MAP};
+use crate::base::prelude::*;
+use knowledge::kafka::listener::{Listeners, PROTOCOLS};
+
+/// How many other nodes are asked for their ports.
+const MOST_NODES: usize = 64;
+
+/// One entry of `listeners` or `advertised.listeners`.
+#[derive(Clone)]
+pub(crate) struct Entry {
+    pub(crate) name: String,
+    pub(crate) host: String,
+    pub(crate) port: u16,
+}
+
+impl Entry {
+    pub(crate) fn new(name: &str, host: &str, port: u16) -> Entry {
+        Entry { name: name.to_owned(), host: host.to_owned(), port }
+    }
+
+    /// `None` if a part of the list is unknown or invalid.
+    fn all(listeners: &Listeners<'_>) -> Option<Vec<Entry>> {
+        if listeners.incomplete || !listeners.faults.is_empty() {
+            return None;
+        }
+
+        let entry =
+            |listener: Listener<'_>| Some(Entry::new(listener.name, listener.host()?, listener.port()?));
+        listeners.iter().map(entry).collect()
+    }
+}
+
+fn written(entries: &[Entry]) -> String {
+    let one = |Entry { name, host, port }: &Entry| match host.contains(':') && !host.starts_with('[') {
+        true => format!("{name}://[{host}]:{port}"),
+        false => format!("{name}://{host}:{port}"),
+    };
+    Vec::from_iter(entries.iter().map(one)).join(",")
+}
+
+/// The listeners of a node, to be changed.
+pub(crate) struct ListenerPlan<'c, 'm> {
+    cx: &'c Context<'m>,
+    node: &'m Node,
+    pub(crate) opened: Vec<Entry>,
+    /// `None` if the node advertises what it opens.
+    pub(crate) advertised: Option<Vec<Entry>>,
+    /// The protocols of listeners that the plan adds.
+    pub(crate) protocols: Vec<(String, &'static str)>,
+    /// A published port, and the new listener's port to which it must lead.
+    moved: Option<(&'m Port, u16)>,
+}
+
+impl<'c, 'm> ListenerPlan<'c, 'm> {
+    /// What the node has today. If the user has not written `listeners`, a container opens the ports to which its advertised ones lead.
+    pub(crate) fn of(cx: &'c Context<'m>, node: &'m Node) -> Option<ListenerPlan<'c, 'm>> {
+        let advertised = match node.advertised() {
+            Some((_, advertised)) => Some(Entry::all(&advertised)?),
+            None => None,
+        };
+        let own = node.listeners().filter(|(setting, _)| setting.origin != Origin::Image);
+        let opened = match (own, &advertised) {
+            (None, Some(advertised)) if node.advertised().is_some_and(|(s, _)| s.origin != Origin::Image) => {
+                let inner = |e: &Entry| Entry::new(&e.name, "", inner_port(cx, node, &e.host, e.port));
+                advertised.iter().map(inner).collect()
+            }
+            _ => match node.listeners() {
+                Some((_, listeners)) => Entry::all(&listeners)?,
+                None => vec![Entry::new("PLAINTEXT", "", 9092)],
+            },
+        };
+        Some(ListenerPlan { cx, node, opened, advertised, protocols: Vec::new(), moved: None })
+    }
+
+    /// The first port from `first` on that neither the node nor another one in its network stack uses.
+    fn free_port(&self, first: u16) -> u16 {
+        (first..u16::MAX).find(|port| !self.is_taken(*port)).unwrap_or(first)
+    }
+
+    fn is_taken(&self, port: u16) -> bool {
+        let (model, node) = (self.cx.model, self.node);
+        let is_own_voter = own_voter_port(self.cx, node) == Some(port);
+        let uses = |other: &Node| {
+            other.listeners().is_some_and(|(_, all)| all.iter().any(|l| l.port() == Some(port)))
+                || !is_own_voter && own_voter_port(self.cx, other) == Some(port)
+        };
+        let is_for_jmx =
+            |name: &&str| node.variable(name).is_some_and(|(_, value)| value.number() == Some(port));
+        let mut near = self.cx.nodes_near(node.anchor.file).take(MOST_NODES);
+        self.opened.iter().any(|entry| entry.port == port)
+            || ["JMX_PORT", "KAFKA_JMX_PORT"].iter().any(is_for_jmx)
+            || near.any(|other| other != node && model.same_stack(node, other) == Some(true) && uses(other))
+    }
+
+    /// Opens the controller listener `name`, if possible at the `wanted` port. Returns its port.
+    pub(crate) fn open_controller(&mut self, name: &str, wanted: Option<u16>) -> u16 {
+        let names = self.node.controller_names().map(|(_, names)| names).unwrap_or_default();
+        let is_for_quorum =
+            |entry: &Entry| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(&entry.name));
+        let is_only_controller = self.node.is_controller() && !self.node.is_broker();
+        // A listener on the port of the voter that nobody is sent to is the controller listener under a wrong name.
+        let is_misnamed = |entry: &Entry| {
+            Some(entry.port) == wanted
+                && match &self.advertised {
+                    Some(advertised) => advertised.iter().all(|a| a.name != entry.name),
+                    None => protocols::is_named_for_quorum(&entry.name),
+                }
+        };
+        self.opened.retain(|entry| {
+            entry.name == name || is_for_quorum(entry) || !is_only_controller && !is_misnamed(entry)
+        });
+        if let Some(known) = self.opened.iter().find(|entry| entry.name == name) {
+            return known.port;
+        }
+        let port = wanted.filter(|port| !self.is_taken(*port)).unwrap_or_else(|| self.free_port(9093));
+        self.opened.push(Entry::new(name, "", port));
+        port
+    }
+
+    /// Makes the listener `name` one for other containers or machines, which know the node as `host`. Programs on the host cannot resolve the
+    /// name of a container, so a published port then leads to a new listener. `None` if that would need settings of its own.
+    pub(crate) fn advertise(&mut self, name: &str, host: &str) -> Option<()> {
+        let opened = self.opened.iter_mut().find(|entry| entry.name == name)?;
+        if address::is_loopback(&opened.host) {
+            opened.host.clear();
+        }
+        let own = opened.port;
+        let old = self.advertised.as_mut()?.iter_mut().find(|entry| entry.name == name)?;
+        let old = std::mem::replace(old, Entry::new(name, host, own));
+
+        let Some(process) = self.cx.process_of(self.node).filter(|process| process.is_called(host)) else {
+            return Some(());
+        };
+        let Some(published) =
+            process.instance.ports.iter().find(|port| port.target_of(old.port) == Some(own))
+        else {
+            return Some(());
+        };
+
+        let is_plain = self.node.protocol_of(name).unwrap_or(name) == "PLAINTEXT";
+        if !is_plain || published.target.start != own {
+            return None;
+        }
+
+        let mut names = ["HOST", "LOCAL"].into_iter();
+        let new = names.find(|new| self.opened.iter().all(|entry| entry.name != *new))?;
+        let port = self.free_port(29092);
+        self.opened.push(Entry::new(new, "", port));
+        self.advertised.as_mut()?.push(Entry::new(new, &old.host, old.port));
+        self.protocols.push((new.to_owned(), "PLAINTEXT"));
+        self.moved = Some((published, port));
+        Some(())
+    }
+
+    /// Sets the listeners, and the protocol map if Kafka needs it.
+    pub(crate) fn assign(&self, all: &mut Assignments<'m>) {
+        if let Some((published, target)) = self.moved {
+            all.move_port(published, target);
+        }
+        all.set("listeners", written(&self.opened));
+        if let Some(advertised) = &self.advertised {
+            all.set("advertised.listeners", written(advertised));
+        }
+        let map = self.node.protocols();
+        let is_mapped = |name: &str| map.as_ref().is_some_and(|(_, map)| map.get(name).is_some());
+        let controllers = self.node.controller_names().map(|(_, names)| names).unwrap_or_default();
+        let mut names: Vec<&str> = self.opened.iter().map(|entry| entry.name.as_str()).collect();
+        names.extend(Vec::from_iter(
+            controllers.iter().map(Slice::as_str).filter(|name| !names.contains(name)),
+        ));
+        names.retain(|name| !is_mapped(name));
+        // Without a map, Kafka knows the listeners that are named after a protocol, and a controller listener beside plain ones.
+        let has_default = |name: &&str| {
+            PROTOCOLS.contains(name)
+                || controllers.iter().any(|c| c.as_str() == *name)
+                    && !names.iter().any(|n| n.contains("SSL") || n.contains("SASL"))
+        };
+        if names.is_empty() || map.is_none() && names.iter().all(has_default) {
+            return;
+        }
+        let protocol = |name: &str| {
+            let added = self.protocols.iter().find(|(added, _)| added == name).map(|(_, protocol)| *protocol);
+            added.or_else(|| protocols::likely(self.cx, self.node, name))
+        };
+        let old =
+            map.as_ref().map(|(setting, _)| setting.value.as_str().trim().trim_end_matches(',').to_owned());
+        let new = names.iter().map(|name| format!("{name}:{}", protocol(name).unwrap_or(protocols::UNKNOWN)));
+        let value = Vec::from_iter(old.into_iter().chain(new)).join(",");
+        if names.iter().all(|name| protocol(name).is_some()) {
+            all.set(MAP, value)
+        } else {
+            all.sketch(MAP, value)
+        }
+    }
+}
+
+/// The port in the container to which `host:port` leads.
+fn inner_port(cx: &Context<'_>, node: &Node, host: &str, port: u16) -> u16 {
+    match cx.model.through(node, port) {
+        Through::To(_, target) if !cx.process_of(node).is_some_and(|process| process.is_called(host)) => {
+            target
+        }
+        _ => port,
+    }
+}
+
+/// The port at which the voter list expects the controller listener of `node`.
+pub(crate) fn own_voter_port(cx: &Context<'_>, node: &Node) -> Option<u16> {
+    let (_, voters) = node.voters()?;
+    // A template is for all voters.
+    let common =
+        || voters.iter().next().filter(|first| voters.iter().all(|voter| voter.port() == first.port()));
+    let own = node.id().map_or_else(common, |id| voters.get(id))?;
+    let (host, port) = (own.host()?, own.port()?);
+    Some(if address::is_loopback(host) { port } else { inner_port(cx, node, host, port) })
+}
+
+/// The listener that is most likely meant for the controllers, on a node that names none.
+pub(crate) fn meant_for_controllers(cx: &Context<'_>, node: &Node) -> String {
+    let opened = node.listeners().map(|(_, all)| all).unwrap_or_default();
+    let of_peer = cx.some_peers(node).find_map(|other| other.controller_names()?.1.iter().next()?.known());
+    if let Some(name) = of_peer {
+        return name.to_uppercase();
+    }
+
+    let mapped = node.protocols().into_iter().flat_map(|(_, map)| map.iter());
+    let mut names = opened.names().map(str::to_owned).chain(mapped.map(|entry| entry.name.to_owned()));
+    if let Some(name) = names.find(|name| protocols::is_named_for_quorum(name)) {
+        return name;
+    }
+
+    // A broker needs its only listener, and those that it advertises, for clients.
+    let is_advertised = |name: &str| node.advertised().is_some_and(|(_, all)| all.named(name).is_some());
+    let has_spare = !node.is_broker() || opened.iter().nth(1).is_some();
+    let at_voter_port =
+        own_voter_port(cx, node).and_then(|port| opened.iter().find(|l| l.port() == Some(port)));
+    match at_voter_port {
+        Some(listener) if has_spare && !is_advertised(listener.name) => listener.name.to_owned(),
+        _ => "CONTROLLER".to_owned(),
+    }
+}

@@ -1,0 +1,35 @@
+//! The settings that give directories of a node other paths.
+
+use super::assignments::Assignments;
+use super::new_lines::written;
+use crate::base::english::capitalized;
+use crate::base::prelude::*;
+use knowledge::image::LogDirs;
+use model::storage::dirs::{dirs, log_dirs_setting};
+
+/// Moves each directory for which `new_path` has a path, and keeps the others. `lead` starts the advice.
+pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Option<String>) -> Advice {
+    let is_set =
+        |key: &str| written(node, key).is_some_and(|setting| !setting.value.as_str().trim().is_empty());
+    let mut dirs = dirs(node).unwrap_or_default();
+    let metadata = if is_set("metadata.log.dir") { dirs.pop() } else { None };
+
+    let mut settings = Assignments::of(node);
+    if dirs.iter().any(|dir| new_path(dir.path).is_some()) {
+        let paths = dirs.iter().map(|dir| new_path(dir.path).unwrap_or_else(|| dir.path.to_owned()));
+        let list = Vec::from_iter(paths).join(",");
+
+        if image_facts(node).log_dirs == LogDirs::Overwritten && node.entry.is_some() {
+            let sentence = format!("{lead} set {} to {list}.", log_dirs_setting(node));
+            return capitalized(sentence.trim_start()).into();
+        }
+        // log.dirs overrides log.dir, also if the image sets it.
+        let has_list = node.settings.get("log.dirs").is_some() || !is_set("log.dir");
+        settings.set(if has_list { "log.dirs" } else { "log.dir" }, list);
+    }
+
+    if let Some(path) = metadata.and_then(|dir| new_path(dir.path)) {
+        settings.set("metadata.log.dir", path);
+    }
+    settings.advice_after(lead)
+}

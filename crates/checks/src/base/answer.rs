@@ -1,0 +1,94 @@
+//! What each of the six founding checks says about a cluster.
+
+use crate::base::diagnostic::Code;
+use reading::source::Span;
+
+/// One of the checks that every cluster gets an answer to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum FoundingCheck {
+    /// No two nodes share an id.
+    NodeIds,
+    /// All nodes list the same voters.
+    Voters,
+    /// All nodes have the same cluster id.
+    ClusterId,
+    /// The port at which nodes look for a controller leads to one.
+    ControllerPort,
+    /// Brokers and topics accept what producers may send.
+    MessageSizes,
+    /// The controller listener is not the inter-broker listener.
+    ControllerListener,
+}
+
+impl FoundingCheck {
+    /// The name used in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            FoundingCheck::NodeIds => "node-ids",
+            FoundingCheck::Voters => "voters",
+            FoundingCheck::ClusterId => "cluster-id",
+            FoundingCheck::ControllerPort => "controller-port",
+            FoundingCheck::MessageSizes => "message-sizes",
+            FoundingCheck::ControllerListener => "controller-listener",
+        }
+    }
+
+    /// What people call it.
+    pub fn title(self) -> String {
+        self.name().replace('-', " ")
+    }
+}
+
+/// The short form of an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Status {
+    /// All values were compared, and they fit.
+    Holds,
+    /// There is an error or a warning, even if the user ignores it.
+    Broken,
+    /// There is nothing to compare.
+    NotApplicable,
+    /// The files do not show enough.
+    Unknown,
+}
+
+impl Status {
+    /// The name used in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Status::Holds => "holds",
+            Status::Broken => "broken",
+            Status::NotApplicable => "not-applicable",
+            Status::Unknown => "unknown",
+        }
+    }
+
+    /// What people call it.
+    pub fn title(self) -> &'static str {
+        match self {
+            Status::Holds | Status::Broken => self.name(),
+            Status::NotApplicable => "does not apply",
+            Status::Unknown => "not known",
+        }
+    }
+}
+
+/// What one check says about one cluster. Its texts have names and numbers, but no other values.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Answer {
+    /// The check.
+    pub check: FoundingCheck,
+    /// Its result.
+    pub status: Status,
+    /// What was compared, what is wrong, why it does not apply, or what is missing.
+    pub reason: String,
+    /// How to supply what is missing.
+    pub help: Option<&'static str>,
+    /// The place of the fault, or of what is missing. Otherwise a saved file, if the answer rests on those.
+    pub span: Option<Span>,
+    /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
+    pub rules: Vec<Code>,
+}

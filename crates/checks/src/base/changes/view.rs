@@ -1,0 +1,155 @@
+//! What a check of a change sees: one cluster in two revisions.
+
+use std::ops::Deref;
+
+use super::transition::Transition;
+use crate::base::context::Context;
+use crate::base::context::health::Health;
+use crate::base::context::revision::Revision;
+use crate::base::platform::operators::operator_keeps_claims;
+use model::change::{ClusterChange, NodeChange};
+use model::storage::disks::DataDir;
+use model::{Cluster, Clusters, Model, Node};
+use reading::state::State;
+
+/// A cluster that has nodes before and after the change.
+///
+/// Its [`Context`] is that of the later revision, into which all findings point.
+pub(crate) struct OneChange<'m> {
+    context: &'m Context<'m>,
+    /// The earlier revision. Its spans and refs mean nothing in the later one.
+    pub(crate) before: &'m Revision,
+    /// What is wrong in the later one.
+    pub(crate) health: &'m Health,
+    pub(crate) nodes: &'m [NodeChange<'m>],
+    pub(crate) old_cluster: &'m Cluster,
+    pub(crate) cluster: &'m Cluster,
+}
+
+/// A node that both revisions have.
+#[derive(Clone, Copy)]
+pub(crate) struct Pair<'m> {
+    pub(crate) old: &'m Node,
+    pub(crate) new: &'m Node,
+}
+
+/// The data directories that a node certainly loses and gains.
+pub(crate) struct ChangedDirs<'m> {
+    pub(crate) lost: Vec<DataDir<'m>>,
+    pub(crate) added: Vec<DataDir<'m>>,
+}
+
+impl<'m> OneChange<'m> {
+    /// `None` for a cluster that is new, or no longer in the files.
+    pub(crate) fn new(
+        context: &'m Context<'m>,
+        before: &'m Revision,
+        health: &'m Health,
+        clusters: &'m Clusters,
+        change: &'m ClusterChange<'m>,
+    ) -> Option<OneChange<'m>> {
+        let old_cluster = before.clusters.get(change.before?)?;
+        let cluster = clusters.get(change.after?)?;
+        Some(OneChange { context, before, health, nodes: &change.nodes, old_cluster, cluster })
+    }
+
+    /// What Kafka's tools have said about it, with `--state`. Its spans are those of the later revision.
+    pub(crate) fn state(&self) -> Option<&'m State> {
+        self.cluster.state.as_deref()
+    }
+
+    pub(crate) fn transition(&self) -> Transition<'m> {
+        Transition { before: self.before, model: self.model, nodes: self.nodes, state: self.state() }
+    }
+
+    /// Its nodes before the change.
+    pub(crate) fn earlier(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes.iter().filter_map(|node| node.before)
+    }
+
+    /// Its nodes after the change.
+    pub(crate) fn later(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes.iter().filter_map(|node| node.after)
+    }
+
+    /// The nodes that stay.
+    pub(crate) fn pairs(&self) -> impl Iterator<Item = Pair<'m>> + use<'m> {
+        self.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }))
+    }
+
+    /// The nodes that stay and have data.
+    pub(crate) fn pairs_with_data(&self) -> impl Iterator<Item = Pair<'m>> {
+        self.pairs().filter(|pair| self.has_data(pair.old))
+    }
+
+    /// The brokers that stay and have data, including those in ZooKeeper mode.
+    pub(crate) fn brokers_with_data(&self) -> impl Iterator<Item = Pair<'m>> {
+        self.pairs_with_data().filter(|pair| has_partitions(pair.old) && has_partitions(pair.new))
+    }
+
+    /// May a disk have what this earlier node wrote? `unproven` weighs how certain that is.
+    pub(crate) fn has_data(&self, old: &Node) -> bool {
+        may_have_data(&self.before.model, old)
+    }
+
+    pub(crate) fn changed_dirs(&self, Pair { old, new }: Pair<'m>) -> ChangedDirs<'m> {
+        let old_dirs = self.before.model.data_dirs(old);
+        let new_dirs = self.model.data_dirs(new);
+        ChangedDirs { lost: missing_from(&new_dirs, &old_dirs), added: missing_from(&old_dirs, &new_dirs) }
+    }
+
+    /// A directory that the node has in both revisions, as it is in the later one.
+    pub(crate) fn kept_dir(&self, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
+        let old_dirs = self.before.model.data_dirs(old);
+        let keeps_claims = operator_keeps_claims(old) && operator_keeps_claims(new);
+        let is_same = |was: &DataDir<'_>, is: &DataDir<'_>| {
+            was.is_same(is) == Some(true) || (keeps_claims && was.path == is.path)
+        };
+        let is_kept = |dir: &DataDir<'_>| old_dirs.iter().any(|old_dir| is_same(old_dir, dir));
+        self.model.data_dirs(new).into_iter().find(is_kept)
+    }
+}
+
+impl<'m> Deref for OneChange<'m> {
+    type Target = Context<'m>;
+
+    fn deref(&self) -> &Context<'m> {
+        self.context
+    }
+}
+
+impl Pair<'_> {
+    /// Is it in KRaft mode in both revisions?
+    pub(crate) fn is_kraft(self) -> bool {
+        self.old.is_kraft() && self.new.is_kraft()
+    }
+
+    /// Does it go from ZooKeeper mode to KRaft, or back?
+    pub(crate) fn changes_mode(self) -> bool {
+        self.old.is_kraft() != self.new.is_kraft()
+    }
+}
+
+pub(crate) fn may_have_data(model: &Model, node: &Node) -> bool {
+    model.keeps_data(node) || model.data_dirs(node).iter().any(DataDir::may_last)
+}
+
+/// A broker in ZooKeeper mode has no role.
+pub(crate) fn has_partitions(node: &Node) -> bool {
+    node.roles().is_some_and(|roles| roles.broker || !roles.controller)
+}
+
+/// The `candidates` that are certainly not among `dirs`.
+fn missing_from<'m>(dirs: &[DataDir<'m>], candidates: &[DataDir<'m>]) -> Vec<DataDir<'m>> {
+    // Every node has a directory, so these are unknown.
+    if dirs.is_empty() {
+        return Vec::new();
+    }
+    let is_missing = |candidate: &&DataDir<'_>| dirs.iter().all(|dir| differs(candidate, dir));
+    candidates.iter().filter(is_missing).cloned().collect()
+}
+
+/// Temporary directories never have the same files, so only their paths tell them apart.
+fn differs(one: &DataDir<'_>, other: &DataDir<'_>) -> bool {
+    one.is_same(other) == Some(false) && (one.may_last() || other.may_last() || one.path != other.path)
+}

@@ -1,0 +1,349 @@
+//! What a check sees: the whole run, one cluster, one node, one Compose project or one properties file.
+//!
+//! Each view leads to a [`Context`], in which everything can be looked up but other clusters.
+
+pub(crate) mod health;
+pub(crate) mod revision;
+pub(crate) mod state;
+
+use std::cell::OnceCell;
+use std::ops::Deref;
+
+use crate::base::finding::Finding;
+use crate::base::lookups::calls::{self, Call, Side};
+use crate::base::lookups::links;
+use crate::base::lookups::voter_lists::{self, Listed};
+use crate::base::nested;
+use crate::base::settings::Settings;
+use crate::base::wording::container::{Wording, wording};
+use knowledge::kafka::version::VersionSet;
+use model::connections::{self, Connection};
+use model::links::Links;
+use model::{
+    Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
+    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
+};
+use reading::hash::HashMap;
+use reading::source::{FileId, Sources};
+use reading::state::State;
+use reading::text::Text;
+
+/// What all checks can look up.
+pub(crate) struct Context<'m> {
+    pub(crate) sources: &'m Sources,
+    pub(crate) model: &'m Model,
+    /// Those of the whole run. For what a settings file can set, ask [`Context::settings_of`] and the like.
+    pub(crate) settings: &'m Settings,
+    all_clusters: &'m Clusters,
+    cluster_of: Table<NodeRef, Option<ClusterRef>>,
+    mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
+}
+
+impl<'m> Context<'m> {
+    pub(crate) fn new(loaded: &'m Loaded, settings: &'m Settings) -> Context<'m> {
+        let Loaded { sources, model, clusters, .. } = loaded;
+        let cluster_of = cluster_of(clusters, model);
+        let mut cx = Context {
+            sources,
+            model,
+            settings,
+            all_clusters: clusters,
+            cluster_of,
+            mirrors: HashMap::default(),
+        };
+        cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
+        cx
+    }
+
+    /// The settings that count for a node.
+    pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
+        nested::at(self.settings, homes::of_node(self.sources, node))
+    }
+
+    /// The same for a container.
+    pub(crate) fn settings_of_process(&self, process: &Process) -> &'m Settings {
+        nested::at(self.settings, homes::of_process(self.sources, process))
+    }
+
+    /// The same for a file.
+    pub(crate) fn settings_in(&self, file: FileId) -> &'m Settings {
+        nested::at(self.settings, homes::of_file(self.sources, file))
+    }
+
+    /// The same for a finding.
+    pub(crate) fn settings_for(&self, finding: &Finding) -> &'m Settings {
+        let nodes = finding.nodes.iter().filter_map(|at| self.model.node(*at));
+        let folder = nested::of_finding(self.settings, self.sources, finding.primary.span.file, nodes);
+        folder.map_or(self.settings, |folder| &folder.settings)
+    }
+
+    /// A cluster has one purpose, so it is enough that the settings of one node say so.
+    pub(crate) fn is_production(&self, cluster: &'m Cluster) -> bool {
+        if nested::folders(self.settings).values().is_empty() {
+            return self.settings.production;
+        }
+        self.nodes(cluster).any(|node| self.settings_of(node).production)
+    }
+
+    /// The cluster of a node.
+    pub(crate) fn cluster_of(&self, node: &Node) -> Option<ClusterRef> {
+        self.cluster_of.get(node.at).copied().flatten()
+    }
+
+    /// The service of a node.
+    pub(crate) fn process_of(&self, node: &Node) -> Option<&'m Process> {
+        self.model.process_of(node)
+    }
+
+    /// How the platform of a process says things.
+    pub(crate) fn wording(&self, at: impl Into<Option<ProcessRef>>) -> &'static Wording {
+        wording(self.model.platform(at))
+    }
+
+    /// The first other nodes in the cluster of `node`: enough for advice to copy from.
+    pub(crate) fn some_peers(&self, node: &Node) -> impl Iterator<Item = &'m Node> {
+        const MOST: usize = 16;
+        let cluster = self.cluster_of(node).and_then(|at| self.all_clusters.get(at));
+        let members = cluster.into_iter().flat_map(|cluster| self.nodes(cluster));
+        members.filter(move |other| *other != node).take(MOST)
+    }
+
+    /// The image that a node names.
+    pub(crate) fn image_of(&self, node: &Node) -> Option<&'m Text> {
+        self.process_of(node)?.image.as_ref()
+    }
+
+    /// The node that a script or systemd unit starts with its file.
+    pub(crate) fn started_by(&self, file: FileId) -> Option<&'m Node> {
+        self.model.nodes.iter().find(|n| n.starts.iter().any(|s| s.span.file == file))
+    }
+
+    /// May the container of a program get a key that contains `part` in another way: as an option for Java, or in a variable whose value
+    /// comes from the shell?
+    pub(crate) fn may_get(&self, program: &Neighbour, part: &str) -> bool {
+        let Some(process) = program.process.and_then(|at| self.model.process(at)) else { return false };
+        process.environment.iter().any(|variable| match &variable.value {
+            Some(value) => {
+                variable.name.as_str() == program.program.java_options && value.as_str().contains(part)
+            }
+            None => program.program.key(variable.name.as_str()).is_some_and(|key| key.contains(part)),
+        })
+    }
+
+    /// May this file be about the node? See [`Model::setup`].
+    pub(crate) fn concerns(&self, file: FileId, node: &Node) -> bool {
+        self.model.concerns(self.sources.name(file), node)
+    }
+
+    /// The nodes that this file may be about.
+    pub(crate) fn nodes_near(&self, file: FileId) -> impl Iterator<Item = &'m Node> + Clone + use<'m> {
+        self.model.nodes_near(self.sources.name(file))
+    }
+
+    /// The finding as one about this node, if there is one.
+    pub(crate) fn about<'n>(&self, node: impl Into<Option<&'n Node>>, mut finding: Finding) -> Finding {
+        node.into().inspect(|node| self.blame(node, &mut finding));
+        finding
+    }
+
+    pub(crate) fn blame(&self, node: &Node, finding: &mut Finding) {
+        finding.add_node(node.at);
+        finding.cluster = self.cluster_of(node);
+    }
+
+    /// The nodes of a cluster.
+    pub(crate) fn nodes(&self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
+        let model = self.model;
+        cluster.nodes.iter().filter_map(|n| model.node(*n))
+    }
+}
+
+/// The whole run: every file, and the clusters next to each other.
+pub(crate) struct WholeRun<'m> {
+    context: &'m Context<'m>,
+    clusters: &'m Clusters,
+}
+
+impl<'m> WholeRun<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, loaded: &'m Loaded) -> WholeRun<'m> {
+        WholeRun { context, clusters: &loaded.clusters }
+    }
+
+    /// The clusters that have nodes.
+    pub(crate) fn clusters(&self) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> + use<'m> {
+        self.clusters.entries().filter(|(_, c)| !c.nodes.is_empty())
+    }
+}
+
+/// One cluster.
+pub(crate) struct OneCluster<'m> {
+    context: &'m Context<'m>,
+    pub(crate) at: ClusterRef,
+    pub(crate) cluster: &'m Cluster,
+    listed: Vec<Listed<'m>>,
+    /// What happens when its nodes connect to each other.
+    pub(crate) links: Links<'m>,
+    connections: Vec<Connection<'m>>,
+    calls: [Vec<Call<'m>>; 2],
+    /// For `lookups::object_storage`, which many rules ask.
+    pub(crate) replaces_replicas: OnceCell<bool>,
+}
+
+impl<'m> OneCluster<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
+        let listed = voter_lists::listed(context.nodes(cluster));
+        let connections = connections::of(context.model, cluster);
+        OneCluster {
+            context,
+            at,
+            cluster,
+            listed,
+            links: Links::of(context.model, cluster),
+            connections,
+            calls: [Side::Controllers, Side::Brokers].map(|side| calls::calls(context.nodes(cluster), side)),
+            replaces_replicas: OnceCell::new(),
+        }
+    }
+
+    /// Its nodes that have a static voter list, with the list.
+    pub(crate) fn listed(&self) -> &[Listed<'m>] {
+        &self.listed
+    }
+
+    /// Its nodes.
+    pub(crate) fn members(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes(self.cluster)
+    }
+
+    /// What Kafka's tools have said about it, with `--state`.
+    pub(crate) fn state(&self) -> Option<&'m State> {
+        self.cluster.state.as_deref()
+    }
+
+    /// The releases that any of its nodes may run.
+    pub(crate) fn versions(&self) -> VersionSet {
+        self.members().fold(VersionSet::NONE, |all, node| all.or(node.versions))
+    }
+
+    /// Its clients.
+    pub(crate) fn clients(&self) -> impl Iterator<Item = &'m Client> + Clone + use<'m> {
+        rows(&self.cluster.clients, &self.context.model.clients)
+    }
+
+    /// The topics that commands create in it.
+    pub(crate) fn topics(&self) -> impl Iterator<Item = &'m Topic> + Clone + use<'m> {
+        rows(&self.cluster.topics, &self.context.model.topics)
+    }
+
+    /// The programs beside its brokers.
+    pub(crate) fn neighbours(&self) -> impl Iterator<Item = &'m Neighbour> + Clone + use<'m> {
+        rows(&self.cluster.neighbours, &self.context.model.neighbours)
+    }
+
+    /// The MirrorMakers that connect to it.
+    pub(crate) fn mirrors(&self) -> impl Iterator<Item = &'m Neighbour> {
+        self.context.mirrors.get(&self.at).into_iter().flatten().copied()
+    }
+
+    /// Every connection to it.
+    pub(crate) fn connections(&self) -> &[Connection<'m>] {
+        &self.connections
+    }
+
+    /// Does a container with the user's own program connect to it? Its variables may override the files of that program.
+    pub(crate) fn has_application(&self) -> bool {
+        const FEW: usize = 32;
+        let programs = self.connections.iter().take(FEW).filter(|c| c.call().is_none());
+        programs
+            .filter_map(|c| c.client?.process)
+            .any(|at| self.model.neighbour_of(at).is_none_or(|known| !known.is_complete))
+    }
+
+    /// How its nodes connect to the controllers or to the brokers, as far as that is known.
+    pub(crate) fn calls(&self, side: Side) -> &[Call<'m>] {
+        let [controllers, brokers] = &self.calls;
+        if side == Side::Controllers { controllers } else { brokers }
+    }
+
+    /// May this subject differ from the files for one of its nodes? See [`Model::is_in_doubt`].
+    pub(crate) fn is_in_doubt<'s>(&self, about: Aspect, subject: impl Into<Option<&'s str>> + Copy) -> bool {
+        self.nodes(self.cluster).any(|node| self.model.is_in_doubt(node, about, subject))
+    }
+
+    /// Each of its nodes.
+    pub(crate) fn each(&self) -> impl Iterator<Item = OneNode<'m>> {
+        let context = self.context;
+        context.nodes(self.cluster).map(move |node| OneNode { context, node })
+    }
+}
+
+fn rows<'m, T>(places: &'m [usize], all: &'m [T]) -> impl Iterator<Item = &'m T> + Clone {
+    places.iter().filter_map(|at| all.get(*at))
+}
+
+/// One node.
+pub(crate) struct OneNode<'m> {
+    context: &'m Context<'m>,
+    pub(crate) node: &'m Node,
+}
+
+/// One Compose project, or the containers of a script, a workflow or some manifests.
+pub(crate) struct OneDeployment<'m> {
+    context: &'m Context<'m>,
+    pub(crate) at: DeploymentRef,
+    pub(crate) deployment: &'m Deployment,
+}
+
+impl<'m> OneDeployment<'m> {
+    pub(crate) fn new(
+        context: &'m Context<'m>,
+        at: DeploymentRef,
+        deployment: &'m Deployment,
+    ) -> OneDeployment<'m> {
+        OneDeployment { context, at, deployment }
+    }
+
+    /// Each of its services.
+    pub(crate) fn processes(&self) -> impl Iterator<Item = (ProcessRef, &'m Process)> + use<'m> {
+        let deployment = self.at;
+        self.deployment
+            .processes
+            .iter()
+            .enumerate()
+            .map(move |(process, s)| (ProcessRef { deployment, process }, s))
+    }
+}
+
+/// One properties file.
+pub(crate) struct OneFile<'m> {
+    context: &'m Context<'m>,
+    pub(crate) document: &'m Document,
+}
+
+impl<'m> OneFile<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, document: &'m Document) -> OneFile<'m> {
+        OneFile { context, document }
+    }
+
+    /// Makes a finding one about what the file configures.
+    pub(crate) fn about_it(&self, finding: &mut Finding) {
+        finding.client = self.document.client;
+        if let Some(node) = self.document.node.and_then(|n| self.model.node(n)) {
+            self.blame(node, finding);
+        }
+    }
+}
+
+macro_rules! leads_to_context {
+    ($($view:ident)*) => {$(
+        impl<'m> Deref for $view<'m> {
+            type Target = Context<'m>;
+
+            fn deref(&self) -> &Context<'m> {
+                self.context
+            }
+        }
+    )*};
+}
+
+leads_to_context!(WholeRun OneCluster OneNode OneDeployment OneFile);

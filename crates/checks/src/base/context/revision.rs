@@ -1,0 +1,36 @@
+//! One state of the files, with everything that is known about it.
+
+use std::collections::BTreeSet;
+
+use crate::base::context::health::Health;
+use crate::base::diagnostic::{Code, Diagnostic};
+use crate::base::report::Report;
+use model::change::Side;
+use model::{Clusters, Model};
+use reading::source::Span;
+
+/// The result of a run. A later run can be compared with it.
+#[derive(Debug)]
+pub struct Revision {
+    /// The findings, and the files.
+    pub report: Report,
+    /// What the files define.
+    pub model: Model,
+    /// Which nodes belong together.
+    pub clusters: Clusters,
+    /// What is wrong, whether it is reported or not.
+    pub health: Health,
+    /// The findings about the change that a comment accepts.
+    pub accepted: Vec<Diagnostic>,
+    /// The rules with an error or a warning that the settings hide, or turn into a hint.
+    pub switched_off: BTreeSet<Code>,
+    /// The comments that may have instructions for kraftlint.
+    pub(crate) comments: Vec<Span>,
+}
+
+impl Revision {
+    /// Its side of a [comparison](model::change::compare).
+    pub fn side(&self) -> Side<'_> {
+        Side { model: &self.model, clusters: &self.clusters }
+    }
+}

@@ -1,0 +1,219 @@
+//! Known findings, recorded so that only new ones are reported.
+//!
+//! The fingerprint identifies a finding. Its severity and keys show whether it got worse since; the rest of an entry is for people who
+//! read the file. It contains no values, because they may be secrets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::mask::HIDDEN;
+use super::{Diagnostic, Severity};
+use crate::base::path_base::PathBase;
+use reading::sort::Order as _;
+use reading::source::{Sources, path};
+use serde::{Deserialize, Serialize};
+
+/// The version of the file format. Other versions are not supported.
+const VERSION: u64 = 1;
+
+/// Known findings, by fingerprint.
+#[derive(Debug, Default, Clone, PartialEq, Eq)]
+pub struct Baseline {
+    known: BTreeMap<u64, Known>,
+    /// Former fingerprints of findings, with their current ones. Not written to the file.
+    former: BTreeMap<u64, u64>,
+}
+
+/// An entry of the file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Known {
+    code: String,
+    file: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    node: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    key: Option<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    other_keys: BTreeSet<String>,
+    /// An entry without it hides its finding, whatever becomes of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    severity: Option<String>,
+    fingerprint: String,
+}
+
+impl Known {
+    /// False if the finding is more severe than it was, or is about one more key.
+    fn covers(&self, finding: &Diagnostic) -> bool {
+        let Some(name) = &self.severity else { return true };
+        let was = [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
+        let new = finding.keys.iter().skip(1).filter(|key| !self.other_keys.contains(*key)).count();
+        // A key that was hidden may be shown now.
+        let is_revealed = self.other_keys.contains(HIDDEN) && !finding.keys.iter().any(|key| key == HIDDEN);
+        was >= Some(finding.severity) && new <= usize::from(is_revealed)
+    }
+}
+
+#[derive(Deserialize)]
+struct Version {
+    version: u64,
+}
+
+#[derive(Deserialize)]
+struct Written {
+    findings: Vec<Known>,
+}
+
+impl Baseline {
+    /// Parses a file that [`Baseline::text`] created.
+    ///
+    /// # Errors
+    /// Why it is not a valid baseline, in one line.
+    pub fn parse(text: &str) -> Result<Baseline, String> {
+        let broken = |e: serde_json::Error| format!("it is not a kraftlint baseline: {e}");
+        let version = serde_json::from_str::<Version>(text).map_err(broken)?.version;
+        if version != VERSION {
+            return Err(format!(
+                "it is a baseline of version {version}, but this kraftlint reads version {VERSION}; remove it and run \
+                 `kraftlint baseline create`"
+            ));
+        }
+        let written: Written = serde_json::from_str(text).map_err(broken)?;
+        let known =
+            written.findings.into_iter().map(|known| match u64::from_str_radix(&known.fingerprint, 16) {
+                Ok(fingerprint) => Ok((fingerprint, known)),
+                Err(_) => Err(format!("`{}` is not a fingerprint", known.fingerprint)),
+            });
+        Ok(Baseline { known: known.collect::<Result<_, _>>()?, former: BTreeMap::new() })
+    }
+
+    /// A baseline with all of `findings`.
+    pub fn of(findings: &[Diagnostic], sources: &Sources, path_base: &PathBase) -> Baseline {
+        let known = |d: &Diagnostic| Known {
+            code: d.rule().to_owned(),
+            file: path_base.path(sources.name(d.primary.span.file)).into_owned(),
+            node: d.owner().map(str::to_owned),
+            key: d.keys.first().cloned(),
+            other_keys: d.keys.iter().skip(1).cloned().collect(),
+            severity: Some(d.severity.name().to_owned()),
+            fingerprint: format!("{:016x}", d.fingerprint),
+        };
+        let former = findings.iter().filter_map(|d| Some((d.former_fingerprint?, d.fingerprint)));
+        Baseline {
+            known: findings.iter().map(|d| (d.fingerprint, known(d))).collect(),
+            former: former.collect(),
+        }
+    }
+
+    /// True if the finding is known, and has not become worse.
+    pub fn knows(&self, finding: &Diagnostic) -> bool {
+        let known =
+            self.known.get(&finding.fingerprint).or_else(|| self.known.get(&finding.former_fingerprint?));
+        known.is_some_and(|known| known.covers(finding))
+    }
+
+    /// The number of known findings.
+    pub fn len(&self) -> usize {
+        self.known.len()
+    }
+
+    /// True if there are none.
+    pub fn is_empty(&self) -> bool {
+        self.known.is_empty()
+    }
+
+    /// The number of findings that it has and `other` does not.
+    pub fn more_than(&self, other: &Baseline) -> usize {
+        self.known.keys().filter(|f| !other.known.contains_key(f)).count()
+    }
+
+    /// The findings of `self` that are also in `found`, and those in files outside `folders`, which were not
+    /// checked.
+    pub fn pruned(&self, found: &Baseline, folders: &[String]) -> Baseline {
+        let outside = |file: &str| !folders.iter().any(|folder| path::is_below(file, folder));
+        let kept = |(fingerprint, entry): (&u64, &Known)| {
+            // A fingerprint that depended on part of a secret is replaced.
+            let now = found.former.get(fingerprint).unwrap_or(fingerprint);
+            match found.known.get(now) {
+                Some(found) if now != fingerprint => Some((*now, found.clone())),
+                Some(_) => Some((*fingerprint, entry.clone())),
+                None => outside(&entry.file).then(|| (*fingerprint, entry.clone())),
+            }
+        };
+        Baseline { known: self.known.iter().filter_map(kept).collect(), former: BTreeMap::new() }
+    }
+
+    /// Adds the findings of `other`.
+    pub fn extend(&mut self, other: Baseline) {
+        self.known.extend(other.known);
+    }
+
+    /// The contents of the file: one finding per line, sorted by place, so that changes are easy to review.
+    pub fn text(&self) -> String {
+        let mut all: Vec<&Known> = self.known.values().collect();
+        all.order_by(|a, b| {
+            let (one, other) = ((&a.file, &a.code, &a.node, &a.key), (&b.file, &b.code, &b.node, &b.key));
+            one.cmp(&other).then_with(|| a.fingerprint.cmp(&b.fingerprint))
+        });
+        // A struct of strings can always be serialised.
+        let lines: Vec<String> = all.iter().map(|k| serde_json::to_string(k).unwrap_or_default()).collect();
+        let lines =
+            if lines.is_empty() { String::new() } else { format!("\n    {}\n  ", lines.join(",\n    ")) };
+        format!("{{\n  \"version\": {VERSION},\n  \"findings\": [{lines}]\n}}\n")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::Code;
+    use reading::source::Span;
+
+    fn baseline(nodes: &[&str]) -> Baseline {
+        let mut sources = Sources::default();
+        let mut findings = Vec::new();
+        for node in nodes {
+            let file = sources.add(&format!("{node}/compose.yml"), *b"x");
+            findings.push(Diagnostic::new(Code::KL101, Span::new(file, 0..1), "m").node(node).key("node.id"));
+        }
+        super::super::finish(&mut findings, &sources, &PathBase::default());
+        Baseline::of(&findings, &sources, &PathBase::default())
+    }
+
+    #[test]
+    fn what_is_written_is_read() {
+        for nodes in [&["b", "a"][..], &[]] {
+            let all = baseline(nodes);
+            assert_eq!(Baseline::parse(&all.text()), Ok(all));
+        }
+        let text = baseline(&["b", "a"]).text();
+        assert!(text.find("a/compose.yml") < text.find("b/compose.yml"), "{text}");
+    }
+
+    #[test]
+    fn a_hidden_key_stands_for_one_key() {
+        let mut sources = Sources::default();
+        let place = Span::new(sources.add("run.sh", *b"x"), 0..1);
+        let with = |key: &str| Diagnostic::new(Code::KL617, place, "m").key("A").key(key);
+        let known = Baseline::of(&[with(HIDDEN)], &sources, &PathBase::default());
+        assert!(known.knows(&with("B")));
+        assert!(!known.knows(&with("B").key("C")) && !known.knows(&with(HIDDEN).key("B")));
+    }
+
+    #[test]
+    fn another_version_is_refused() {
+        let text = baseline(&["a"]).text().replace("\"version\": 1", "\"version\": 2");
+        assert!(Baseline::parse(&text).unwrap_err().starts_with("it is a baseline of version 2"));
+        assert!(Baseline::parse("[]").unwrap_err().starts_with("it is not a kraftlint baseline"));
+        assert!(
+            Baseline::parse(&baseline(&["a"]).text().replace("\"fingerprint\":\"", "\"fingerprint\":\"z"))
+                .is_err()
+        );
+    }
+
+    #[test]
+    fn pruning_spares_what_was_not_looked_at() {
+        let all = baseline(&["a", "b", "c"]);
+        let pruned = all.pruned(&baseline(&["b"]), &["b".to_owned(), "c".to_owned()]);
+        assert_eq!(pruned, baseline(&["a", "b"]));
+        assert_eq!(all.more_than(&pruned), 1);
+    }
+}

@@ -1,0 +1,348 @@
+//! Finds the words of a text that are not known to be harmless. Any of them may be a secret.
+//!
+//! It knows no language, only what all of them have in common: keys, values, lists and quotes. So it also reads broken files, and one
+//! language inside another. What it does not understand is unknown.
+
+use std::ops::Range;
+
+use super::harmless::{Trust, is_name_part, is_option, is_ordinary, is_setting, speaks_for_itself, trust};
+use super::lines::{merge, text_of};
+use crate::base::diagnostic::deletion::real_name;
+use reading::jinja;
+use reading::source::{File, path};
+
+const QUOTES: [char; 3] = ['"', '\'', '`'];
+
+/// The length of a cluster id.
+const ID: usize = 22;
+
+/// Does `file` consist of keys and values? In scripts and source code, only the position of a word tells what it is.
+pub fn is_configuration(file: &File) -> bool {
+    const KINDS: &str = "yml yaml json properties env conf config cfg ini toml service container";
+    let has = |kinds: &str| extensions(file).any(|extension| kinds.split(' ').any(|kind| kind == extension));
+    has(KINDS) && !has("sh bash") && !is_code(file) && !file.bytes().starts_with(b"#!")
+}
+
+fn is_code(file: &File) -> bool {
+    const KINDS: &str = "java kt kts scala groovy gradle go py js mjs cjs ts cs rs rb php c cc cpp";
+    extensions(file).last().is_some_and(|extension| KINDS.split(' ').any(|kind| kind == extension))
+}
+
+fn extensions(file: &File) -> impl Iterator<Item = &str> {
+    path::file_name(real_name(file)).split('.').skip(1)
+}
+
+/// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
+pub fn unknown(file: &File) -> Vec<Range<usize>> {
+    let text = text_of(file);
+    let mut words = WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text);
+    if jinja::is_template(real_name(file)) || text.contains("hostvars") {
+        words.retain(|word| !is_variable(&text, word));
+    }
+    if text.contains(".Values.") {
+        words.retain(|word| !is_name_in_chart(&text, word));
+    }
+    if is_list_of_hosts(file) {
+        words.retain(|word| !is_host(&text, word));
+    }
+    words
+}
+
+/// Is it an inventory of Ansible in the form of INI, by its name?
+fn is_list_of_hosts(file: &File) -> bool {
+    let is_ini = extensions(file).last().is_none_or(|extension| matches!(extension, "ini" | "hosts"));
+    is_ini && (path::file_name(file.name()).contains("hosts") || file.name().contains("inventor"))
+}
+
+/// There, a line starts with the name of a host.
+fn is_host(text: &str, word: &Range<usize>) -> bool {
+    text.get(..word.start).is_some_and(|before| before.is_empty() || before.ends_with(['\n', '\r']))
+        && text.get(word.clone()).is_some_and(is_ordinary)
+}
+
+/// The text from the last `{{` or `{%` before the word to the end of the word.
+fn tag_up_to<'t>(text: &'t str, word: &Range<usize>) -> Option<&'t str> {
+    // A tag is much shorter.
+    const LONGEST_TAG: usize = 200;
+    let start = (word.start.saturating_sub(LONGEST_TAG)..word.start)
+        .rfind(|at| matches!(text.get(*at..at + 2), Some("{{" | "{%")))?;
+    text.get(start + 2..word.end)
+}
+
+/// Is the word a name in a tag of Helm, before any string or comment?
+fn is_name_in_chart(text: &str, word: &Range<usize>) -> bool {
+    tag_up_to(text, word).is_some_and(|tag| !tag.contains(QUOTES) && !tag.contains('/'))
+        && is_variable(text, word)
+}
+
+/// Is the word in a tag of Jinja, and no more than names such as `hostvars[peer]['id']`?
+fn is_variable(text: &str, word: &Range<usize>) -> bool {
+    tag_up_to(text, word).is_some_and(|tag| {
+        let (own, quotes) = (
+            tag.len().saturating_sub(word.len()),
+            Vec::from_iter(tag.match_indices(QUOTES).map(|(at, _)| at)),
+        );
+        let is_key = |at: &usize| {
+            let before = tag.get(..*at).and_then(|before| before.strip_suffix('['));
+            before.is_some_and(|name| name.ends_with(|c: char| c.is_alphanumeric() || c == ']'))
+        };
+        // The strings that reach into the word.
+        let mut strings = quotes
+            .chunks(2)
+            .filter(|ends| ends.get(1).is_none_or(|end| *end >= own))
+            .filter_map(<[_]>::first);
+        let has_number = tag.get(own..).is_some_and(|word| {
+            word.split(|c: char| !c.is_alphanumeric()).any(|part| part.starts_with(char::is_numeric))
+        });
+        !has_number && !tag.contains(['}', '\n']) && strings.all(is_key)
+    })
+}
+
+/// The same for the value of `key`, of which every word gets at `least` this trust.
+pub(super) fn in_value(key: &str, value: &str, least: Trust) -> Vec<Range<usize>> {
+    let least = least.max(trust(key));
+    if least == Trust::Everything || is_cluster_id(key, value) {
+        return Vec::new();
+    }
+    WordScanner { least, ..WordScanner::default() }.read(value)
+}
+
+fn is_cluster_id(key: &str, word: &str) -> bool {
+    word.len() == ID && (key == "-t" || key.ends_with("ID") && key.contains("CLUSTER"))
+}
+
+#[derive(Default)]
+struct WordScanner {
+    /// What every word gets.
+    least: Trust,
+    is_code: bool,
+    /// The column of the last key, if its value continues on the lines below it, and what that gets.
+    open: Option<(usize, Trust)>,
+    /// What `value:` gets from the `name:` before it.
+    named: Trust,
+    found: Vec<Range<usize>>,
+}
+
+/// The value that is being read.
+#[derive(Default)]
+struct Value<'t> {
+    key: &'t str,
+    trust: Trust,
+    has_begun: bool,
+    /// The quote or bracket that ends it.
+    end: Option<char>,
+}
+
+impl Value<'_> {
+    /// Moves over the `gap` between two words, in which the value may end.
+    fn pass(&mut self, gap: &str) {
+        let is_over = match self.end {
+            _ if !self.has_begun => {
+                let bracket = [("[", ']'), ("{{", '}')].into_iter().find(|(open, _)| gap.contains(open));
+                self.end = bracket.map(|(_, end)| end).or(gap.chars().last().filter(|c| QUOTES.contains(c)));
+                gap.contains([';', ')', '|'])
+                    || gap.contains("&&")
+                    || gap.matches(QUOTES).count() > 2
+                    || gap.contains("= ") && !gap.contains(" =")
+                    || gap.contains("\"\"")
+                    || gap.contains("''")
+            }
+            Some(end) => gap.contains(end),
+            None => gap != ", " && !gap.chars().all(|c| ",{}()[]\\".contains(c)),
+        };
+        if is_over {
+            *self = Value::default();
+        } else if self.has_begun && gap.contains(' ') {
+            self.trust = self.trust.min(Trust::Ordinary);
+        }
+    }
+}
+
+impl WordScanner {
+    fn read(mut self, text: &str) -> Vec<Range<usize>> {
+        let mut at = 0;
+        for line in text.split(['\n', '\r']) {
+            if !line.trim().is_empty() {
+                self.line(line, at);
+            }
+            at += line.len() + 1;
+        }
+        merge(self.found)
+    }
+
+    fn line(&mut self, line: &str, at: usize) {
+        let column = line.len() - line.trim_start_matches([' ', '\t', '-']).len();
+        self.open = self.open.filter(|(key, _)| column > *key);
+        let mut value = Value { trust: self.open.unwrap_or_default().1, ..Value::default() };
+        // Before the first string or comment, source code only has names.
+        let names =
+            if self.is_code { line.find(['"', '\'', '`', '#', '/', '*']).unwrap_or(line.len()) } else { 0 };
+        let mut next = 0;
+        while let Some(word) = Word::after(line, next) {
+            let Word { text, gap, start, .. } = word;
+            next = start + text.len();
+            if text == "-" || gap.contains(['{', '}']) {
+                self.named = Trust::Nothing;
+            }
+            if !value.has_begun && matches!(text, "-" | ":") {
+                continue;
+            }
+            let ends_name = value.trust > Trust::Nothing && word.is_suffix();
+            value.pass(gap);
+            if text.starts_with('#') || text.starts_with("//") {
+                value = Value::default();
+            }
+            let least = if start < names || ends_name { Trust::Ordinary } else { self.least };
+            let given = value.trust.max(least);
+            let is_key = word.is_key();
+            let is_harmless = given == Trust::Everything
+                || is_cluster_id(value.key, text)
+                || is_ordinary(text)
+                    && (given == Trust::Ordinary || is_key || word.is_name() || speaks_for_itself(text));
+            if !is_harmless {
+                next += word.attached();
+                self.found.push(at + start..at + next);
+                value.has_begun = true;
+            } else if value.key == "name" && !value.has_begun {
+                (self.named, value.has_begun) = (trust(text), true);
+            } else if word.is_variable() && text.ends_with(':') {
+                (value.trust, value.has_begun) = (value.trust.max(trust(text)), true);
+            } else if is_key && !word.is_variable() {
+                value = self.value_of(text.trim_end_matches(':'));
+                let is_open = matches!(word.after.trim(), "" | "|" | "|-" | ">" | ">-" | "=\\")
+                    || line.ends_with(",\\");
+                self.open = is_open.then_some((column, value.trust.min(Trust::Ordinary)));
+            } else {
+                value.has_begun = true;
+            }
+        }
+    }
+
+    fn value_of<'t>(&mut self, key: &'t str) -> Value<'t> {
+        let trust = match key {
+            "value" => std::mem::take(&mut self.named),
+            "FROM" => Trust::Everything,
+            // One letter means something else to each program.
+            _ if key.len() == 2 && key.starts_with('-') => Trust::Nothing,
+            _ => trust(key),
+        };
+        Value { key, trust, ..Value::default() }
+    }
+}
+
+/// A word with its line.
+#[derive(Clone, Copy)]
+struct Word<'t> {
+    text: &'t str,
+    start: usize,
+    before: &'t str,
+    /// The end of `before`, from the previous word on.
+    gap: &'t str,
+    after: &'t str,
+}
+
+fn separates(c: char) -> bool {
+    c.is_whitespace()
+        || matches!(c, '"' | '\'' | '`' | ',' | ';' | '|' | '&' | '=' | '\\' | '\u{feff}')
+        || matches!(c, '(' | ')' | '[' | ']' | '{' | '}' | '<' | '>')
+}
+
+impl<'t> Word<'t> {
+    /// The first word of `line` from byte `from` on.
+    fn after(line: &'t str, from: usize) -> Option<Word<'t>> {
+        let start = from + line.get(from..)?.find(|c| !separates(c))?;
+        let (before, rest) = line.split_at_checked(start)?;
+        // `${PORT:-9092}` and `node.id:1` are two words each.
+        let (name, behind) =
+            rest.split_at_checked(rest.find(|c| c == ':' || separates(c)).unwrap_or(rest.len()))?;
+        let is_pair =
+            behind.starts_with(':') && (before.ends_with("${") || name.contains('.') && is_setting(name));
+        // A rule for the names of certificates is a regular expression.
+        let ends = |c: char| if name == "RULE" { c == ' ' || QUOTES.contains(&c) } else { separates(c) };
+        let length = if is_pair { 1 } else { behind.find(ends).unwrap_or(behind.len()) };
+        let (text, after) = rest.split_at_checked(name.len() + length)?;
+        Some(Word { text, start, before, gap: before.get(from..)?, after })
+    }
+
+    fn is_key(&self) -> bool {
+        let after = self.after.trim_start_matches(['\\', '"', '\'', ']']).trim_start();
+        after.starts_with('=') && !after.starts_with("==")
+            || after.starts_with(':')
+            || self.text.ends_with(':')
+            || is_option(self.text) && !self.before.ends_with(':')
+            || is_setting(self.text)
+            || self.text == "FROM"
+            || self.text.starts_with("ignore") && self.after.starts_with('[')
+            || self.before.ends_with('<') && self.after.starts_with('>')
+    }
+
+    fn is_variable(&self) -> bool {
+        ["${", "$(", "{{ ", "{{"].iter().any(|open| self.before.ends_with(open))
+    }
+
+    /// The end of a name such as `{{ .Release.Name }}-headless`.
+    fn is_suffix(&self) -> bool {
+        self.gap.trim_start() == "}}"
+            && self.text.starts_with('-')
+            && self.text.chars().all(|c| c == '-' || c.is_ascii_lowercase())
+    }
+
+    /// Is it the name of a variable, a function or a YAML anchor?
+    fn is_name(&self) -> bool {
+        let alias = if self.before.ends_with(": ") { self.text.strip_prefix('*') } else { None };
+        let is_name = alias.is_some()
+            || self.is_variable()
+            || self.after.starts_with('(')
+            || self.before.ends_with(": &");
+        is_name && alias.unwrap_or(self.text).chars().all(|c| is_name_part(c) || ".-#%*".contains(c))
+    }
+
+    /// The length of what follows without a space: a password may have any punctuation in it.
+    fn attached(&self) -> usize {
+        let rest = self.after.split(|c: char| c.is_whitespace() || QUOTES.contains(&c)).next();
+        rest.unwrap_or("").trim_end_matches(separates).len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(text: &str) -> String {
+        super::super::star(text, &WordScanner::default().read(text)).into_owned()
+    }
+
+    #[test]
+    fn knows_settings_and_structure() {
+        for text in [
+            "services:\n  bus:\n    image: a/b:4.0@sha256:9f2c81d7\n    depends_on:\n    - store\n    <<: *common",
+            "- KAFKA_CFG_BROKER_RACK=${RACK:-north}",
+            "- name: KAFKA_BROKER_RACK\n  value: north",
+            "- {name: CLUSTER_ID, value: \"q1Sh-9_ISia_zwGINzRvyQ\"}",
+            "profiles: [\"one\", \"two\"]",
+            "kafka-storage.sh format -t q1Sh-9_ISia_zwGINzRvyQ -c $HOME/server.properties",
+            "p.put(\"group.id\", \"orders\");",
+        ] {
+            assert_eq!(shown(text), text);
+        }
+    }
+
+    #[test]
+    fn a_harmless_key_vouches_for_its_own_value_only() {
+        for text in [
+            "node.id=1 # tulip",
+            "node.id= # tulip",
+            "KAFKA_BROKER_RACK=\"\" tulip",
+            "KAFKA_NODE_ID=1 ./start tulip",
+            "{KAFKA_NODE_ID: 1, SALT: tulip}",
+            "{\"acks\":\"all\",\"salt\":\"tulip\"}",
+            "--config retention.ms=1,salt=tulip",
+            "- value: 1\n  name: KAFKA_NODE_ID\n- value: tulip",
+            "volumes:\n  - a:/b\ncommand:\n  - tulip",
+            "SALT=${SALT:-tulip}",
+            "mysql -ptulip https://tulip@host",
+        ] {
+            assert_eq!(shown(text).matches("tulip").count(), 0, "{text}");
+        }
+    }
+}

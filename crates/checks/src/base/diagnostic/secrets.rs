@@ -1,0 +1,364 @@
+//! Removes secrets from findings.
+//!
+//! Rules create their texts from values and need not know which of them are secret. Here, each text of a
+//! finding is checked against the secrets near its places. For what counts as a secret, see `mask`.
+
+use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::ops::Range;
+
+use super::{Diagnostic, mask};
+use knowledge::kafka::catalog::{self, Scope};
+use reading::hash::HashSet;
+use reading::sort::Order as _;
+use reading::source::{FileId, Sources, Span};
+
+/// How far from a label to look for secrets that a text may quote.
+const NEAR: usize = 4096;
+
+/// The maximum number of secrets to check for each label.
+const SECRETS_PER_LABEL: usize = 32;
+
+/// A shorter secret is too often an ordinary word (`kafka`), so it is not hidden everywhere.
+const TELLING: usize = 8;
+
+/// The secrets of all files of a run. Each file is searched once, when first needed.
+#[derive(Debug)]
+pub struct Secrets<'s> {
+    sources: &'s Sources,
+    files: Vec<OnceCell<Vec<Range<usize>>>>,
+}
+
+impl<'s> Secrets<'s> {
+    /// The secrets of `sources`.
+    pub fn new(sources: &'s Sources) -> Secrets<'s> {
+        // One more than there are files, for an id of another run.
+        Secrets { sources, files: (0..=sources.len()).map(|_| OnceCell::new()).collect() }
+    }
+
+    /// The secrets in a file that overlap `range`. They are sorted and do not overlap each other.
+    pub fn touching(&self, file: FileId, range: Range<usize>) -> &[Range<usize>] {
+        let cell = self.files.get((file.0 as usize).min(self.sources.len()));
+        let all = cell.map(|c| c.get_or_init(|| mask::of_file(self.sources.file(file))));
+        mask::touching(all.map_or(&[], Vec::as_slice), range)
+    }
+
+    /// The `value` of `key` as it may be shown. It was put together from the bytes at `spans`, of which some may be secret.
+    pub fn value<'a>(&self, key: &str, value: &'a str, spans: &[Span]) -> Cow<'a, str> {
+        let is_secret = |span: &&Span| {
+            let range = span.range();
+            !range.is_empty()
+                && self
+                    .touching(span.file, span.range())
+                    .iter()
+                    .any(|s| s.start <= range.start && range.end <= s.end)
+        };
+        let secrets: Vec<_> = spans.iter().filter(is_secret).collect();
+        if !value.is_empty() && !spans.is_empty() && secrets.len() == spans.len()
+            || secrets.len() > SECRETS_PER_LABEL
+        {
+            return mask::HIDDEN.into();
+        }
+        let texts = secrets.into_iter().map(|span| self.sources.text(*span));
+        // An escape or a line end between two parts says nothing.
+        let texts = texts.filter(|text| text.len() > 2 && text.contains(char::is_alphanumeric));
+        texts.fold(mask::value(key, value), |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+    }
+
+    /// The secrets that a text about these places may quote.
+    pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {
+        let mut near = Near::default();
+        let (mut outside, mut users) = (Vec::new(), Vec::new());
+        for span in places {
+            let file = self.sources.file(span.file);
+            let range = span.range();
+            let (first, last) = (file.line_of(span.start), file.line_of(span.start) + 1);
+            let line = |n: usize| file.lines().get(n).map_or(file.bytes().len(), |s| *s as usize);
+            let from = range.start.saturating_sub(NEAR).max(line(first));
+            let to = range.end.saturating_add(NEAR).min(line(last)).max(from);
+
+            let mut is_inside = false;
+            for secret in self.touching(span.file, from..to).iter().take(SECRETS_PER_LABEL) {
+                let holds = secret.start < range.end.max(range.start + 1) && range.start < secret.end;
+                is_inside |= holds;
+                let text = file.text(secret.start.max(from)..secret.end.min(to));
+                let parts = parts(&text);
+                parts.iter().for_each(|part| near.add(part, holds));
+                // The user `admin` of a login is no secret, although the password may be `admin-secret`.
+                users.extend(user_names(&text).filter(|user| !parts.contains(user)).map(str::to_owned));
+            }
+
+            // A text may quote a whole value, although it is about one of its options.
+            let line = file.text(from..to);
+            for token in mask::tokens(&line).into_iter().take(SECRETS_PER_LABEL) {
+                let is_subject = (from + token.start..from + token.end).contains(&range.start);
+                if !is_subject {
+                    near.whole.extend(line.get(token).map(str::to_owned));
+                }
+            }
+            if !is_inside {
+                outside.push((span.file, from.max(range.start)..range.end.min(to)));
+            }
+        }
+
+        // Text that is also in other places is not secret.
+        for (file, range) in outside {
+            if near.words.is_empty() {
+                break;
+            }
+            let text = self.sources.file(file).text(range);
+            words(&text).for_each(|word| _ = near.words.remove(word));
+        }
+        users.iter().flat_map(|user| words(user)).for_each(|word| _ = near.words.remove(word));
+
+        // The longest first: replacing part of a secret would prevent the whole from being found.
+        near.whole.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
+        near.whole.dedup();
+        near
+    }
+}
+
+/// The secret parts of a secret value: all of it, except in a login, where only the values of secret options
+/// count.
+fn parts(text: &str) -> Vec<&str> {
+    let is_login = text.contains("LoginModule") || text.contains("=\"") || text.contains("=\\\"");
+    if !is_login {
+        return vec![text];
+    }
+    mask::secrets(text).into_iter().filter_map(|range| text.get(range)).collect()
+}
+
+/// The user names in a login: its own, and those that it accepts.
+fn user_names(login: &str) -> impl Iterator<Item = &str> {
+    let own = login.split_once("username=").and_then(|(_, rest)| {
+        rest.trim_start_matches(['\\', '"', '\'']).split(['\\', '"', '\'', ' ', ';']).next()
+    });
+    let options = if login.contains("LoginModule") { login } else { "" };
+    let options = options.split_whitespace();
+    own.into_iter().chain(options.filter_map(|option| Some(option.strip_prefix("user_")?.split_once('=')?.0)))
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
+}
+
+/// The secrets near the places of one finding.
+#[derive(Debug, Default)]
+pub struct Near {
+    /// Hidden where they are quoted and, if they are long enough, everywhere.
+    whole: Vec<String>,
+    /// The words of the secrets that contain a label: a text with one of these words is about the secret
+    /// itself.
+    words: HashSet<String>,
+    /// One of these secrets is a number, which YAML and Compose can write in many ways.
+    is_number: bool,
+}
+
+impl Near {
+    fn add(&mut self, secret: &str, holds_label: bool) {
+        let whole = secret.trim().trim_matches(['"', '\'']);
+        let first = whole.split_whitespace().next().unwrap_or("");
+        let is_mixed = |w: &&str| {
+            w.len() >= TELLING && w.contains(|c: char| c.is_ascii_digit()) && w.contains(char::is_alphabetic)
+        };
+        for text in [secret, whole, first].into_iter().chain(words(whole).filter(is_mixed)) {
+            if text.chars().count() > 1 && !text.bytes().all(|b| b == b'*') {
+                self.whole.push(text.to_owned());
+            }
+        }
+        if holds_label {
+            self.words.extend(words(whole).map(str::to_owned));
+            let digits = whole.trim_start_matches(['+', '-', '.']);
+            self.is_number |= digits.starts_with(|c: char| c.is_ascii_digit());
+        }
+    }
+
+    /// Does `text` reveal part of a secret that contains a label? `names` are not secrets.
+    fn is_told_by(&self, text: &str, names: &[String]) -> bool {
+        if self.words.is_empty() {
+            return false;
+        }
+        let mut text = Cow::Borrowed(text);
+        for name in names.iter().filter(|name| text.contains(name.as_str())).collect::<Vec<_>>() {
+            text = text.replace(name.as_str(), " ").into();
+        }
+        words(&text).any(|word| {
+            self.words.contains(word) || self.is_number && word.starts_with(|c: char| c.is_ascii_digit())
+        })
+    }
+
+    /// `text` with its secrets hidden. If it is about a secret itself, `instead`.
+    pub fn clean<'t>(&self, text: &'t str, names: &[String], instead: &'t str) -> Cow<'t, str> {
+        if self.is_told_by(text, names) {
+            return instead.into();
+        }
+        self.whole.iter().fold(mask::mask_message(text), |shown, secret| {
+            if !shown.contains(secret.as_str()) {
+                return shown;
+            }
+            if secret.chars().count() >= TELLING {
+                return without(&shown, secret).into();
+            }
+            let mut text = shown.into_owned();
+            for quote in ['`', '"', '\''] {
+                let quoted = format!("{quote}{secret}{quote}");
+                text = text.replace(&quoted, &format!("{quote}{}{quote}", mask::HIDDEN));
+            }
+            text.into()
+        })
+    }
+
+    /// True if `text` has no secret and so can be shown unchanged.
+    pub fn allows(&self, text: &str) -> bool {
+        matches!(mask::mask_lines(text), Cow::Borrowed(_))
+            && !self.whole.iter().any(|s| text.contains(s.as_str()))
+            && !self.is_told_by(text, &[])
+    }
+}
+
+/// `text` with stars for `secret`, but not inside of a longer word: the password `template` is not in `templates`.
+fn without(text: &str, secret: &str) -> String {
+    let is_word = secret.chars().all(char::is_lowercase);
+    let (mut shown, mut end) = (String::new(), 0);
+    for (start, _) in text.match_indices(secret) {
+        let (before, after) =
+            (text.get(..start).unwrap_or(""), text.get(start + secret.len()..).unwrap_or(""));
+        if is_word && (before.ends_with(char::is_lowercase) || after.starts_with(char::is_lowercase)) {
+            continue;
+        }
+        shown.push_str(before.get(end..).unwrap_or(""));
+        shown.push_str(mask::HIDDEN);
+        end = start + secret.len();
+    }
+    shown + text.get(end..).unwrap_or("")
+}
+
+/// Is `key` on a line that continues one with a secret? Earlier builds took all options after a password for part of it.
+fn follows_secret(key: &str, place: Span, secrets: &Secrets<'_>) -> bool {
+    let file = secrets.sources.file(place.file);
+    let start = |number: usize| file.lines().get(number).map_or(file.bytes().len(), |at| *at as usize);
+    let own = file.line_of(place.start);
+    for number in (0..own).rev().take_while(|number| start(own + 1) - start(*number) <= NEAR) {
+        let line = start(number)..start(number + 1);
+        if !file.text(line.clone()).trim_end().ends_with('\\') {
+            return false;
+        }
+        if !secrets.touching(place.file, line).is_empty() {
+            return words(&file.text(start(own)..start(own + 1))).any(|word| word == key);
+        }
+    }
+    false
+}
+
+/// Hides the secrets in the texts of `d`. Returns its first key as older baselines have it, if they hid less or more.
+pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String> {
+    let near = secrets.near(d.labels().map(|(label, _)| label.span));
+    let was_hidden = |key: &&String| d.labels().any(|(label, _)| follows_secret(key, label.span, secrets));
+    let mut former = d.keys.first().filter(was_hidden).map(|_| mask::HIDDEN.to_owned());
+    for (i, key) in d.keys.iter_mut().enumerate().filter(|(_, key)| near.words.contains(key.as_str())) {
+        let key = std::mem::replace(key, mask::HIDDEN.to_owned());
+        former = (i == 0).then_some(key).or(former);
+    }
+    let names: Vec<String> = d.keys.iter().chain(&d.nodes).filter(|n| n.len() > 1).cloned().collect();
+    let clean = |text: &str, instead: &str| match near.clean(text, &names, instead) {
+        Cow::Borrowed(same) if same == text => None,
+        new => Some(new.into_owned()),
+    };
+    let meta = d.code.meta();
+    let instead = match d.keys.first().filter(|key| !catalog::defs(Scope::Server, key).is_empty()) {
+        Some(key) => format!("{key}: {}", meta.summary),
+        None => meta.summary.to_owned(),
+    };
+    if let Some(message) = clean(&d.message, &instead) {
+        d.message = message;
+    }
+    let help = || {
+        format!(
+            "The details are hidden because they contain part of a secret. Run `kraftlint explain {}` to see what to do.",
+            meta.id
+        )
+    };
+    // Borrowed strings are constants of ours, not taken from a file.
+    if let Cow::Owned(text) = &d.help
+        && let Some(new) = clean(text, "")
+    {
+        d.help = if new.is_empty() { help() } else { new }.into();
+        // The parts only count if they still give the whole help. Otherwise one of them may have the secret.
+        for text in d.help_layout.0.iter_mut().flat_map(super::HelpPart::texts_mut) {
+            if let Some(new) = clean(text, "") {
+                *text = new;
+            }
+        }
+        d.help_layout.0 = d.help_parts();
+    }
+    for label in std::iter::once(&mut d.primary).chain(&mut d.related) {
+        if let Cow::Owned(text) = &label.message
+            && let Some(new) = clean(text, "part of a secret")
+        {
+            label.message = new.into();
+        }
+    }
+    for fix in &mut d.fixes {
+        if let Some(new) = clean(&fix.message, "change the secret") {
+            fix.message = new;
+        }
+    }
+    former
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::Code;
+
+    fn finding(text: &str, at: &str, message: &str) -> (Diagnostic, Option<String>) {
+        let mut sources = Sources::default();
+        let file = sources.add("a.yml", text.as_bytes());
+        let start = text.find(at).unwrap();
+        let mut d = Diagnostic::new(Code::KL008, Span::new(file, start..start + at.len()), message)
+            .help(format!("{message}!"))
+            .key(at.trim_start_matches('$'));
+        let former = clean(&mut d, &Secrets::new(&sources));
+        (d, former)
+    }
+
+    #[test]
+    fn a_part_of_a_secret_is_not_named() {
+        let (d, former) = finding("A_PASSWORD: pa$S3cret9\n", "$S3cret9", "S3cret9 has no value");
+        assert_eq!(d.message, Code::KL008.meta().summary);
+        assert!(!d.help.contains("S3cret9") && d.keys == [mask::HIDDEN], "{d:?}");
+        assert_eq!(former.as_deref(), Some("S3cret9"));
+        let (d, former) = finding("A: pa$S3cret9\n", "$S3cret9", "S3cret9 has no value");
+        assert_eq!((d.message.as_str(), former), ("S3cret9 has no value", None));
+    }
+
+    #[test]
+    fn a_secret_beside_the_place_is_hidden_where_it_is_quoted() {
+        let text = "kafka --password hush --x geheim\n";
+        assert_eq!(finding(text, "geheim", "`hush` and hush").0.message, "`********` and hush");
+        let (d, _) = finding("A_PASSWORD: 0123\n", "0123", "0123 becomes 83");
+        assert_eq!(d.message, Code::KL008.meta().summary);
+    }
+
+    #[test]
+    fn a_longer_word_is_not_the_secret() {
+        let (d, _) = finding("kafka --password template --x y\n", "--x", "template in templates");
+        assert_eq!(d.message, "******** in templates");
+    }
+
+    #[test]
+    fn a_user_is_no_secret_although_a_password_has_its_name() {
+        let text = "sasl.jaas.config=org.x.PlainLoginModule required user_app=\"app-hush\";\n";
+        assert_eq!(finding(text, "required", "only app logs in").0.message, "only app logs in");
+        assert_eq!(finding(text, "required", "it ends in hush").0.message, Code::KL008.meta().summary);
+    }
+
+    #[test]
+    fn the_class_of_a_login_is_no_secret() {
+        let text = "sasl.jaas.config=org.x.PlainLoginModule required username=\"u\" password=\"hush\";\n";
+        let (d, _) = finding(text, "org.x.PlainLoginModule", "org.x.PlainLoginModule is for `hush`");
+        assert_eq!(d.message, Code::KL008.meta().summary);
+        let (d, _) = finding(text, "org.x.PlainLoginModule", "org.x.PlainLoginModule is for PLAIN");
+        assert_eq!(d.message, "org.x.PlainLoginModule is for PLAIN");
+    }
+}

@@ -1,0 +1,163 @@
+//! Puts the barrier before a voter into words.
+
+use std::borrow::Cow;
+
+use crate::base::advice::key_spelling::spelled;
+use crate::base::prelude::*;
+use model::links::{Barrier, Link};
+
+const CORRECT_ENTRY: &str = "On every node, change the entry to an address where the others can reach the controller listener of this \
+                             node.";
+const PUBLISH: &str =
+    "Publish the port of the controller listener, and use the published port in the entry on every node.";
+
+/// What is wrong with an address, and the values that show it.
+pub(crate) struct Fault<'m> {
+    pub(crate) message: String,
+    pub(crate) evidence: Vec<(Slice<'m>, String)>,
+    pub(crate) key: &'static str,
+    pub(crate) advice: Cow<'static, str>,
+    pub(crate) severity: Severity,
+}
+
+impl<'m> Fault<'m> {
+    /// `None` if the link has no barrier, or one that another rule reports.
+    pub(crate) fn of(cx: &OneCluster<'_>, link: &Link<'m>) -> Option<Fault<'m>> {
+        let (barrier, node, id) = (link.barrier()?, link.to?, link.asked.id?);
+        let (host, port) = (link.asked.host()?, link.asked.port()?);
+        let listeners = node.controller_listeners().filter(|all| !all.is_empty())?;
+        let its_id = || Some(node.id_setting()?.value.slice().trim());
+
+        let mut fault = Fault {
+            message: String::new(),
+            evidence: Vec::new(),
+            key: if barrier.is_about_host() { "node.id" } else { "listeners" },
+            advice: CORRECT_ENTRY.into(),
+            severity: Severity::Error,
+        };
+        let wrong = match barrier {
+            Barrier::OtherNode(other) => {
+                fault.show(its_id()?, format!("node {id} is here"));
+                format!("at {host}, but that is {}; node {id} is {node}", other.title())
+            }
+            Barrier::AtOtherVoter(voter, own) => {
+                fault.show(own.entry, format!("node {id} is at {}", own.host));
+                fault.show(its_id()?, format!("this is node {id}"));
+                fault.advice = other_id(cx, node, &voter);
+                format!(
+                    "at {host}, but {node}, which has that id, is at {}, the address of voter {}",
+                    own.host, voter.id_text
+                )
+            }
+            Barrier::AtOtherAddress(own) => {
+                fault.show(own.entry, format!("node {id} is at {}", own.host));
+                fault.severity = Severity::Warning;
+                fault.advice =
+                    "Unless the machine has both addresses, use the same one in both places.".into();
+                format!("at {host}, but {node} is at {}", own.host)
+            }
+            Barrier::WrongPort { through: Some((entry, target)), listener } => {
+                fault.show(entry.text.slice(), format!("leads to port {target} of the container"));
+                fault.show_listeners(id, &listeners);
+                fault.advice = PUBLISH.into();
+                format!(
+                    "on port {port}, which leads to port {target} of {node}; {}",
+                    there(listener, "nothing listens on that port")
+                )
+            }
+            Barrier::WrongPort { through: None, listener } => {
+                fault.show_listeners(id, &listeners);
+                if let Some(other) = listener {
+                    fault.show(other.entry, "this serves clients, not the quorum");
+                }
+                let ports: Option<Vec<&str>> = listeners.iter().map(|own| own.port_text.known()).collect();
+                let there = there(listener, "it does not listen on that port");
+                format!(
+                    "on port {port}, but {there}; the controller listener of {node} is on {}",
+                    ports?.join(", ")
+                )
+            }
+            Barrier::BoundToLoopback(own) => {
+                fault.show(own.entry, "bound to loopback");
+                fault.advice = unbind(&own);
+                format!(
+                    "at {host}:{port}, but {node} listens only on {}, where no other node can reach it",
+                    own.host
+                )
+            }
+            Barrier::BoundElsewhere(own) => {
+                fault.show(own.entry, "bound to another address");
+                fault.severity = Severity::Warning;
+                fault.advice =
+                    "Use the same address in both places, or leave the host out of the listener.".into();
+                format!("at {host}:{port}, but {node} listens only on {}", own.host)
+            }
+            _ => return None,
+        };
+        fault.message = format!("the voter list has node {id} {wrong}");
+        Some(fault)
+    }
+
+    fn show(&mut self, value: Slice<'m>, label: impl Into<String>) {
+        self.evidence.push((value, label.into()));
+    }
+
+    fn show_listeners(&mut self, id: i32, listeners: &[Listener<'m>]) {
+        for own in listeners {
+            self.show(own.entry, format!("the controller listener of node {id}"));
+        }
+    }
+}
+
+/// What is at the wrong port.
+fn there(listener: Option<Listener<'_>>, nothing: &str) -> String {
+    match listener {
+        Some(listener) => format!("that is its broker listener {}", listener.name),
+        None => nothing.to_owned(),
+    }
+}
+
+fn unbind(listener: &Listener<'_>) -> Cow<'static, str> {
+    let unbound = format!("{}://:{}", listener.name, listener.port_text);
+    format!("Bind the controller listener to all interfaces, as in {unbound}, or to an address that the others can reach.").into()
+}
+
+/// For a node at the address of another voter. If no node has that voter's id, the id is more likely wrong than every list.
+fn other_id(cx: &OneCluster<'_>, node: &Node, voter: &Voter<'_>) -> Cow<'static, str> {
+    if cx.members().any(|member| member.id() == voter.id) {
+        return CORRECT_ENTRY.into();
+    }
+    let (id, key) = (voter.id_text, spelled(node, "node.id"));
+    format!(
+        "This is probably node {id}, so set {key} to {id}. If it has data, keep the id in its meta.properties, and correct the \
+         addresses instead."
+    )
+    .into()
+}
+
+pub(crate) const VOTERS: &str = "controller.quorum.voters";
+
+/// For the entries that several lists have for one voter.
+pub(crate) fn finding(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
+    let fault = entries.iter().find_map(|link| Fault::of(cx, link))?;
+    let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
+
+    let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)
+        .severity(fault.severity)
+        .label(format!("where other nodes look for node {}", shown.asked.id?))
+        .help(format!(
+            "The other nodes look for a controller only at its address in this list. If this node is elected leader, brokers cannot \
+             register. {}",
+            fault.advice
+        ))
+        .node(shown.to?)
+        .keys([VOTERS, fault.key, "controller.listener.names"]);
+    for (value, message) in fault.evidence {
+        finding = finding.related_value(value, message);
+    }
+    for link in entries.iter().filter(|link| link.from != shown.from) {
+        finding =
+            finding.related_value(link.asked.entry, format!("the entry on {}", link.from)).node(link.from);
+    }
+    Some(finding)
+}

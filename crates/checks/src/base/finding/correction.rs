@@ -1,0 +1,31 @@
+//! What it would do to correct a line that does not work as it is written.
+
+/// A rule only states this. `run/stakes.rs` decides whether anything is lost.
+#[derive(Debug, Clone)]
+pub(crate) enum Correction {
+    /// It would set these keys.
+    Sets(Vec<Meant>),
+    /// Nothing here would notice it, for this reason: `no listener uses TLS`.
+    Idle(&'static str),
+}
+
+/// A value that a line was meant to set.
+#[derive(Debug, Clone)]
+pub(crate) struct Meant {
+    pub(crate) key: String,
+    wanted: Option<String>,
+    in_effect: Option<String>,
+}
+
+impl Meant {
+    /// Each value is `None` if it is unknown.
+    pub(crate) fn new(key: &str, wanted: Option<&str>, in_effect: Option<&str>) -> Meant {
+        let trimmed = |value: &str| value.trim().to_owned();
+        Meant { key: key.to_owned(), wanted: wanted.map(trimmed), in_effect: in_effect.map(trimmed) }
+    }
+
+    /// Does the key certainly have that value anyway?
+    pub(crate) fn is_in_effect(&self) -> bool {
+        self.wanted.is_some() && self.wanted == self.in_effect
+    }
+}

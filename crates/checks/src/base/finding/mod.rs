@@ -1,0 +1,357 @@
+//! What a check reports. A [`Finding`] stays data until the end of the run, when it is printed as a `Diagnostic`.
+
+pub(crate) mod advice;
+pub(crate) mod alike;
+mod correction;
+mod message;
+pub(crate) mod refusal;
+pub(crate) mod task;
+
+use std::borrow::Cow;
+
+use crate::base::diagnostic::{
+    Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Severity, trace,
+};
+pub(crate) use advice::Advice;
+pub(crate) use correction::{Correction, Meant};
+use knowledge::kafka::placeholder;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+pub(crate) use message::Message;
+use model::{ClusterRef, Node, NodeRef};
+use reading::hash::HashSet;
+use reading::source::{FileId, Span};
+use reading::text::{Slice, Text};
+
+/// Where checks put their findings.
+pub(crate) type Sink = Vec<Finding>;
+
+/// One fault. Fields without a comment mean the same as in `Diagnostic`.
+#[derive(Debug, Clone)]
+#[must_use]
+pub(crate) struct Finding {
+    pub(crate) code: Code,
+    pub(crate) severity: Severity,
+    pub(crate) effect: Effect,
+    pub(crate) refused_by: Option<RefusedBy>,
+    pub(crate) refused_in: VersionSet,
+    /// The releases that have the fault, if the node may also run others.
+    pub(crate) only_in: Option<VersionSet>,
+    /// An operator refuses the whole cluster for it, and not only the nodes that it names.
+    pub(crate) stops_cluster: bool,
+    /// The nodes that do not start, if the finding is about something else, such as a file that they read.
+    pub(crate) stops: Vec<NodeRef>,
+    /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
+    pub(crate) is_tolerated: bool,
+    /// It is only a hint because of a guess. Whether the cluster forms is still open.
+    pub(crate) is_guessed: bool,
+    /// It rests on the number of brokers.
+    pub(crate) counts_brokers: bool,
+    pub(crate) quiet: bool,
+    /// What correcting the line would do, if the rule knows that.
+    pub(crate) correction: Option<Correction>,
+    pub(crate) message: Message,
+    /// Why it matters, then what to do.
+    pub(crate) advice: Vec<Advice>,
+    /// What to do first if there is data. `None` leaves that to `existing_data`.
+    pub(crate) precaution: Option<&'static str>,
+    pub(crate) primary: Label,
+    pub(crate) related: Vec<Label>,
+    pub(crate) cluster: Option<ClusterRef>,
+    pub(crate) client: Option<usize>,
+    pub(crate) nodes: Vec<NodeRef>,
+    /// A name that settings and baselines know in place of a node: a client, or a node that was removed.
+    pub(crate) program: Option<String>,
+    pub(crate) compared: Vec<(NodeRef, Span)>,
+    pub(crate) keys: Vec<String>,
+    pub(crate) policy: Option<String>,
+    /// A place in a rendered line that a template has spoilt. This finding explains all others there.
+    pub(crate) joined_line: Option<Span>,
+    /// The places that its value is made of, if a variable has brought a placeholder into it.
+    pub(crate) unfilled_parts: Vec<Span>,
+    pub(crate) fixes: Vec<Fix>,
+    pub(crate) fingerprint_file: Option<FileId>,
+    /// With one, a check gives a place in the earlier revision as the only label.
+    pub(crate) deletion: Option<Box<Deletion>>,
+}
+
+/// What a label can point at.
+pub(crate) trait Place {
+    /// Adds a related label here.
+    fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding;
+}
+
+impl Place for Span {
+    fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
+        finding.related(self, message)
+    }
+}
+
+impl Place for Slice<'_> {
+    fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
+        finding.related_value(self, message)
+    }
+}
+
+impl Place for &Text {
+    fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
+        finding.related_text(self, message)
+    }
+}
+
+impl Place for &Setting {
+    fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
+        finding.related_value(self.place(), message)
+    }
+}
+
+impl Finding {
+    /// A finding of `code` at `span` with the severity and effect of the rule's page.
+    pub(crate) fn new(code: Code, span: Span, message: impl Into<String>) -> Finding {
+        let meta = code.meta();
+        Finding {
+            code,
+            severity: meta.severity,
+            effect: meta.effect,
+            refused_by: meta.refused_by,
+            refused_in: VersionSet::NONE,
+            stops_cluster: false,
+            stops: Vec::new(),
+            is_tolerated: false,
+            is_guessed: false,
+            counts_brokers: false,
+            quiet: false,
+            correction: None,
+            only_in: None,
+            message: Message::new(message.into()),
+            advice: Vec::new(),
+            precaution: None,
+            primary: Label { span, message: Cow::Borrowed("") },
+            related: Vec::new(),
+            cluster: None,
+            client: None,
+            nodes: Vec::new(),
+            program: None,
+            compared: Vec::new(),
+            keys: Vec::new(),
+            policy: None,
+            joined_line: None,
+            unfilled_parts: Vec::new(),
+            fixes: Vec::new(),
+            fingerprint_file: None,
+            deletion: None,
+        }
+    }
+
+    /// A finding at a value. If the value came from a variable, the places where the variable is used become
+    /// related labels.
+    pub(crate) fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Finding {
+        let mut finding = Finding::new(code, value.span(), message);
+        finding.add_uses(value);
+        if value.uses().next().is_some() && placeholder::is_in(value.as_str()) {
+            finding.unfilled_parts = value.spans();
+        }
+        finding
+    }
+
+    pub(crate) fn has_key(&self, key: &str) -> bool {
+        self.keys.iter().any(|own| own == key)
+    }
+
+    pub(crate) fn tolerated(self) -> Finding {
+        Finding { is_tolerated: true, ..self }
+    }
+
+    pub(crate) fn fails_strict(&self) -> bool {
+        self.code == Code::KL903 && !self.is_tolerated
+    }
+
+    /// What a change does to one cluster is never merged with what it does to another: each has its own steps.
+    pub(crate) fn changed_cluster(&self) -> Option<ClusterRef> {
+        if self.code.is_about_change() { self.cluster } else { None }
+    }
+
+    fn add_uses(&mut self, value: Slice<'_>) {
+        for usage in value.uses() {
+            self.push_related(usage.span, trace::used_through(&usage.name));
+        }
+    }
+
+    pub(crate) fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
+        let known = self.related.iter().rev().take(MOST_COMPARED).any(|l| l.span == span);
+        if span != self.primary.span && !known {
+            self.related.push(Label { span, message: message.into() });
+        }
+    }
+
+    /// Sets the text of the primary label.
+    pub(crate) fn label(mut self, message: impl Into<Cow<'static, str>>) -> Finding {
+        self.primary.message = message.into();
+        self
+    }
+
+    /// Starts the help: why it matters, and what to do if that is the same on every platform.
+    pub(crate) fn help(mut self, help: impl Into<Advice>) -> Finding {
+        self.advice.clear();
+        self.advise(help)
+    }
+
+    /// Adds what to do to the help.
+    pub(crate) fn advise(mut self, advice: impl Into<Advice>) -> Finding {
+        advice.into().add_to(&mut self.advice);
+        self
+    }
+
+    /// Ends the help with what to do first if there is data, in place of the rule's usual precaution.
+    pub(crate) fn precaution(mut self, precaution: &'static str) -> Finding {
+        self.precaution = Some(precaution);
+        self
+    }
+
+    /// Leaves out the rule's usual precaution, because this advice keeps the data.
+    pub(crate) fn keeps_data(self) -> Finding {
+        self.precaution("")
+    }
+
+    /// Adds evidence at a span.
+    pub(crate) fn related(mut self, span: Span, message: impl Into<Cow<'static, str>>) -> Finding {
+        self.push_related(span, message);
+        self
+    }
+
+    /// Adds evidence at a value, with the variables that it came from.
+    pub(crate) fn related_value(
+        mut self,
+        value: Slice<'_>,
+        message: impl Into<Cow<'static, str>>,
+    ) -> Finding {
+        self.push_related(value.span(), message);
+        self.add_uses(value);
+        self
+    }
+
+    /// Adds evidence at a text.
+    pub(crate) fn related_text(self, value: &Text, message: impl Into<Cow<'static, str>>) -> Finding {
+        self.related_value(value.slice(), message)
+    }
+
+    /// Adds evidence at `place`, if there is one.
+    pub(crate) fn related_if(
+        self,
+        place: Option<impl Place>,
+        message: impl Into<Cow<'static, str>>,
+    ) -> Finding {
+        match place {
+            Some(place) => place.add_to(self, message.into()),
+            None => self,
+        }
+    }
+
+    /// Sets the severity of this finding.
+    pub(crate) fn severity(mut self, severity: Severity) -> Finding {
+        self.severity = severity;
+        self
+    }
+
+    /// Sets the effect of this finding, and what rejects the configuration.
+    pub(crate) fn effect(mut self, effect: Effect, refused_by: Option<RefusedBy>) -> Finding {
+        self.effect = effect;
+        self.refused_by = refused_by;
+        self
+    }
+
+    /// Says what the line was meant to set.
+    pub(crate) fn meant(self, settings: impl IntoIterator<Item = Meant>) -> Finding {
+        Finding { correction: Some(Correction::Sets(Vec::from_iter(settings))), ..self }
+    }
+
+    /// Says why nothing here depends on the line, if that is so.
+    pub(crate) fn idle_if(self, is_idle: bool, reason: &'static str) -> Finding {
+        if is_idle { Finding { correction: Some(Correction::Idle(reason)), ..self } } else { self }
+    }
+
+    /// Says that these nodes do not start because of it.
+    pub(crate) fn stopping<'n>(mut self, nodes: impl IntoIterator<Item = &'n Node>) -> Finding {
+        self.stops.extend(nodes.into_iter().map(|node| node.at));
+        self
+    }
+
+    /// Says that an operator refuses the whole cluster.
+    pub(crate) fn stopping_cluster(mut self) -> Finding {
+        self.stops_cluster = true;
+        self
+    }
+
+    /// Adds a Kafka key; the first one added is that of the primary label.
+    pub(crate) fn key(mut self, key: impl Into<String>) -> Finding {
+        self.keys.push(key.into());
+        self
+    }
+
+    /// Adds several Kafka keys.
+    pub(crate) fn keys<const N: usize>(self, keys: [&str; N]) -> Finding {
+        keys.into_iter().fold(self, Finding::key)
+    }
+
+    /// Adds a node, unless it is already there.
+    pub(crate) fn node(mut self, node: &Node) -> Finding {
+        self.add_node(node.at);
+        self
+    }
+
+    pub(crate) fn add_node(&mut self, node: NodeRef) {
+        if !self.nodes.iter().rev().take(MOST_COMPARED).any(|known| *known == node) {
+            self.nodes.push(node);
+        }
+    }
+
+    /// Sets the cluster.
+    pub(crate) fn cluster(mut self, cluster: ClusterRef) -> Finding {
+        self.cluster = Some(cluster);
+        self
+    }
+
+    /// Adds a fix.
+    pub(crate) fn fix(mut self, fix: Fix) -> Finding {
+        self.fixes.push(fix);
+        self
+    }
+
+    /// Adds a fix, if there is one.
+    pub(crate) fn fix_if(mut self, fix: Option<Fix>) -> Finding {
+        self.fixes.extend(fix);
+        self
+    }
+
+    /// Adds the unsafe fix that writes `new` in place of `old`, if that is possible.
+    pub(crate) fn replacing(self, old: Slice<'_>, new: impl std::fmt::Display) -> Finding {
+        self.fix_if(Fix::replace(old, new))
+    }
+
+    /// Makes it a finding of the user's own rule `name`.
+    pub(crate) fn policy(mut self, name: &str) -> Finding {
+        self.policy = Some(name.to_owned());
+        self
+    }
+
+    /// The nodes concerned, without those that are only compared with them.
+    pub(crate) fn at_fault(&self) -> impl Iterator<Item = NodeRef> {
+        let compared: HashSet<NodeRef> = self.compared.iter().map(|(node, _)| *node).collect();
+        self.nodes.iter().copied().filter(move |node| !compared.contains(node))
+    }
+
+    /// Is all of its advice plain text?
+    pub(crate) fn has_only_prose(&self) -> bool {
+        self.advice.iter().all(|part| matches!(part, Advice::Text(_)))
+    }
+
+    /// The settings that its advice gives.
+    pub(crate) fn new_values(&self) -> impl Iterator<Item = &advice::NewValues> {
+        self.advice.iter().filter_map(|part| if let Advice::Set(new) = part { Some(new) } else { None })
+    }
+
+    /// Every label, the primary one first.
+    pub(crate) fn labels(&self) -> impl Iterator<Item = (&Label, bool)> {
+        std::iter::once((&self.primary, true)).chain(self.related.iter().map(|label| (label, false)))
+    }
+}

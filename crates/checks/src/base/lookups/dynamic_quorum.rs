@@ -1,0 +1,34 @@
+//! What a node needs in a dynamic quorum.
+
+use crate::base::platform::operators::operator_sets_quorum;
+use crate::base::prelude::*;
+use knowledge::image::Formatting;
+
+pub(crate) const VOTERS: &str = "controller.quorum.voters";
+
+pub(crate) const SERVERS: &str = "controller.quorum.bootstrap.servers";
+
+pub(crate) const IF_NOT_A_VOTER: &str =
+    "If a new voter is not among the CurrentVoters, an upgrade has made the quorum dynamic:";
+
+/// The bootstrap servers of a node that certainly has no voter list.
+pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
+    let voters = node.lookup(VOTERS);
+    // An operator writes only one of the two keys.
+    let is_unset = voters.is_unset() || (operator_sets_quorum(node) && node.settings.get(VOTERS).is_none());
+    if !is_unset && voters.known() != Some("") {
+        return None;
+    }
+    node.settings.get(SERVERS)
+}
+
+/// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
+pub(crate) fn image_needs_voters(node: &Node) -> bool {
+    if image_facts(node).formatting != Formatting::Plain || !node.formats.is_empty() {
+        return false;
+    }
+    // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
+    let mut rest = node.entry.iter().flat_map(|e| &e.rest);
+    let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
+    is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
+}

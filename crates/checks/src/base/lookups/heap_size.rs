@@ -1,0 +1,45 @@
+//! The size of a Java heap.
+
+use crate::base::prelude::*;
+use reading::size::Units;
+
+pub(crate) const MEBIBYTE: u64 = 1 << 20;
+
+/// The maximum heap of the broker, and where it is set.
+pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
+    let is_plain = image_facts(node).java.has_usual_heap;
+    if node.entry.as_ref().is_some_and(|e| !is_plain || !e.pristine) {
+        return None;
+    }
+    if let Some((_, value)) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, v)| !v.as_str().trim().is_empty())
+    {
+        return Some((heap(value.known()?)?, Some(value)));
+    }
+    let entry = node.entry.as_ref()?;
+    let others =
+        ["KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "EXTRA_ARGS"];
+    let may_set =
+        |name: &&str| node.variable(name).is_some_and(|(_, v)| v.known().is_none_or(|v| v.contains("-X")));
+    let is_set =
+        !entry.complete || others.iter().any(may_set) || entry.rest.iter().any(|v| v.name.known().is_none());
+    (!is_set).then_some((1024 * MEBIBYTE, None))
+}
+
+/// The size in `-Xmx…`; the last one counts.
+pub(crate) fn heap(options: &str) -> Option<u64> {
+    let mut sizes =
+        options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
+    Units::Docker.bytes(sizes.next_back()?)
+}
+
+/// `1.5 GiB`, `768 MiB`.
+pub(crate) fn shown(bytes: u64) -> String {
+    let mebibytes = bytes / MEBIBYTE;
+    match mebibytes {
+        0 if bytes == 1 => "1 byte".to_owned(),
+        0 => format!("{bytes} bytes"),
+        m if m < 1024 => format!("{m} MiB"),
+        m if m % 1024 == 0 => format!("{} GiB", m / 1024),
+        m => format!("{}.{} GiB", m / 1024, m % 1024 * 10 / 1024),
+    }
+}

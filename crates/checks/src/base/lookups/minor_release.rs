@@ -1,0 +1,35 @@
+//! The first two numbers of a release.
+
+use crate::base::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct MinorRelease {
+    pub(crate) major: u32,
+    pub(crate) minor: u32,
+}
+
+impl MinorRelease {
+    pub(crate) fn new(major: u32, minor: u32) -> MinorRelease {
+        MinorRelease { major, minor }
+    }
+
+    /// Reads `3.9`, `3.9-IV0` or `CP-7.9-IV0`. Confluent Platform 7 has Kafka 3.
+    pub(crate) fn parse(version: &str) -> Option<MinorRelease> {
+        let (number, ahead) = version.strip_prefix("CP-").map_or((version, 0), |number| (number, 4));
+        let mut parts = number.split(['.', '-']);
+        let major = parts.next()?.parse::<u32>().ok()?.checked_sub(ahead)?;
+        Some(MinorRelease { major, minor: parts.next()?.parse().ok()? })
+    }
+
+    /// `None` for a tag such as `latest`, which does not say what the cluster has run.
+    pub(crate) fn of(node: &Node) -> Option<MinorRelease> {
+        let (major, minor, _) = node.versions.oldest()?.parts();
+        node.versions.within(VersionSet::minor(major, minor)).then_some(MinorRelease { major, minor })
+    }
+}
+
+impl std::fmt::Display for MinorRelease {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}.{}", self.major, self.minor)
+    }
+}

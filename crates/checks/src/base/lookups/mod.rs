@@ -1,0 +1,32 @@
+//! What the checks of several themes work out from the model.
+
+pub(crate) mod beside;
+pub(crate) mod brokers;
+pub(crate) mod calls;
+pub(crate) mod channels;
+pub(crate) mod client_limits;
+pub(crate) mod config_providers;
+pub(crate) mod copied_scripts;
+pub(crate) mod cost;
+pub(crate) mod dynamic_quorum;
+pub(crate) mod format_refusals;
+pub(crate) mod formats;
+pub(crate) mod health_command;
+pub(crate) mod health_target;
+pub(crate) mod heap_size;
+pub(crate) mod helm_numbers;
+pub(crate) mod inherited_ports;
+pub(crate) mod jvm;
+pub(crate) mod librdkafka;
+pub(crate) mod links;
+pub(crate) mod minor_release;
+pub(crate) mod mounted_scripts;
+pub(crate) mod numbers;
+pub(crate) mod object_storage;
+pub(crate) mod program_replicas;
+pub(crate) mod program_values;
+pub(crate) mod projects;
+pub(crate) mod scram_users;
+pub(crate) mod size_limits;
+pub(crate) mod transactions;
+pub(crate) mod voter_lists;

@@ -1,0 +1,41 @@
+//! Whether the nodes of a cluster are in one project, where names without dots are enough.
+
+use crate::base::prelude::*;
+
+/// The projects that the nodes of one kind belong to.
+pub(crate) struct Projects<'m> {
+    /// Two nodes of different projects.
+    two: Option<[&'m Node; 2]>,
+}
+
+impl<'m> Projects<'m> {
+    pub(crate) fn new(
+        cx: &Context<'m>,
+        cluster: &'m Cluster,
+        wanted: impl Fn(&Node) -> bool,
+    ) -> Projects<'m> {
+        let mut nodes = cx.nodes(cluster).filter(|n| wanted(n));
+        let first = nodes.next();
+        let second = first.and_then(|a| nodes.find(|b| project_of(a) != project_of(b)));
+        Projects { two: first.zip(second).map(|(a, b)| [a, b]) }
+    }
+
+    /// A node of another project than `node`'s.
+    pub(crate) fn other(&self, node: &Node) -> Option<&'m Node> {
+        self.two.into_iter().flatten().find(|n| project_of(n) != project_of(node))
+    }
+}
+
+/// Is the whole cluster in one project, so that a name without dots must be defined there?
+pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+    cluster.complete && Projects::new(cx, cluster, |_| true).two.is_none()
+}
+
+pub(crate) fn project_of(node: &Node) -> Option<DeploymentRef> {
+    node.process.map(|at| at.deployment)
+}
+
+/// A name without dots: a container's, or one on the host's own network.
+pub(crate) fn is_plain(host: &str) -> bool {
+    !host.contains('.') && !host.contains(':')
+}

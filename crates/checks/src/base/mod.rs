@@ -1,0 +1,23 @@
+//! The bottom layer: what the rules use, and the plain data that goes into a run and comes out of it.
+
+pub(crate) mod advice;
+pub(crate) mod answer;
+pub(crate) mod changes;
+pub(crate) mod check;
+pub(crate) mod context;
+pub mod diagnostic;
+pub(crate) mod english;
+pub(crate) mod faults;
+pub(crate) mod finding;
+pub mod former;
+pub(crate) mod lookups;
+pub mod nested;
+pub(crate) mod outcome;
+pub mod path_base;
+pub(crate) mod platform;
+pub mod policy;
+pub(crate) mod prelude;
+pub mod report;
+pub mod settings;
+pub(crate) mod verdict;
+pub(crate) mod wording;

@@ -1,0 +1,110 @@
+//! Which settings count where, if folders further down have a `kraftlint.toml` of their own.
+//!
+//! These are free functions, because a new method of [`Settings`] would be exported with it.
+
+use std::sync::Arc;
+
+use crate::base::diagnostic::{Diagnostic, Fingerprints};
+pub use crate::base::settings::Folder;
+use crate::base::settings::Settings;
+use model::{Model, Node, homes};
+use reading::hash::HashMap;
+use reading::source::{FileId, Nearest, Sources, path};
+
+/// The folders with settings of their own.
+pub fn folders(top: &Settings) -> &Nearest<Folder> {
+    &top.selection.nested
+}
+
+/// The same, to change them.
+pub fn folders_mut(top: &mut Settings) -> &mut Nearest<Folder> {
+    Arc::make_mut(&mut top.selection.nested)
+}
+
+/// The settings of the top, then those of each folder.
+pub fn all(top: &Settings) -> impl Iterator<Item = &Settings> {
+    [top].into_iter().chain(folders(top).values().iter().map(|folder| &folder.settings))
+}
+
+/// The settings for something with these [`homes`].
+pub fn at<'s, 'p>(top: &'s Settings, places: impl IntoIterator<Item = &'p str>) -> &'s Settings {
+    folders(top).among(places).map_or(top, |folder| &folder.settings)
+}
+
+/// The folder of a finding in `file`. If a file above a folder only harms the nodes of that folder, the finding is theirs.
+pub(crate) fn of_finding<'s, 'n>(
+    top: &'s Settings,
+    sources: &Sources,
+    file: FileId,
+    mut nodes: impl Iterator<Item = &'n Node>,
+) -> Option<&'s Folder> {
+    let folders = folders(top);
+    if folders.values().is_empty() {
+        return None;
+    }
+
+    let places = homes::of_file(sources, file);
+    let of_node = |node| at(top, homes::of_node(sources, node));
+    let Some(first) = nodes.next() else { return folders.among(places) };
+    let of_first = of_node(first);
+    if nodes.any(|other| !std::ptr::eq(of_node(other), of_first)) {
+        return folders.among(places);
+    }
+    folders.among(places.chain(homes::of_node(sources, first)))
+}
+
+impl Folder {
+    /// The name that a node has if the folder is checked by itself.
+    pub(crate) fn own_name<'n>(&self, name: &'n str) -> &'n str {
+        if name == self.name_start {
+            return path::file_name(name);
+        }
+        name.strip_prefix(&self.name_start).and_then(|rest| rest.strip_prefix('/')).unwrap_or(name)
+    }
+}
+
+/// Finds the settings of printed findings, which only have the names of their nodes.
+pub struct Owners<'r> {
+    top: &'r Settings,
+    sources: &'r Sources,
+    nodes: HashMap<&'r str, &'r Node>,
+}
+
+impl<'r> Owners<'r> {
+    /// For the findings about `model` that point into `sources`.
+    pub fn new(top: &'r Settings, model: &'r Model, sources: &'r Sources) -> Owners<'r> {
+        let mut nodes = HashMap::default();
+        if !folders(top).values().is_empty() {
+            nodes.extend(model.nodes.iter().map(|node| (node.name.as_str(), node)));
+        }
+        Owners { top, sources, nodes }
+    }
+
+    /// The settings that count for a finding.
+    pub fn settings(&self, finding: &Diagnostic) -> &'r Settings {
+        self.folder(finding).map_or(self.top, |folder| &folder.settings)
+    }
+
+    pub(crate) fn folder(&self, finding: &Diagnostic) -> Option<&'r Folder> {
+        let nodes = finding.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied());
+        of_finding(self.top, self.sources, finding.primary.span.file, nodes)
+    }
+
+    /// The fingerprints of the `findings` that the baseline of their own folder knows. It has paths relative to that folder, while
+    /// the fingerprints of a run are relative to its top, so that two folders never have the same one.
+    pub fn in_own_baseline(&self, findings: &[Diagnostic]) -> Vec<u64> {
+        let mut of_folders: HashMap<*const Folder, Fingerprints> = HashMap::default();
+        let mut known = Vec::new();
+        for finding in findings {
+            let Some(folder) = self.folder(finding) else { continue };
+            let Some(baseline) = &folder.baseline else { continue };
+            let fingerprints = of_folders.entry(std::ptr::from_ref(folder)).or_default();
+            let path = Fingerprints::path(finding, self.sources, &folder.settings.path_base);
+            let fingerprint = fingerprints.next(finding, &path, &finding.keys);
+            if baseline.knows(&Diagnostic { fingerprint, ..finding.clone() }) {
+                known.push(finding.fingerprint);
+            }
+        }
+        known
+    }
+}

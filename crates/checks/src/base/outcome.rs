@@ -1,0 +1,217 @@
+//! What a founding check returns, and the lookups that name what is missing.
+
+use std::ops::Deref;
+
+use crate::base::prelude::*;
+pub(crate) use crate::base::report::FoundingCheck;
+use crate::base::wording::supply;
+use model::links::asked;
+use model::quorum::is_meant_as_controller;
+
+/// One of the six checks that every cluster gets an answer to.
+pub(crate) struct Founding {
+    pub(crate) check: FoundingCheck,
+    /// Compares the values, and reports those that contradict each other.
+    pub(crate) judge: fn(&Subject<'_>, &mut Sink) -> Judgement,
+    /// Its own findings, and those of other rules about the same values, such as an id that is not a number.
+    pub(crate) is_broken_by: fn(&Finding) -> bool,
+    pub(crate) relies_on: Reliance,
+}
+
+/// The outcome of a check, or why it is not known.
+pub(crate) type Judgement = Result<Outcome, Missing>;
+
+pub(crate) enum Outcome {
+    /// What was compared.
+    Holds(String),
+    /// It has reported an error or a warning.
+    Broken,
+    /// Why there is nothing to compare.
+    DoesNotApply(String),
+}
+
+pub(crate) fn does_not_apply(why: &str) -> Judgement {
+    Ok(Outcome::DoesNotApply(why.to_owned()))
+}
+
+pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
+pub(crate) const OPEN_PORT: &str =
+    "Make sure that it lets all nodes reach the controllers. Then accept this gap.";
+pub(crate) const SINGLE_NODE: &str = "there is only one node";
+
+/// What a check relies on.
+pub(crate) struct Reliance {
+    /// The keys whose values it compares.
+    pub(crate) keys: &'static [&'static str],
+    pub(crate) members: Members,
+    /// The port that must be open, if there is one.
+    pub(crate) port: Option<fn(&Subject<'_>) -> Option<u16>>,
+    /// What kind of gap it is if one of these is touched.
+    pub(crate) lack: Lack,
+}
+
+impl Reliance {
+    pub(crate) const fn on(keys: &'static [&'static str], members: Members) -> Reliance {
+        Reliance { keys, members, port: None, lack: Lack::ToSupply }
+    }
+}
+
+/// The nodes of which no further copies may run.
+#[derive(Clone, Copy)]
+pub(crate) enum Members {
+    /// Their number does not matter.
+    Any,
+    Controllers,
+    All,
+}
+
+/// What keeps a check from an answer.
+pub(crate) struct Missing {
+    pub(crate) what: String,
+    pub(crate) place: Span,
+    pub(crate) help: &'static str,
+    pub(crate) lack: Lack,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Lack {
+    /// The owner can put it into the files or accept the gap, so `--strict` asks for that.
+    ToSupply,
+    BeyondFiles,
+    /// The values are there and do not fit, but no finding of this check says so.
+    Verdict,
+}
+
+impl Missing {
+    pub(crate) fn to_supply(what: String, place: Span, help: &'static str) -> Missing {
+        Missing { what, place, help, lack: Lack::ToSupply }
+    }
+
+    pub(crate) fn beyond_files(what: String, place: Span, help: &'static str) -> Missing {
+        Missing { what, place, help, lack: Lack::BeyondFiles }
+    }
+
+    pub(crate) fn undecided(what: String, place: Span) -> Missing {
+        Missing {
+            what,
+            place,
+            help: "Fix the other findings first. If there are none, check it by hand.",
+            lack: Lack::Verdict,
+        }
+    }
+}
+
+/// The cluster that a check answers for.
+pub(crate) struct Subject<'m> {
+    pub(crate) one: &'m OneCluster<'m>,
+    pub(crate) members: Vec<&'m Node>,
+    pub(crate) first: &'m Node,
+}
+
+impl<'m> Subject<'m> {
+    pub(crate) fn kraft_nodes(&self) -> impl Iterator<Item = &'m Node> {
+        self.members.iter().copied().filter(|node| node.is_kraft())
+    }
+
+    pub(crate) fn uses_zookeeper(&self) -> bool {
+        self.kraft_nodes().next().is_none()
+    }
+
+    /// Does an operator make the nodes, while the user overrides none of these keys?
+    pub(crate) fn operator_sets(&self, keys: &[&str]) -> bool {
+        self.members.iter().all(|node| keys.iter().all(|key| supply::is_left_to_operator(node, key)))
+    }
+
+    pub(crate) fn is_single_node(&self) -> bool {
+        let has_one_voter = self.first.voter_ids().is_some_and(|ids| ids.len() == 1);
+        self.members.len() == 1
+            && self.model.copies(self.first) == Some(1)
+            && (has_one_voter || self.first.id().is_some())
+            && self.all_nodes().is_ok()
+    }
+
+    /// Makes sure that no voter is missing from the files.
+    pub(crate) fn all_nodes(&self) -> Result<(), Missing> {
+        let Some(node) = self.kraft_nodes().next() else { return Ok(()) };
+        if self.cluster.complete || self.cluster.declared {
+            return Ok(());
+        }
+
+        // A controller may have a wrong id, and need not say under which name it runs.
+        let quorum = self.quorum(node)?;
+        let controllers = self.members.iter().filter(|member| is_meant_as_controller(member)).count();
+        if asked::all(node).is_some_and(|all| all.len() <= controllers) {
+            return Ok(());
+        }
+
+        if quorum.value.slice().has_hole() {
+            return Err(self.missing(node, quorum.key()));
+        }
+        let what = format!("not every controller that {node} lists is in these files");
+        Err(Missing::to_supply(what, quorum.value.span(), supply::ALL_NODES))
+    }
+
+    /// The voters of a node, or else its bootstrap servers.
+    pub(crate) fn quorum(&self, node: &'m Node) -> Result<&'m Setting, Missing> {
+        let filled = |key| node.settings.get(key).filter(|setting| !setting.value.as_str().trim().is_empty());
+        filled(VOTERS).or_else(|| filled(SERVERS)).ok_or_else(|| self.missing(node, VOTERS))
+    }
+
+    /// The value of a key, set or by default.
+    pub(crate) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Missing> {
+        let lookup = node.lookup(key);
+        match lookup.known() {
+            Some(value) if lookup.set().is_some() || node.image_known => Ok(value),
+            _ => Err(self.missing(node, key)),
+        }
+    }
+
+    /// Says why a key has no value that can be compared.
+    pub(crate) fn missing(&self, node: &Node, key: &str) -> Missing {
+        if let Some(setting) = node.settings.get(key) {
+            let Some(place) = first_hole(&setting.value) else {
+                return Missing::undecided(format!("{key} of {node} is not valid"), setting.value.span());
+            };
+            let mut missing = Missing::to_supply(
+                format!("{key} of {node} is not known"),
+                place,
+                supply::value(self, node, setting),
+            );
+            if supply::lacks_only_facts(node, setting) {
+                missing.lack = Lack::BeyondFiles;
+            }
+            return missing;
+        }
+
+        let what = format!("{key} of {node} may be set outside these files");
+        match &node.incomplete {
+            Some(gap) if supply::is_left_to_operator(node, key) => {
+                Missing::beyond_files(what, gap.span, "Set it in the resource.")
+            }
+            Some(gap) => Missing::to_supply(what, gap.span, supply::settings(self, node)),
+            None if !node.image_known => Missing::to_supply(
+                what,
+                node.unknown_image.unwrap_or(node.anchor),
+                supply::settings(self, node),
+            ),
+            None => Missing::undecided(format!("{node} does not set {key}"), node.anchor),
+        }
+    }
+}
+
+pub(crate) const ROLES: &str = "process.roles";
+pub(crate) const VOTERS: &str = "controller.quorum.voters";
+pub(crate) const SERVERS: &str = "controller.quorum.bootstrap.servers";
+
+pub(crate) fn first_hole(value: &Text) -> Option<Span> {
+    let at = value.as_str().find(HOLE)?;
+    Some(value.slice().range(at..at + HOLE.len_utf8()).span())
+}
+
+impl<'m> Deref for Subject<'m> {
+    type Target = OneCluster<'m>;
+
+    fn deref(&self) -> &OneCluster<'m> {
+        self.one
+    }
+}

@@ -1,0 +1,3 @@
+//! What several themes ask about Kubernetes.
+
+pub(crate) mod service_names;

@@ -1,0 +1,10 @@
+//! What each platform does, for the checks that do not ask which one it is.
+
+pub(crate) mod applying;
+pub(crate) mod bitnami_logins;
+pub(crate) mod bitnami_release;
+pub(crate) mod containers;
+pub(crate) mod kubernetes;
+pub(crate) mod operators;
+pub(crate) mod reserved_keys;
+pub(crate) mod rolling;

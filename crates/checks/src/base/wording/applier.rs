@@ -1,0 +1,60 @@
+//! What brings the objects of a node to Kubernetes.
+//!
+//! Sources: kubernetes.io/docs/reference/kubectl/generated/kubectl_apply; helm.sh/docs/helm/helm_upgrade.
+
+use crate::base::prelude::*;
+use model::VariantKind;
+use model::deployer::{self, Deployer};
+use reading::source::Sources;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Applier<'m> {
+    Kubectl,
+    /// With the folder of the kustomization, if there is only one.
+    Kustomize(Option<&'m str>),
+    Helm,
+    /// Flux or Argo CD. It may undo what is applied by hand.
+    Deployer(&'static str),
+}
+
+impl<'m> Applier<'m> {
+    /// An operator's resources may come from a chart, too.
+    pub(super) fn of(model: &'m Model, sources: &'m Sources, node: &Node) -> Applier<'m> {
+        match deployer::of(model, node) {
+            Some(Deployer::Flux) => return Applier::Deployer("Flux"),
+            Some(Deployer::Argo) => return Applier::Deployer("Argo CD"),
+            None => {}
+        }
+
+        let is_template = sources.name(node.anchor.file).split('/').any(|folder| folder == "templates");
+        let variant = model.variant_of(node).map(|variant| (variant.kind, sources.name(variant.file)));
+        match (variant, kustomizations(model, sources, node).as_slice()) {
+            (Some((VariantKind::Overlay, file)), _) => Applier::Kustomize(Some(path::parent(file))),
+            (Some((VariantKind::Chart | VariantKind::BitnamiValues, _)), _) => Applier::Helm,
+            _ if is_template => Applier::Helm,
+            (_, []) => Applier::Kubectl,
+            (_, [only]) => Applier::Kustomize(Some(only)),
+            _ => Applier::Kustomize(None),
+        }
+    }
+
+    /// The start of a sentence, in lower case.
+    pub(super) fn apply(self) -> String {
+        let command = match self {
+            Applier::Kubectl => "`kubectl apply`",
+            Applier::Kustomize(_) => "`kubectl apply -k`",
+            Applier::Helm => "an upgrade of the release (`helm upgrade`)",
+            Applier::Deployer(name) => return format!("merge this change so that {name} applies it"),
+        };
+        format!("apply this change with {command}")
+    }
+}
+
+/// The folders of those through which its manifest is applied.
+fn kustomizations<'m>(model: &'m Model, sources: &Sources, node: &Node) -> Vec<&'m str> {
+    const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+    let has_one = |folder: &&str| NAMES.iter().any(|name| sources.find(&path::child(folder, name)).is_some());
+
+    let targets = deployer::placed(model, node).into_iter().flat_map(|placed| &placed.targets);
+    distinct(targets.map(|target| target.by.path.as_str()).filter(has_one))
+}

@@ -1,0 +1,194 @@
+//! How each platform brings changed files into effect.
+//!
+//! Commands name no files: people add their own options, and paths would depend on the working directory.
+//!
+//! A command is only printed if a real program has followed it, or if its vendor's manual gives it:
+//!
+//! - Kubernetes: `oracle/platforms` follows these steps.
+//! - Docker, Compose and Swarm: the pages of the commands below docs.docker.com/reference/cli/docker, and
+//!   docs.docker.com/compose/how-tos/production for `up -d --no-deps`.
+//! - Ansible: "Controlling playbook execution" and "Patterns: targeting hosts and groups" in its manual.
+//! - cp-ansible and the operators: the pages in `manuals`.
+
+use super::applier::Applier;
+use super::form::Form;
+use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
+use super::target::AS_STARTED;
+use crate::base::english::capitalized;
+use crate::base::prelude::*;
+use model::handling::Handling;
+use reading::source::Sources;
+
+const STOP_CONTAINER: &str = "Stop the node's container with `docker stop`.";
+const STOP_ON_HOST: &str = "Stop Kafka on the node's host.";
+const REMOVE_CONTAINER: &str =
+    "Remove the container of the node that leaves with `docker stop` and `docker rm`.";
+
+pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
+    let Some(node) = cx.model.node(node) else { return String::new() };
+    in_revision(cx.model, cx.sources, node, step)
+}
+
+/// The same for a node of any revision.
+pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: Apply) -> String {
+    let applier = Applier::of(model, sources, node);
+    match Form::in_revision(model, node) {
+        Form::Compose if is_in_swarm(model, node) => with_swarm(step).to_owned(),
+        Form::Compose => with_compose(step),
+        Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
+        Form::Host => on_hosts(step).to_owned(),
+        Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode | Apply::RemoveNode) => {
+            with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
+        }
+        Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
+        // The chart gives the pods a checksum of their settings, so they restart by themselves.
+        Form::BitnamiValues if step == Apply::Rolling => {
+            format!("{}, and wait until the pods have restarted.", capitalized(&applier.apply()))
+        }
+        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => on_kubernetes(step, applier),
+        Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
+        Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
+    }
+}
+
+pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
+    model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
+}
+
+/// `docker compose restart` would keep the old settings.
+fn with_compose(step: Apply) -> String {
+    let up = format!("run `docker compose up -d --no-deps SERVICE` {AS_STARTED}");
+    match step {
+        Apply::Rolling => format!("Apply this change to one node at a time: {up}."),
+        Apply::AllAtOnce => format!(
+            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`, both \
+             {AS_STARTED}."
+        ),
+        Apply::WithoutRestart => format!("Apply this change: {up}."),
+        // Compose no longer finds the container if the change renames the project or the service.
+        Apply::StopNode => STOP_CONTAINER.to_owned(),
+        Apply::StartNode => format!("Start it from the new files: {up}."),
+        Apply::RemoveNode => REMOVE_CONTAINER.to_owned(),
+    }
+}
+
+fn with_swarm(step: Apply) -> &'static str {
+    match step {
+        Apply::Rolling => "Apply this change with `docker stack deploy`, for one service at a time.",
+        Apply::AllAtOnce => {
+            "Stop all nodes with `docker service scale SERVICE=0`, and then run `docker stack deploy`."
+        }
+        Apply::WithoutRestart => "Apply this change with `docker stack deploy`.",
+        Apply::StopNode => "Stop the node with `docker service scale SERVICE=0`.",
+        Apply::StartNode => "Apply this change with `docker stack deploy`, and scale the service back up.",
+        Apply::RemoveNode => "Remove the service of the node that leaves with `docker service rm`.",
+    }
+}
+
+fn with_docker(step: Apply) -> &'static str {
+    match step {
+        Apply::Rolling => {
+            "Replace one container at a time: `docker stop`, `docker rm`, then the new `docker run`."
+        }
+        Apply::AllAtOnce => "Stop and remove all containers before you start any with the new `docker run`.",
+        Apply::WithoutRestart => "Start the new containers, and stop those that are no longer in the files.",
+        Apply::StopNode => STOP_CONTAINER,
+        Apply::StartNode => "Remove the old container, and start the node with the new `docker run`.",
+        Apply::RemoveNode => REMOVE_CONTAINER,
+    }
+}
+
+fn on_hosts(step: Apply) -> &'static str {
+    match step {
+        Apply::Rolling => "Install the new files and restart Kafka, one node at a time.",
+        Apply::AllAtOnce => "Stop all nodes, install the new files, and only then start them.",
+        Apply::WithoutRestart => "Install the new files.",
+        Apply::StopNode => STOP_ON_HOST,
+        Apply::StartNode => "Install the new files, and start Kafka.",
+        Apply::RemoveNode => "Stop Kafka on the host that leaves, and disable its service.",
+    }
+}
+
+fn with_ansible(step: Apply) -> &'static str {
+    match step {
+        Apply::Rolling => {
+            "Run the playbook for one host at a time, with `serial: 1` or `--limit HOST`, and check that each \
+             node restarts."
+        }
+        Apply::AllAtOnce => "Stop Kafka on all hosts, and then run the playbook for all of them at once.",
+        Apply::WithoutRestart => "Run the playbook.",
+        Apply::StopNode => STOP_ON_HOST,
+        Apply::StartNode => "Run the playbook with `--limit HOST`, and check that the node starts.",
+        Apply::RemoveNode => {
+            "Stop and disable Kafka on the host that leaves: the playbook no longer manages it."
+        }
+    }
+}
+
+/// By default, it restarts all hosts at once. The strategy of a role in the inventory would win over
+/// `-e deployment_strategy`.
+pub(super) fn with_cp_ansible(roles: &[&str], skips_restarts: bool) -> String {
+    let mut options = Vec::new();
+    if let [only] = roles {
+        options.push(format!("--tags kafka_{only}"));
+    }
+    options.extend(roles.iter().map(|role| format!("-e kafka_{role}_deployment_strategy=rolling")));
+
+    let run = format!("Run the playbook with `{}` (see {CP_ANSIBLE_UPDATE}).", options.join(" "));
+    if skips_restarts {
+        return format!(
+            "{run} With skip_restarts it restarts nothing, so restart one node at a time yourself."
+        );
+    }
+    run
+}
+
+fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
+    let apply = applier.apply();
+    let (stop, apply_stopped) = match applier {
+        Applier::Deployer(name) => (
+            format!("pause {name} for this cluster, or it may start the pods again. Stop"),
+            format!("merge this change, resume {name}"),
+        ),
+        _ => ("stop".to_owned(), apply.clone()),
+    };
+
+    capitalized(&match step {
+        Apply::Rolling => format!(
+            "{apply}, and wait until the pods have restarted. If only a ConfigMap or a Secret changes, that \
+             takes a `kubectl rollout restart`."
+        ),
+        Apply::AllAtOnce => format!(
+            "{stop} all pods with `kubectl scale --replicas=0`. When they are gone, {apply_stopped}, and scale \
+             them back up."
+        ),
+        // Kubernetes replaces a single pod that is stopped.
+        Apply::StopNode => format!(
+            "{stop} all pods of the workload with `kubectl scale --replicas=0`. Reach the volumes of each from \
+             a temporary pod."
+        ),
+        Apply::StartNode => format!("{apply_stopped}, and scale the workload back up."),
+        Apply::RemoveNode => match applier {
+            Applier::Helm => format!("{apply}."),
+            Applier::Deployer(_) => format!("{apply}. Unless it prunes the removed workload, delete that."),
+            _ => "delete the removed workload with `kubectl delete`: `kubectl apply` leaves it running."
+                .to_owned(),
+        },
+        Apply::WithoutRestart => format!("{apply}."),
+    })
+}
+
+/// No operator was run, so this only says what must happen.
+fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
+    let apply = applier.apply();
+    capitalized(&match step {
+        Apply::Rolling | Apply::StartNode => {
+            format!("{apply}, and wait until the operator has rolled it out.")
+        }
+        Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),
+        Apply::AllAtOnce | Apply::StopNode => format!(
+            "all pods must stop before any starts with this change. The operator does not do that by itself, \
+             and kraftlint has no tested way (see {manual})."
+        ),
+    })
+}

@@ -1,0 +1,159 @@
+//! What a chart, a collection or an operator writes for the user. Advice must name the input, not the result.
+
+use super::form::Form;
+use super::manuals::CONFLUENT_QUORUM;
+use crate::base::platform::bitnami_release::release_of;
+use crate::base::prelude::*;
+use knowledge::bitnami_chart::{self, Version};
+use model::BitnamiRelease;
+
+/// A part of a node that its platform may write.
+#[derive(Clone, Copy)]
+pub(crate) enum Part {
+    NodeId,
+    ClusterId,
+    Voters,
+    ControllerListener,
+    InterBrokerListener,
+    Disk,
+}
+
+/// What the user edits to change `part`, such as `broker.minId in the values`. `None` if it is the part
+/// itself.
+pub(crate) fn input_of(cx: &Context<'_>, node: &Node, part: Part) -> Option<String> {
+    let input = match (Form::of(cx, node), part) {
+        (Form::BitnamiValues, _) => return in_values(release_of(cx.model, node)?, node, part),
+        (Form::CpAnsible, Part::NodeId) => "node_id, broker_id and the order of the hosts in the inventory",
+        (Form::CpAnsible, Part::Voters) => "the hosts of the group kafka_controller",
+        (Form::CpAnsible, Part::ControllerListener) => "the controllers' port and protocol in the inventory",
+        (Form::ConfluentOperator, Part::NodeId) => "the annotation platform.confluent.io/broker-id-offset",
+        (Form::ConfluentOperator, Part::ClusterId) => "spec.clusterID",
+        (Form::ConfluentOperator, Part::Voters) => "spec.replicas of the KRaftController",
+        (Form::ConfluentOperator, Part::ControllerListener | Part::InterBrokerListener) => "spec.listeners",
+        // These only differ if the cluster has run without Strimzi so far.
+        (Form::Strimzi, Part::ControllerListener | Part::InterBrokerListener) => "the old deployment",
+        _ => return None,
+    };
+    Some(input.to_owned())
+}
+
+fn in_values(release: &BitnamiRelease, node: &Node, part: Part) -> Option<String> {
+    let version = *release.versions.last()?;
+    let has_roles = version >= Version::WITH_ROLES;
+    let role = match has_roles {
+        true if node.is_controller() => "controller.",
+        true => "broker.",
+        false => "",
+    };
+    let written_voters = ["controller.quorumBootstrapServers", "kraft.controllerQuorumVoters"]
+        .into_iter()
+        .find(|key| release.get(key).is_some());
+
+    let key = match part {
+        Part::NodeId => format!("{role}minId"),
+        Part::ClusterId => bitnami_chart::source_of("cluster.id", version)?.to_owned(),
+        Part::Voters => match written_voters {
+            Some(list) => format!("{role}replicaCount and {list}"),
+            None => format!("{role}replicaCount"),
+        },
+        Part::ControllerListener if has_roles => "listeners.controller".to_owned(),
+        Part::InterBrokerListener if has_roles => "listeners.interbroker".to_owned(),
+        Part::ControllerListener | Part::InterBrokerListener => "containerPorts and auth".to_owned(),
+        Part::Disk => format!("{role}persistence"),
+    };
+    Some(format!("{key} in {}", values(release)))
+}
+
+fn values(release: &BitnamiRelease) -> String {
+    match &release.parent_key {
+        Some(parent) => format!("the values below `{parent}`"),
+        None => "the values".to_owned(),
+    }
+}
+
+/// How to choose a static (0) or a dynamic (1) quorum, if the user does not write its keys.
+pub(crate) fn choose_quorum(cx: &Context<'_>, node: &Node, kraft_version: u8) -> Option<String> {
+    if Form::of(cx, node) == Form::ConfluentOperator {
+        return Some(format!(
+            "Leave dynamicQuorumConfig unchanged, or migrate as Confluent describes (see {CONFLUENT_QUORUM})."
+        ));
+    }
+
+    let values = values(release_of(cx.model, node)?);
+    let since = bitnami_chart::first_with("kraftVersion");
+    Some(format!(
+        "Set `kraftVersion: {kraft_version}` in {values}, with version {since} of the chart or later."
+    ))
+}
+
+/// Why the platform cannot give a quorum other controllers, if it cannot.
+///
+/// Sources: `roles/kafka_controller/tasks/get_meta_properties.yml` of cp-ansible; `CONFLUENT_QUORUM`.
+pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option<&'static str> {
+    match Form::of(cx, node) {
+        Form::CpAnsible if grows => Some(
+            "cp-ansible formats a new controller with a new random cluster id, so it cannot join, but the \
+             others count on its vote.",
+        ),
+        Form::ConfluentOperator if node.voters().is_some() => {
+            Some("Confluent's operator cannot add or remove the controllers of a static quorum.")
+        }
+        Form::ConfluentOperator if !grows => {
+            Some("Confluent's operator rejects fewer replicas of a KRaftController.")
+        }
+        _ => None,
+    }
+}
+
+/// How to leave ZooKeeper, if the platform has a way of its own.
+pub(crate) fn migration(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
+    match Form::of(cx, node) {
+        Form::BitnamiValues => Some(
+            "Migrate instead, with version 31 of the chart: keep ZooKeeper, and follow the steps for \
+             broker.zookeeperMigrationMode in the chart's README.",
+        ),
+        Form::CpAnsible => Some(
+            "Migrate instead, on Confluent 7.9: keep ZooKeeper, set `kraft_migration: true`, and run the \
+             playbook ZKtoKraftMigration.yml.",
+        ),
+        Form::ConfluentOperator => {
+            Some("Migrate instead, on Confluent 7.9: keep ZooKeeper, and create a KRaftMigrationJob.")
+        }
+        _ => None,
+    }
+}
+
+/// Where the user adds a listener, and what makes it the one between brokers.
+pub(crate) struct ListenerKeys {
+    pub(crate) all: &'static str,
+    pub(crate) inter_broker: &'static str,
+}
+
+pub(crate) fn listener_keys(cx: &Context<'_>, node: &Node) -> ListenerKeys {
+    match Form::of(cx, node) {
+        Form::CpAnsible => ListenerKeys {
+            all: "kafka_broker_custom_listeners",
+            inter_broker: "kafka_broker_inter_broker_listener_name",
+        },
+        _ => ListenerKeys { all: "the listeners", inter_broker: "inter.broker.listener.name" },
+    }
+}
+
+/// What gives the StatefulSet of a node its name, and so its claims.
+pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
+    match Form::of(cx, node) {
+        Form::BitnamiValues => "the name of the release, and any nameOverride or fullnameOverride",
+        Form::Chart => "the name of the release, and the values that name the StatefulSet",
+        Form::Overlay => "the name of the StatefulSet, and any namePrefix or nameSuffix",
+        Form::Strimzi | Form::ConfluentOperator => "the name of the resource",
+        _ => "the name of the StatefulSet",
+    }
+}
+
+/// Does an operator or a chart decide this setting? The model then only has a likeness of the real value.
+pub(crate) fn is_only_modelled(cx: &Context<'_>, node: &Node, setting: Option<&Setting>) -> bool {
+    let is_generated = node.member.is_some() || cx.model.is_from_values(node) || !node.never_added.is_empty();
+    let Some(setting) = setting else { return is_generated };
+    (is_generated && setting.origin == Origin::Image)
+        || super::tools::is_made_up(cx.model, node, setting.value.as_str())
+}

@@ -1,0 +1,188 @@
+//! Steps for containers and hosts, which the user takes node by node.
+
+use super::{Instructions, argument};
+use crate::base::changes::transition::{Action, Step};
+use crate::base::context::revision::Revision;
+use crate::base::platform::applying::Because;
+use crate::base::platform::rolling::compose_name;
+use crate::base::prelude::*;
+use crate::base::wording::apply::{is_in_swarm, with_cp_ansible};
+use crate::base::wording::form::Form;
+use crate::base::wording::kafka_steps::has_format_step;
+use crate::base::wording::target::{AS_STARTED, compose_options};
+use model::change::NodeChange;
+use model::launch::Launch;
+
+impl Instructions<'_> {
+    /// The nodes of a step share a line if they share a command.
+    pub(super) fn for_machines(&self, step: &Step<'_>) -> Vec<String> {
+        if step.action == Action::Stop {
+            return self.stop(step);
+        }
+        let groups = step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other));
+        groups.filter_map(|group| self.line(step.action, group)).collect()
+    }
+
+    /// A command that waits for one new controller would never end.
+    fn start_together(&self, action: Action, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
+        let (Action::Start, Some(one), Some(other)) = (action, one.after, other.after) else { return false };
+        match [one, other].map(|node| Form::in_revision(&self.after.model, node)) {
+            [Form::Compose, Form::Compose] => {
+                one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
+            }
+            [Form::Ansible, Form::Ansible] => true,
+            [Form::Host, Form::Host] => self.unit(one) == self.unit(other),
+            _ => false,
+        }
+    }
+
+    fn line(&self, action: Action, group: &[NodeChange<'_>]) -> Option<String> {
+        let first = group.first()?;
+        let (model, new) = (&self.after.model, first.after?);
+        let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
+        let how = match Form::in_revision(model, new) {
+            Form::CpAnsible => {
+                let role = if new.is_controller() { "controller" } else { "broker" };
+                return Some(with_cp_ansible(&[role], self.ignores(new, Because::SkipsRestarts)));
+            }
+            Form::Ansible => with_ansible(action, &nodes),
+            Form::Compose if is_in_swarm(model, new) => {
+                "run `docker stack deploy` with the changes of no other service".to_owned()
+            }
+            Form::Compose => self.with_compose(action, first, &nodes)?,
+            Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
+            Form::Workflow => return Some("Push the change: each run starts new containers.".to_owned()),
+            _ if first.before.is_none() => "use its `docker run`".to_owned(),
+            _ => "run `docker stop` and `docker rm`, then the new `docker run`".to_owned(),
+        };
+
+        let verb = match action {
+            Action::Restart => "Update",
+            Action::Scale => "Scale",
+            Action::Start | Action::Stop => "Start",
+        };
+        Some(format!("{verb} {}: {how}.", titles(&nodes)))
+    }
+
+    fn stop(&self, step: &Step<'_>) -> Vec<String> {
+        let (mut kept, mut lines) = (Vec::new(), Vec::new());
+        for node in &step.nodes {
+            match node.after {
+                Some(_) => kept.extend(node.before),
+                None => lines.extend(node.before.map(|old| self.retire(old))),
+            }
+        }
+
+        let project = |node: &Node| node.process.map(|at| at.deployment);
+        for group in kept.chunk_by(|one, other| project(one) == project(other)) {
+            lines.push(format!(
+                "Stop {}{}.",
+                titles(group),
+                self.how_to_stop(step, group).unwrap_or_default()
+            ));
+        }
+        lines
+    }
+
+    /// For earlier nodes of one project; `None` on a host.
+    fn how_to_stop(&self, step: &Step<'_>, nodes: &[&Node]) -> Option<String> {
+        let (model, first) = (&self.before.model, *nodes.first()?);
+        if is_in_swarm(model, first) {
+            return Some(" with `docker service scale SERVICE=0`".to_owned());
+        }
+        if Form::in_revision(model, first) != Form::Compose {
+            return first.process.map(|_| " with `docker stop`".to_owned());
+        }
+
+        let mut words = compose_command(self.before, first)?;
+        words.push("stop".to_owned());
+        for node in nodes {
+            words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
+        }
+        let files =
+            if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
+        Some(format!(": run `{}`{files}{}", words.join(" "), missing_options(model, first)))
+    }
+
+    /// Then Compose does not find its old container with the new files.
+    fn is_renamed(&self, node: &NodeChange<'_>) -> bool {
+        let Some((old, new)) = node.before.zip(node.after) else { return false };
+        compose_name(&self.before.model, old) != compose_name(&self.after.model, new)
+    }
+
+    /// `docker compose restart` would keep the old variables.
+    fn with_compose(&self, action: Action, first: &NodeChange<'_>, nodes: &[&Node]) -> Option<String> {
+        let (model, new) = (&self.after.model, first.after?);
+        let mut words = compose_command(self.after, new)?;
+        words.push("up -d --no-deps".to_owned());
+        if nodes.iter().any(|node| node.built.is_some()) {
+            words.push("--build".to_owned());
+        }
+        if self.ignores(new, Because::Unnoticed) {
+            words.push("--force-recreate".to_owned());
+        }
+        for node in nodes {
+            words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
+        }
+
+        let before = match action {
+            Action::Restart if self.is_renamed(first) => {
+                "remove its old container with `docker stop` and `docker rm`, then "
+            }
+            Action::Start if self.is_renamed(first) => "remove the old containers with `docker rm`, then ",
+            _ => "",
+        };
+        Some(format!("{before}run `{}`{}", words.join(" "), missing_options(model, new)))
+    }
+
+    fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
+        let verb = if action == Action::Restart { "restart" } else { "start" };
+        let start = match self.unit(new) {
+            Some(unit) => format!("run `systemctl daemon-reload && systemctl {verb} {}`", argument(unit)),
+            None => format!("{verb} Kafka"),
+        };
+
+        if is_added && new.is_kraft() && new.formats.is_empty() && !has_format_step(new) {
+            return format!("install the files, format the storage with the cluster's id, and {start}");
+        }
+        format!("install the new files, and {start}")
+    }
+
+    /// The systemd unit that starts a node. A template needs the name of an instance.
+    fn unit(&self, new: &Node) -> Option<&str> {
+        let mut files = new.starts.iter().map(|start| self.after.report.sources.name(start.span.file));
+        files
+            .find_map(|name| path::file_name(name).strip_suffix(".service"))
+            .filter(|unit| !unit.ends_with('@'))
+    }
+}
+
+fn titles(nodes: &[&Node]) -> String {
+    Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
+}
+
+/// `docker compose`, with what it does not find by itself in the folder of the project.
+fn compose_command(revision: &Revision, node: &Node) -> Option<Vec<String>> {
+    let project = revision.model.deployment_of(node.process)?;
+    let mut words = vec!["docker compose".to_owned()];
+    for (option, file) in
+        compose_options(&revision.model, &revision.report.sources, project, node, Some(&project.folder))
+    {
+        words.push(format!("{option} {}", argument(&file)));
+    }
+    Some(words)
+}
+
+fn missing_options(model: &Model, node: &Node) -> String {
+    let is_certain = Launch::of(model, node).is_some_and(|launch| launch.is_certain);
+    if is_certain { String::new() } else { format!(", {AS_STARTED}") }
+}
+
+fn with_ansible(action: Action, nodes: &[&Node]) -> String {
+    let hosts = nodes.iter().map(|node| node.host.as_ref().map_or("HOST", |host| argument(&host.name)));
+    let verb = if action == Action::Restart { "restarts" } else { "starts" };
+    format!(
+        "run the playbook with `--limit {}`, and check that Kafka {verb}",
+        Vec::from_iter(hosts).join(",")
+    )
+}

@@ -1,0 +1,124 @@
+//! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
+
+mod machines;
+mod operators;
+mod pods;
+
+use super::applier::Applier;
+use super::apply;
+use super::form::Form;
+use super::kafka_steps::KafkaSteps;
+use super::target::namespace;
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::context::revision::Revision;
+use crate::base::platform::applying::{Applying, Because};
+use crate::base::platform::rolling::{roll_together, workload};
+use crate::base::prelude::*;
+
+/// What it takes to word the steps of one cluster.
+#[derive(Debug)]
+pub struct Instructions<'m> {
+    /// The earlier revision.
+    pub before: &'m Revision,
+    /// The later one.
+    pub after: &'m Revision,
+    /// What applying the files does to each later node that must restart.
+    pub applying: &'m HashMap<NodeRef, Applying>,
+}
+
+impl Instructions<'_> {
+    /// One sentence or two for each thing to do. One command may cover many steps.
+    pub fn of<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> Vec<String> {
+        let kafka = KafkaSteps::new(cluster, steps, self.are_by_hand(steps));
+        let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
+
+        let mut lines = kafka.at_start();
+        for step in steps {
+            lines.extend(kafka.before(step));
+            if first_pod.is_none() {
+                lines.extend(self.for_machines(step));
+            }
+            lines.extend(kafka.after(step));
+        }
+
+        if let Some(first) = first_pod {
+            lines.extend(self.for_pods(cluster, first, steps));
+        } else if steps.is_empty() {
+            lines.extend(
+                cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
+            );
+        }
+        once_each(lines.into_iter().chain(kafka.at_end()))
+    }
+
+    /// For a node whose service, host or workload is no longer in the files.
+    fn retire(&self, old: &Node) -> String {
+        let model = &self.before.model;
+        match owner(model, old) {
+            Some(owner) => format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
+            None => format!("Retire {}. {}", old.title(), general(self.before, old, Apply::RemoveNode)),
+        }
+    }
+
+    fn ignores(&self, node: &Node, because: Because) -> bool {
+        self.applying.get(&node.at) == Some(&Applying::Ignores(because))
+    }
+
+    /// The command that applies the objects of a pod.
+    fn apply(&self, node: &Node) -> String {
+        match self.applier(node) {
+            Applier::Kustomize(Some("")) => "Apply this change with `kubectl apply -k .`.".to_owned(),
+            Applier::Kustomize(Some(folder)) => {
+                format!("Apply this change with `kubectl apply -k .` in the folder {folder}.")
+            }
+            _ => general(self.after, node, Apply::WithoutRestart),
+        }
+    }
+
+    fn applier(&self, node: &Node) -> Applier<'_> {
+        Applier::of(&self.after.model, &self.after.report.sources, node)
+    }
+
+    fn kubectl(&self, node: &Node) -> String {
+        match namespace(&self.after.model, node) {
+            Some(namespace) => format!("kubectl -n {}", argument(namespace)),
+            None => "kubectl".to_owned(),
+        }
+    }
+
+    /// Is it up to the user to wait between two restarts?
+    pub fn are_by_hand(&self, steps: &[Step<'_>]) -> bool {
+        let (model, nodes) = (&self.after.model, nodes_for(Action::Restart, steps));
+        let is_managed =
+            |node: &&Node| node.member.is_some() || Form::in_revision(model, node) == Form::CpAnsible;
+        !nodes.iter().all(is_managed) && !roll_together(model, &nodes)
+    }
+}
+
+/// The object that a node is a pod of, if it is a pod.
+fn owner(model: &Model, node: &Node) -> Option<String> {
+    match &node.member {
+        Some(member) => Some(format!("the resource for {}", member.pool)),
+        None => workload(model, node),
+    }
+}
+
+fn nodes_for<'m>(action: Action, steps: &[Step<'m>]) -> Vec<&'m Node> {
+    steps.iter().filter(|step| step.action == action).flat_map(Step::latest).collect()
+}
+
+/// The words that a help has for it, which name no node.
+fn general(revision: &Revision, node: &Node, step: Apply) -> String {
+    apply::in_revision(&revision.model, &revision.report.sources, node, step)
+}
+
+fn once_each(lines: impl Iterator<Item = String>) -> Vec<String> {
+    let mut seen = HashSet::default();
+    lines.filter(|line| seen.insert(line.clone())).collect()
+}
+
+/// A name from the files as one word of a command. It must not run anything when it is pasted.
+fn argument(name: &str) -> &str {
+    let is_plain = name.chars().all(|c| c.is_alphanumeric() || "-_./@:".contains(c));
+    if is_plain && !name.starts_with('-') { name } else { "NAME" }
+}

@@ -1,0 +1,76 @@
+//! Steps for an operator, which restarts the pods itself.
+
+use super::{Instructions, argument};
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::platform::applying::Because;
+use crate::base::prelude::*;
+use crate::base::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
+use model::handling::Handling;
+use model::{Member, Operator};
+
+impl Instructions<'_> {
+    pub(super) fn for_operator(
+        &self,
+        cluster: Transition<'_>,
+        first: &Node,
+        steps: &[Step<'_>],
+    ) -> Vec<String> {
+        let (name, pause) = match first.member.as_ref().map(|member| member.operator) {
+            Some(Operator::Strimzi) => ("Strimzi", "strimzi.io/pause-reconciliation"),
+            _ => ("the operator", "platform.confluent.io/block-reconcile"),
+        };
+
+        let mut lines = vec![self.apply(first)];
+        if cluster.later().any(|node| Handling::of(cluster.model, node.at).is_on_hold) {
+            lines.push(format!(
+                "Reconciliation is paused: nothing happens until you remove the annotation {pause}."
+            ));
+        }
+        for node in cluster.later().filter(|node| self.ignores(node, Because::Unnoticed)) {
+            lines.extend(node.member.as_ref().map(|member| self.ask_for_restart(node, member)));
+        }
+        if steps.is_empty() {
+            return lines;
+        }
+
+        let restarts = steps.iter().any(|step| step.action == Action::Restart);
+        let work =
+            if restarts { "restarts the pods that need it, one at a time" } else { "adds or removes pods" };
+        lines.push(format!("Wait while {name} {work}: `{} get pods --watch` shows it.", self.kubectl(first)));
+        if adds_voter_with_confluent(cluster) {
+            lines.push(format!(
+                "Before Confluent Platform 8.2, a new controller only votes once you add it (see {CONFLUENT_QUORUM})."
+            ));
+        }
+        lines
+    }
+
+    fn ask_for_restart(&self, node: &Node, member: &Member) -> String {
+        let how = match member.operator {
+            // Source: `proc-manual-rolling-update-strimzipodset` in Strimzi's guide to deploying.
+            Operator::Strimzi => {
+                let set = format!("{}-{}", member.object.name, member.pool);
+                let set = if member.pool.is_empty() { "NAME" } else { argument(&set) };
+                format!(
+                    "run `{} annotate strimzipodset {set} strimzi.io/manual-rolling-update=true`",
+                    self.kubectl(node)
+                )
+            }
+            // That page says that `kubectl rollout restart` may lose data.
+            Operator::Confluent => format!(
+                "give spec.podTemplate.annotations.kafkacluster-manual-roll a new value in each resource that \
+                 uses it, and apply that (see {CONFLUENT_RESTART})"
+            ),
+        };
+        format!("The operator does not watch this ConfigMap or Secret, so {how}.")
+    }
+}
+
+fn adds_voter_with_confluent(cluster: Transition<'_>) -> bool {
+    let is_voter = |new: &Node| {
+        new.is_controller()
+            && new.member.as_ref().is_some_and(|member| member.operator == Operator::Confluent)
+    };
+    let mut added = cluster.nodes.iter().filter(|node| node.before.is_none()).filter_map(|node| node.after);
+    cluster.earlier().any(Node::is_controller) && added.any(is_voter)
+}

@@ -1,0 +1,100 @@
+//! Steps for Kubernetes, where the user applies the files and waits.
+
+use super::{Instructions, argument, general, nodes_for, owner};
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::platform::applying::Because;
+use crate::base::platform::rolling::{roll_together, workload};
+use crate::base::prelude::*;
+use crate::base::wording::applier::Applier;
+use crate::base::wording::old_disks::{lift_partition, retain_claims};
+
+impl Instructions<'_> {
+    pub(super) fn for_pods(&self, cluster: Transition<'_>, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
+        let stopped = steps.iter().filter(|step| step.action == Action::Stop).flat_map(|step| &step.nodes);
+        let (removed, kept): (Vec<_>, Vec<_>) = stopped.copied().partition(|node| node.after.is_none());
+
+        let mut lines = match &first.member {
+            _ if !kept.is_empty() => {
+                let retain = retain_claims(&self.before.model, cluster.earlier());
+                let lift = lift_partition(&self.after.model, cluster.later());
+                retain.into_iter().chain(lift).chain([general(self.after, first, Apply::AllAtOnce)]).collect()
+            }
+            Some(_) => self.for_operator(cluster, first, steps),
+            None => self.roll(first, steps).into_iter().chain(self.held_back(cluster)).collect(),
+        };
+
+        let owners: HashSet<_> = cluster.later().map(|new| owner(&self.after.model, new)).collect();
+        for old in removed.iter().filter_map(|node| node.before) {
+            if !owners.contains(&owner(&self.before.model, old)) {
+                lines.push(self.retire(old));
+            }
+        }
+        lines
+    }
+
+    fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
+        let model = &self.after.model;
+        let restarts = nodes_for(Action::Restart, steps);
+        let waits = |node: &&Node| self.ignores(node, Because::OnDelete);
+        let is_one_command = roll_together(model, &restarts) || restarts.iter().any(waits);
+
+        let (verb, how) = match self.applier(first) {
+            Applier::Deployer(_) => ("Merge", ""),
+            Applier::Kubectl => ("Apply", " with `kubectl apply`"),
+            Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
+        };
+
+        let mut lines = vec![match is_one_command {
+            true => self.apply(first),
+            false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
+        }];
+        for step in steps.iter().filter(|step| step.action != Action::Stop) {
+            for node in step.latest() {
+                let Some(workload) = workload(model, node) else { continue };
+                if !is_one_command {
+                    lines.push(format!("{verb} only {workload}{how}."));
+                }
+                lines.extend(self.replace(step.action, node, argument(&workload)));
+            }
+        }
+        lines
+    }
+
+    fn held_back(&self, cluster: Transition<'_>) -> Option<String> {
+        let pods = cluster.later().filter(|node| self.ignores(node, Because::Partition));
+        let names = Vec::from_iter(pods.map(|node| node.name.as_str()));
+        if names.is_empty() {
+            return None;
+        }
+        Some(format!(
+            "The rollout counts as done, but rollingUpdate.partition keeps this change from {}. To go on, lower \
+             the partition in another change.",
+            join_names(&names)
+        ))
+    }
+
+    /// What is left to do for a pod once its workload is applied.
+    fn replace(&self, action: Action, node: &Node, workload: &str) -> Option<String> {
+        let model = &self.after.model;
+        let (pod, kubectl) = (model.pod(node)?, self.kubectl(node));
+        let is_restart = action == Action::Restart;
+
+        if pod.kind == "Pod" {
+            return is_restart.then(|| format!("Run `{kubectl} delete {workload}`, and apply it again."));
+        }
+        if pod.waits_for_deletion {
+            let name = model.process_of(node)?.instance.numbered_name().unwrap_or_else(|| "POD".to_owned());
+            let delete = format!("{kubectl} delete pod {}", argument(&name));
+            return is_restart.then(|| format!("Run `{delete}`, and wait until it is ready again."));
+        }
+
+        let status = format!("`{kubectl} rollout status {workload}`");
+        if self.ignores(node, Because::Unnoticed) {
+            return Some(format!(
+                "Only a ConfigMap or a Secret changes, so run `{kubectl} rollout restart {workload}`, and wait \
+                 with {status}."
+            ));
+        }
+        Some(format!("Wait for the new pods with {status}."))
+    }
+}

@@ -1,0 +1,326 @@
+//! What Kafka itself needs around the starts and restarts of a plan, whatever the platform does for them.
+//!
+//! Real clusters have followed these commands; `testcases/harness/procedures.rs` names the recordings.
+
+use super::downgrade::pinned_metadata_version;
+use super::form::Form;
+use super::run_tool;
+use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::finding::task::ToolRun;
+use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
+use crate::base::lookups::minor_release::MinorRelease;
+use crate::base::prelude::*;
+use knowledge::script::Format;
+use model::change::NodeChange;
+
+const WITHOUT_VOTERS: &str = "--no-initial-controllers";
+const NO_WAY_BACK: &str = "After that, there is no way back to an older release.";
+
+/// Gives the lines that go around those of the platform.
+pub(super) struct KafkaSteps<'s, 'm> {
+    cluster: Transition<'m>,
+    steps: &'s [Step<'m>],
+    /// The user starts each node, and the brokers answer meanwhile.
+    can_add_voters_between: bool,
+    /// The first steps that restart a broker and a controller, if it is up to the user to wait for them.
+    first_broker: Option<&'s Step<'m>>,
+    first_controller: Option<&'s Step<'m>>,
+}
+
+impl<'s, 'm> KafkaSteps<'s, 'm> {
+    pub(super) fn new(cluster: Transition<'m>, steps: &'s [Step<'m>], are_by_hand: bool) -> Self {
+        let restarts = Vec::from_iter(steps.iter().filter(|step| step.action == Action::Restart));
+        let runs_once = cluster.later().any(|new| Form::in_revision(cluster.model, new) == Form::Workflow);
+        let must_wait = are_by_hand && restarts.len() > 1 && !runs_once;
+        let first_with = |has_role: fn(&Node) -> bool| {
+            restarts.iter().copied().find(|step| must_wait && step.latest().any(has_role))
+        };
+
+        let is_full_stop = steps.first().is_some_and(|step| step.action == Action::Stop);
+        let has_pods = cluster.later().any(|new| cluster.model.is_pod(new));
+        KafkaSteps {
+            cluster,
+            steps,
+            can_add_voters_between: !is_full_stop && !has_pods,
+            first_broker: first_with(Node::serves_clients),
+            first_controller: first_with(Node::is_controller),
+        }
+    }
+
+    /// Before anything is applied.
+    pub(super) fn at_start(&self) -> Vec<String> {
+        Vec::from_iter(self.finalized_by_strimzi())
+    }
+
+    /// Before the platform's lines for `step`.
+    pub(super) fn before(&self, step: &Step<'m>) -> Vec<String> {
+        let empty = step.nodes.iter().filter(|node| node.before.is_none());
+        let voters = empty.filter_map(|node| self.new_voter(node));
+        voters.filter_map(|new| self.format_voter(new)).collect()
+    }
+
+    /// After them. How to wait is only said once, in words that also fit further up.
+    pub(super) fn after(&self, step: &Step<'m>) -> Vec<String> {
+        let is_this = |first: Option<&Step<'m>>| first.is_some_and(|first| std::ptr::eq(first, step));
+
+        let mut lines = Vec::new();
+        if is_this(self.first_controller) {
+            lines.extend(self.wait_for_controller(step));
+        }
+        if is_this(self.first_broker) {
+            lines.extend(self.wait_for_broker(step));
+        }
+        if self.can_add_voters_between {
+            lines.extend(self.add_voters(&step.nodes, Some(step)));
+        }
+        lines
+    }
+
+    /// When all nodes run with the change.
+    pub(super) fn at_end(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        if !self.can_add_voters_between {
+            lines.extend(self.add_voters(self.cluster.nodes, None));
+        }
+        if self.has_data() {
+            lines.extend(self.check_listed_voters());
+            lines.extend(self.fill_brokers());
+            lines.extend(self.finalize());
+        }
+        lines
+    }
+
+    fn has_data(&self) -> bool {
+        self.cluster.earlier().any(|old| self.cluster.before.model.keeps_data(old))
+    }
+
+    /// The tools of a broker that runs once `done` is done, or else at the end.
+    fn tools(&self, done: Option<&Step<'m>>) -> Option<Tools> {
+        let Transition { before, model, .. } = self.cluster;
+        let Some(done) = done else { return tools_among(model, self.cluster.later()) };
+
+        for step in self.steps {
+            if step.action == Action::Restart && step.latest().any(Node::serves_clients) {
+                return tools_among(model, step.latest());
+            }
+            if std::ptr::eq(step, done) {
+                break;
+            }
+        }
+        tools_among(&before.model, self.cluster.earlier())
+    }
+
+    fn wait_for_broker(&self, step: &Step<'m>) -> Option<String> {
+        let lead = "After each step that restarts a broker, wait until it has started, and";
+        let describe = Task::command("topics", "--describe --under-replicated-partitions");
+        let describe = sentence(&self.tools(Some(step))?, lead, describe);
+        Some(format!("{describe} Only go on when it lists no partition."))
+    }
+
+    fn wait_for_controller(&self, step: &Step<'m>) -> Option<String> {
+        let lacks_tool = self.cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))));
+        if lacks_tool {
+            return None;
+        }
+        Some(wait_for_lag(
+            &self.tools(Some(step))?,
+            "After each step that restarts a controller, wait until it has started, and",
+            "that node",
+        ))
+    }
+
+    /// The later node, if it becomes a controller of a dynamic quorum that exists already.
+    fn new_voter(&self, node: &NodeChange<'m>) -> Option<&'m Node> {
+        let new = node.after?;
+        if !new.is_controller() || node.before.is_some_and(Node::is_controller) {
+            return None;
+        }
+
+        let can_join = bootstrap_servers(new).is_some() && !image_needs_voters(new);
+        (can_join && !self.is_managed(new) && self.cluster.earlier().any(Node::is_controller)).then_some(new)
+    }
+
+    fn format_voter(&self, new: &Node) -> Option<String> {
+        if new.formats.iter().any(|format| format.no_initial_controllers.is_some()) {
+            return None;
+        }
+
+        let (model, title) = (self.cluster.model, new.title());
+        if new.formats.iter().any(Format::makes_voters) {
+            return Some(format!(
+                "The quorum exists already, so let the format command of {title} use {WITHOUT_VOTERS}, and \
+                 neither --standalone nor --initial-controllers."
+            ));
+        }
+        if !new.formats.is_empty() || Form::in_revision(model, new) != Form::Host {
+            return Some(format!(
+                "Only go on if {title} gets formatted with {WITHOUT_VOTERS}, which the files do not show. \
+                 Otherwise it may start a quorum of its own."
+            ));
+        }
+
+        let format = sentence(&Tools::in_revision(model, new), "", Task::Format { option: WITHOUT_VOTERS });
+        Some(format!("Format {title}. {format}"))
+    }
+
+    fn add_voters(&self, nodes: &[NodeChange<'m>], done: Option<&Step<'m>>) -> Vec<String> {
+        let voters = nodes.iter().filter_map(|node| self.new_voter(node));
+        let titles = Vec::from_iter(voters.filter(|new| !joins_by_itself(new)).map(Node::title));
+        if titles.is_empty() {
+            return Vec::new();
+        }
+        let Some(tools) = self.tools(done) else { return Vec::new() };
+
+        let lead = "A new controller does not vote yet. For one at a time,";
+        vec![wait_for_lag(&tools, "", &join_names(&titles)), sentence(&tools, lead, Task::AddController)]
+    }
+
+    /// A quorum ignores a longer voter list if finalizing an upgrade has made it dynamic.
+    fn check_listed_voters(&self) -> Option<String> {
+        let old = self.cluster.earlier().find(|old| old.is_controller())?;
+        let new = self.cluster.later().find(|new| new.is_controller())?;
+        if self.is_managed(new) || old.versions.within(VersionSet::before((4, 1, 0))) {
+            return None;
+        }
+        if new.voter_ids()?.len() <= old.voter_ids()?.len() {
+            return None;
+        }
+
+        let tools = self.tools(None)?;
+        let describe = sentence(&tools, "", Task::command("metadata-quorum", "describe --status"));
+        Some(format!("{describe} {}", sentence(&tools, IF_NOT_A_VOTER, Task::AddController)))
+    }
+
+    /// These vendors have procedures of their own for voters.
+    fn is_managed(&self, new: &Node) -> bool {
+        new.member.is_some() || Form::in_revision(self.cluster.model, new) == Form::CpAnsible
+    }
+
+    fn fill_brokers(&self) -> Option<String> {
+        const STAYS_EMPTY: &str = "Kafka moves no partition to a new broker by itself.";
+        let had_brokers = self.cluster.earlier().any(Node::serves_clients);
+        if !had_brokers || !self.cluster.nodes.iter().any(|node| self.adds_broker(node)) {
+            return None;
+        }
+
+        if self.cluster.later().any(|new| new.member.is_some() || self.is_confluent_server(new)) {
+            return Some(format!(
+                "{STAYS_EMPTY} Reassign some, unless automatic rebalancing is switched on."
+            ));
+        }
+        let reassign = Task::Reassign { plan: "that includes it".to_owned() };
+        Some(format!("{STAYS_EMPTY} {}", sentence(&self.tools(None)?, "To give it some,", reassign)))
+    }
+
+    fn adds_broker(&self, node: &NodeChange<'m>) -> bool {
+        let Some(new) = node.after.filter(|new| new.serves_clients()) else { return false };
+        let Some(old) = node.before.filter(|old| old.serves_clients()) else { return true };
+
+        let copies = self.cluster.before.model.copies(old).zip(self.cluster.model.copies(new));
+        copies.is_some_and(|(was, is)| is > was)
+    }
+
+    fn finalize(&self) -> Option<String> {
+        let release = common_release(self.cluster.later())?;
+        if release <= common_release(self.cluster.earlier())? || release < MinorRelease::new(3, 4) {
+            return None;
+        }
+
+        let (model, new) = (self.cluster.model, self.cluster.later().next()?);
+        let how = if Form::in_revision(model, new) == Form::Strimzi {
+            if strimzis_metadata_version(model, new)? >= release {
+                return None;
+            }
+            "Raise spec.kafka.metadataVersion in a change of its own.".to_owned()
+        } else if self.is_confluent_server(new) {
+            "Raise the metadata version as Confluent's upgrade guide says.".to_owned()
+        } else {
+            self.upgrade_features(release)?
+        };
+        Some(format!(
+            "When all nodes work well with Kafka {release}, finalize the upgrade. {how} {NO_WAY_BACK}"
+        ))
+    }
+
+    /// The commands are those of "Upgrading" in Kafka's manual (`getting-started/upgrade`), for 3.x and 4.x.
+    fn upgrade_features(&self, release: MinorRelease) -> Option<String> {
+        let option = if release.major < 4 { "--metadata" } else { "--release-version" };
+        let upgrade = Task::command("features", format!("upgrade {option} {release}"));
+        let upgrade = sentence(&self.tools(None)?, "", upgrade);
+
+        // The command raises all features, including kraft.version.
+        if release >= MinorRelease::new(4, 1) && self.cluster.later().any(|new| new.voters().is_some()) {
+            return Some(format!(
+                "{upgrade} This can also make the quorum dynamic, so that the voter list no longer decides who votes."
+            ));
+        }
+        Some(upgrade)
+    }
+
+    fn finalized_by_strimzi(&self) -> Option<String> {
+        let (model, new) = (self.cluster.model, self.cluster.later().next()?);
+        let was = strimzis_metadata_version(&self.cluster.before.model, self.cluster.earlier().next()?)?;
+        let release = strimzis_metadata_version(model, new)?;
+        if release <= was || !self.has_data() {
+            return None;
+        }
+
+        Some(format!(
+            "Make sure that you will stay on Kafka {release} or later: with this change, Strimzi raises the \
+             metadata.version. {NO_WAY_BACK} To decide later, set spec.kafka.metadataVersion to \
+             \"{was}\"."
+        ))
+    }
+
+    /// It has its own metadata versions, and can balance partitions.
+    fn is_confluent_server(&self, node: &Node) -> bool {
+        node.image.family == Family::ConfluentServer
+            || matches!(
+                Form::in_revision(self.cluster.model, node),
+                Form::CpAnsible | Form::ConfluentOperator
+            )
+    }
+}
+
+/// Does `KafkaSteps` say how to format this new node?
+pub(super) fn has_format_step(new: &Node) -> bool {
+    new.is_controller() && bootstrap_servers(new).is_some()
+}
+
+fn joins_by_itself(new: &Node) -> bool {
+    let setting = new.lookup("controller.quorum.auto.join.enable").known();
+    new.versions.within(VersionSet::since((4, 2, 0)))
+        && setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+}
+
+fn sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
+    run_tool::word(&ToolRun { tools: tools.clone(), lead, task })
+}
+
+fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
+    let describe = sentence(tools, lead, Task::command("metadata-quorum", "describe --replication"));
+    format!("{describe} Only go on when it lists {whom} with a Lag of 0.")
+}
+
+/// Those of the first broker, or else of the first node.
+fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Option<Tools> {
+    Some(Tools::in_revision(model, nodes.min_by_key(|node| !node.serves_clients())?))
+}
+
+/// The oldest release among the nodes, if all are in KRaft mode and their releases are known.
+fn common_release<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<MinorRelease> {
+    let releases: Option<Vec<MinorRelease>> = nodes.map(kraft_release).collect();
+    releases?.into_iter().min()
+}
+
+fn kraft_release(node: &Node) -> Option<MinorRelease> {
+    if node.is_kraft() { MinorRelease::of(node) } else { None }
+}
+
+/// Without `metadataVersion`, Strimzi takes that of the release.
+fn strimzis_metadata_version(model: &Model, node: &Node) -> Option<MinorRelease> {
+    if model.strimzi_cluster(node)?.metadata_version.is_none() {
+        return kraft_release(node);
+    }
+    MinorRelease::parse(pinned_metadata_version(model, node)?)
+}

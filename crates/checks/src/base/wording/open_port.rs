@@ -1,0 +1,30 @@
+//! How each platform opens a port of a node to other hosts.
+
+use crate::base::diagnostic::HelpPart;
+use crate::base::finding::advice::PortToOpen;
+use crate::base::prelude::*;
+use model::Platform;
+
+pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
+    let &PortToOpen { node, host_port, container_port, replaces_mapping } = port;
+    let Some(node) = cx.model.node(node) else { return Vec::new() };
+    let mapping = format!("{host_port}:{container_port}");
+
+    // What starts the container decides, not the form: a play may write a compose file.
+    let action = match cx.model.platform(node.process) {
+        Platform::Compose | Platform::Workflow => format!("Add \"{mapping}\" to the `ports` of the service"),
+        Platform::DockerRun | Platform::Dockerfile => format!("Start the container with `-p {mapping}`"),
+        Platform::Ansible => format!("In the task that starts the container, publish \"{mapping}\""),
+        Platform::Kubernetes(_) => {
+            format!("Add port {host_port} with targetPort {container_port} to the Service")
+        }
+        Platform::Host => format!("Open port {host_port} of the host"),
+    };
+
+    let sentence = if replaces_mapping {
+        format!("{action}, in place of the current mapping of port {container_port}.")
+    } else {
+        format!("{action}.")
+    };
+    vec![HelpPart::Text(sentence)]
+}

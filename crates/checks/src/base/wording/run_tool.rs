@@ -1,0 +1,157 @@
+//! How each platform runs one of Kafka's tools, or changes a topic.
+//!
+//! An operator reverts what a tool does to a topic or a user that has a resource, so there the resource
+//! changes.
+//!
+//! Real clusters have followed the commands that reassign, unregister, format and add a controller; see
+//! `testcases/harness/procedures.rs`. The others are from Kafka's manual: "Modifying topics" in
+//! `operations/basic-kafka-operations`, and the examples in `security/authorization-and-acls`.
+
+use crate::base::english::capitalized;
+use crate::base::finding::task::{Shell, Task, ToolRun, Tools};
+use model::Operator;
+
+pub(super) fn word(ToolRun { tools, lead, task }: &ToolRun) -> String {
+    let words = match tools.operator {
+        Some(Operator::Strimzi) => with_strimzi(tools, task),
+        Some(Operator::Confluent) => with_confluents_operator(tools, task),
+        None => with_tools(tools, task),
+    };
+    if lead.is_empty() { capitalized(&words) } else { format!("{lead} {words}") }
+}
+
+fn with_strimzi(tools: &Tools, task: &Task) -> String {
+    let in_topic = |line: String, parent: &str| {
+        format!(
+            "set `{line}` under {parent} of its KafkaTopic, apply only that, and wait until it is Ready. If \
+             a topic has no KafkaTopic, write one with its current partitions, replicas and config."
+        )
+    };
+    match task {
+        Task::SetTopic { key, value } => in_topic(format!("{key}: {value}"), "spec.config"),
+        Task::SetPartitions(count) => in_topic(format!("partitions: {count}"), "spec"),
+        Task::SetReplicas(count) => {
+            format!(
+                "{} If a topic has a KafkaTopic, then set `replicas: {count}` there.",
+                with_tools(tools, task)
+            )
+        }
+        Task::GrantRights { user } if user != "ANONYMOUS" => {
+            "list the topics and groups under spec.authorization.acls of its KafkaUser.".to_owned()
+        }
+        _ => with_tools(tools, task),
+    }
+}
+
+fn with_confluents_operator(tools: &Tools, task: &Task) -> String {
+    let by_hand = with_tools(tools, task);
+    match task {
+        Task::SetTopic { key, value } => format!(
+            "set `{key}: \"{value}\"` under spec.configs of its KafkaTopic, and apply only that. If it has \
+             no KafkaTopic, {by_hand}"
+        ),
+        _ => by_hand,
+    }
+}
+
+fn with_tools(tools: &Tools, task: &Task) -> String {
+    match task {
+        Task::Command { tool, arguments } => ask_broker(tools, tool, arguments),
+        Task::SetTopic { key, value } => {
+            let arguments =
+                format!("--alter --entity-type topics --entity-name TOPIC --add-config {key}={value}");
+            ask_broker(tools, "configs", &arguments)
+        }
+        Task::SetPartitions(count) => {
+            ask_broker(tools, "topics", &format!("--alter --topic TOPIC --partitions {count}"))
+        }
+        Task::SetReplicas(count) => reassign(tools, &format!("with {count} replicas for each partition")),
+        Task::Reassign { plan } => reassign(tools, plan),
+        Task::GrantRights { user } => {
+            let rights = "--producer --consumer --topic TOPIC --group GROUP";
+            ask_broker(tools, "acls", &format!("--add --allow-principal User:{user} {rights}"))
+        }
+        // This tool takes its action first, and 4.1 still refuses `--command-config` for it.
+        Task::Unregister { id } => {
+            run(tools, "cluster", &format!("unregister {} --id {id}", connection(tools, "--config")))
+        }
+        Task::AddController => add_controller(tools),
+        Task::Format { option } => format_storage(tools, option),
+    }
+}
+
+fn reassign(tools: &Tools, plan: &str) -> String {
+    let run = ask_broker(tools, "reassign-partitions", "--reassignment-json-file /tmp/plan.json --execute");
+    format!("write a /tmp/plan.json {plan}, and {run} Wait until `--verify` says that it is complete.")
+}
+
+/// The tool reads the id and the directory of the controller from the file that also has the login.
+/// It times out if the listener there has no host.
+fn add_controller(tools: &Tools) -> String {
+    // A broker is not at the controller's localhost.
+    let address = match tools.address.strip_prefix("localhost:") {
+        Some(port) => format!("BROKER:{port}"),
+        None => tools.address.clone(),
+    };
+    let file = match secure_protocol(tools) {
+        Some(protocol) => format!("its server.properties and an admin's client settings for {protocol}"),
+        None => "its server.properties".to_owned(),
+    };
+
+    let program = program(tools, "metadata-quorum");
+    format!(
+        "run `{program} --bootstrap-server {address} --command-config FILE add-controller` on that \
+         controller, with {file} in FILE. The controller listener in FILE must have its host name."
+    )
+}
+
+fn format_storage(tools: &Tools, option: &str) -> String {
+    let place = match tools.shell {
+        Shell::Host => "on its host, as Kafka's user",
+        Shell::Container(_) => "in a temporary container with its image and volumes",
+        Shell::Pod => "in a temporary pod with its image and volumes",
+        Shell::Beside(_) => "in a temporary container of apache/kafka with its volumes",
+    };
+    let program = tools.program("storage");
+    format!(
+        "run `{program} format {option} -t CLUSTER_ID -c FILE` {place}. FILE has the node's new settings."
+    )
+}
+
+fn ask_broker(tools: &Tools, tool: &str, arguments: &str) -> String {
+    run(tools, tool, &format!("{} {arguments}", connection(tools, "--command-config")))
+}
+
+/// The options that lead a tool to the cluster.
+fn connection(tools: &Tools, file_option: &str) -> String {
+    match tools.protocol {
+        Some("PLAINTEXT") => format!("--bootstrap-server {}", tools.address),
+        _ => format!("--bootstrap-server {} {file_option} FILE", tools.address),
+    }
+}
+
+fn run(tools: &Tools, tool: &str, arguments: &str) -> String {
+    let place = match &tools.shell {
+        Shell::Host => "on a broker's host".to_owned(),
+        Shell::Container(node) => format!("in the container of {node}"),
+        Shell::Pod => "in a broker's pod".to_owned(),
+        Shell::Beside(node) => format!("in a container of apache/kafka that shares the network of {node}"),
+    };
+    let file = match tools.protocol {
+        Some("PLAINTEXT") => String::new(),
+        Some(protocol) => format!(", with an admin's client settings for {protocol} in FILE"),
+        None => ", with the client settings for that listener, if any, in FILE".to_owned(),
+    };
+    format!("run `{} {arguments}` {place}{file}.", program(tools, tool))
+}
+
+/// `JMX_PORT= kafka-topics.sh`
+fn program(tools: &Tools, tool: &str) -> String {
+    let mut words: Vec<String> = tools.cleared.iter().map(|name| format!("{name}=")).collect();
+    words.push(tools.program(tool));
+    words.join(" ")
+}
+
+fn secure_protocol(tools: &Tools) -> Option<&str> {
+    tools.protocol.filter(|protocol| *protocol != "PLAINTEXT")
+}

@@ -1,0 +1,124 @@
+//! How each platform sets a key of Kafka.
+
+use super::bitnami;
+use super::container::of_operator;
+use super::form::Form;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::new_lines::{Sample, name_beside, written};
+use crate::base::advice::notation::Notation;
+use crate::base::advice::yaml_lines::{Entry, nested, quoted};
+use crate::base::diagnostic::HelpPart;
+use crate::base::english::{sentence, these_lines};
+use crate::base::finding::advice::{MovedPort, NewValues};
+use crate::base::prelude::*;
+
+pub(super) fn word(cx: &Context<'_>, new: &NewValues) -> Vec<HelpPart> {
+    let Some(node) = cx.model.node(new.node) else { return Vec::new() };
+    if new.values.is_empty() {
+        return Vec::new();
+    }
+
+    let is_written_out = new.values.iter().all(|(key, _)| own_line(cx, node, key).is_some());
+    match Form::of(cx, node) {
+        Form::BitnamiValues if !is_written_out => bitnami::word(cx, node, new),
+        Form::CpAnsible => in_custom_properties(node, new),
+        _ if new.values.iter().all(|(key, _)| is_written_by_sed(cx, node, key)) => in_sed(new),
+        _ => in_own_file(cx, node, new),
+    }
+}
+
+/// How a node's file writes one key.
+pub(crate) struct Spelling {
+    pub(crate) name: String,
+    pub(crate) notation: Notation,
+}
+
+impl Spelling {
+    /// That of its line for `key`, or else that of its other settings.
+    pub(crate) fn of(cx: &Context<'_>, node: &Node, key: &str) -> Spelling {
+        if let Some(own) = own_line(cx, node, key) {
+            return own;
+        }
+
+        let sample = Sample::of_node(cx, node);
+        let notation = match (&sample, of_operator(node)) {
+            (Some(sample), _) => sample.notation,
+            (None, _) if node.entry.is_some() => cx.wording(node.process).notation,
+            (None, Some(operator)) => operator.notation,
+            (None, None) => Notation::PROPERTY,
+        };
+        let name = name_beside(node, key, sample.as_ref()).unwrap_or_else(|| spelled(node, key));
+        Spelling { name, notation }
+    }
+
+    pub(crate) fn line(&self, value: &str) -> String {
+        self.notation.write(&self.name, value)
+    }
+}
+
+fn own_line(cx: &Context<'_>, node: &Node, key: &str) -> Option<Spelling> {
+    let setting = written(node, key)?;
+    let notation = Sample::of_setting(cx, node, setting)?.notation;
+    Some(Spelling { name: setting.name.as_str().to_owned(), notation })
+}
+
+fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> {
+    let is_for_helm = Form::of(cx, node) == Form::BitnamiValues;
+    let mut lines = Vec::new();
+    for (key, value) in &new.values {
+        let mut spelling = Spelling::of(cx, node, key);
+        if let Notation::Mapping { quotes_numbers } = &mut spelling.notation {
+            *quotes_numbers |= is_for_helm;
+        }
+        lines.push(spelling.line(value));
+    }
+
+    let changed = new.values.iter().filter(|(key, _)| written(node, key).is_some()).count();
+    let verb = match changed {
+        0 => "add",
+        _ if changed < lines.len() => "change or add",
+        1 => "replace the setting with",
+        _ => "replace the settings with",
+    };
+    let mut what = format!("{verb} {}", these_lines(&lines));
+    if let Some(MovedPort { published, from, to }) = new.moved_port {
+        what = format!("publish \"{published}:{to}\" in place of \"{published}:{from}\", and {what}");
+    }
+    if let Some(operator) = of_operator(node) {
+        what = format!("{what} under {}", operator.settings);
+        if changed < lines.len() && Sample::of_node(cx, node).is_some_and(|sample| sample.is_in_braces()) {
+            what.push_str(", inside its braces and with a comma between the entries");
+        }
+    }
+    vec![HelpPart::Text(sentence(&new.lead, &format!("{what}:"))), HelpPart::Lines(lines)]
+}
+
+fn is_written_by_sed(cx: &Context<'_>, node: &Node, key: &str) -> bool {
+    if !node.is_written_by_script {
+        return false;
+    }
+    let Some(setting) = written(node, key) else { return false };
+
+    let place = setting.name.span();
+    let mut commands =
+        cx.model.scripts.get(place.file).into_iter().flat_map(|script| &script.actions.commands);
+    commands.any(|command| command.program() == "sed" && command.span.contains(place))
+}
+
+/// A pasted line would replace the command.
+fn in_sed(new: &NewValues) -> Vec<HelpPart> {
+    let settings = Vec::from_iter(new.values.iter().map(|(key, value)| format!("{key}={value}")));
+    vec![HelpPart::Text(sentence(&new.lead, &format!("make sed write {}.", settings.join(" and "))))]
+}
+
+/// cp-ansible writes these after its own settings.
+fn in_custom_properties(node: &Node, new: &NewValues) -> Vec<HelpPart> {
+    let group = if node.is_broker() { "kafka_broker" } else { "kafka_controller" };
+    let variable = format!("{group}_custom_properties");
+    let entry = |(key, value): &(String, String)| Entry::new([variable.as_str(), key], quoted(value));
+
+    vec![
+        HelpPart::Text(sentence(&new.lead, "merge these lines into the variables of the inventory:")),
+        HelpPart::Lines(nested(&Vec::from_iter(new.values.iter().map(entry)))),
+    ]
+}

@@ -1,0 +1,64 @@
+//! The options that lead `docker compose` and `kubectl` to a node.
+
+use crate::base::prelude::*;
+use model::deployer;
+use model::launch::Launch;
+use reading::compose;
+use reading::source::Sources;
+
+/// Follows a command of Compose that may lack options. With others, a node may get other, empty disks.
+pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
+
+/// Each option with its value, for what Compose does not find by itself when it starts in `folder`, or else in
+/// the working directory.
+pub(super) fn compose_options(
+    model: &Model,
+    sources: &Sources,
+    project: &Deployment,
+    node: &Node,
+    folder: Option<&str>,
+) -> Vec<(&'static str, String)> {
+    let name = |file: &FileId| match folder {
+        Some(folder) => seen_from(folder, sources.name(*file)),
+        None => sources.name(*file).to_owned(),
+    };
+    let files = Vec::from_iter(project.files.iter().map(name));
+    let env_files = Vec::from_iter(project.env_files.iter().map(name));
+
+    let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
+    let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));
+    if !files.iter().all(|name| compose::is_default_file(name)) {
+        options.extend(files.into_iter().map(|name| ("-f", name)));
+    }
+    // Compose only finds the `.env` of a home when it starts there.
+    let is_away = folder.is_none() && project.home.is_some();
+    if is_away
+        || !started.env_files.is_empty()
+        || !env_files.iter().all(|name| path::file_name(name) == ".env" && node.host.is_none())
+    {
+        options.extend(env_files.into_iter().map(|name| ("--env-file", name)));
+    }
+    options
+}
+
+/// The path that leads from `folder` to `target`, also if they have no folder in common.
+pub(super) fn seen_from(folder: &str, target: &str) -> String {
+    if target.starts_with('/') {
+        return if folder.starts_with('/') { path::relative(target, folder) } else { target.to_owned() };
+    }
+    path::relative(&format!("./{target}"), &format!("./{folder}"))
+}
+
+/// The namespace of a pod, if the files decide it.
+pub(super) fn namespace<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+    if let Some([only]) = deployer::placed(model, node).map(|placed| placed.targets.as_slice())
+        && let Some(namespace) = &only.namespace
+    {
+        return namespace.known();
+    }
+    if let Some(namespace) = node.member.as_ref().and_then(|member| member.object.namespace.as_ref()) {
+        return namespace.known();
+    }
+    let of_object = || model.pod(node)?.fixed.as_ref()?.object.namespace.as_ref()?.known();
+    of_object().or_else(|| model.deployment_of(node.process)?.namespace.as_deref())
+}

@@ -1,0 +1,237 @@
+//! Where a node has Kafka's tools, and which of its listeners they can use.
+//!
+//! Sources: the build files of the images; apache/kafka `bin/kafka-run-class.sh`.
+
+use super::form::Form;
+use crate::base::finding::task::{Shell, ToolRun};
+use crate::base::lookups::inherited_ports::{VARIABLES, opener};
+use crate::base::platform::bitnami_release::release_of;
+use crate::base::prelude::*;
+use model::Operator;
+use model::inferred::Inferred;
+
+const HEAP: &str = "KAFKA_HEAP_OPTS";
+
+impl Tools {
+    /// The tools of `node`. It must be a broker, or they have no listener to ask.
+    pub(crate) fn of(cx: &Context<'_>, node: &Node) -> Tools {
+        Tools::in_revision(cx.model, node)
+    }
+
+    /// The tools of the first broker of a cluster, or else those of `node`.
+    pub(crate) fn of_cluster(cx: &OneCluster<'_>, node: &Node) -> Tools {
+        Tools::of(cx, cx.members().find(|member| member.is_broker()).unwrap_or(node))
+    }
+
+    /// The tools of a node of any revision.
+    pub(crate) fn in_revision(model: &Model, node: &Node) -> Tools {
+        let form = Form::in_revision(model, node);
+        let mut tools = Tools {
+            shell: shell(model, node),
+            folder: folder(model, form, node).to_owned(),
+            suffix: suffix(form, node),
+            cleared: cleared(model, node),
+            address: "HOST:PORT".to_owned(),
+            protocol: None,
+            operator: node.member.as_ref().map(|member| member.operator),
+        };
+
+        if let Some(listener) = best_listener(node) {
+            tools.address = address_of(model, node, &listener);
+            tools.protocol = node.protocol_of(listener.opened.name);
+        } else if node.is_complete() && node.lookup("listeners").is_unset() {
+            "localhost:9092".clone_into(&mut tools.address);
+            tools.protocol = node.protocol_of("PLAINTEXT");
+        }
+        tools
+    }
+
+    /// The advice to do `task` with them.
+    pub(crate) fn run(&self, task: Task) -> Advice {
+        self.run_after("", task)
+    }
+
+    /// The same as the end of a sentence that starts with `lead`: `For each topic,`.
+    pub(crate) fn run_after(&self, lead: &'static str, task: Task) -> Advice {
+        Advice::Run(Box::new(ToolRun { tools: self.clone(), lead, task }))
+    }
+
+    /// `/opt/kafka/bin/kafka-topics.sh` for `topics`.
+    pub(crate) fn program(&self, tool: &str) -> String {
+        format!("{}kafka-{tool}{}", self.folder, self.suffix)
+    }
+}
+
+fn shell(model: &Model, node: &Node) -> Shell {
+    if image_facts(node).is_native {
+        Shell::Beside(node.name.clone())
+    } else if model.is_pod(node) {
+        Shell::Pod
+    } else if node.process.is_some() {
+        Shell::Container(node.name.clone())
+    } else {
+        Shell::Host
+    }
+}
+
+fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
+    if form == Form::Strimzi {
+        return "/opt/kafka/bin/";
+    }
+    if let Some(folder) = image_facts(node).tools.folder {
+        return folder;
+    }
+    if let Some(folder) =
+        node.host.as_ref().and_then(|host| Inferred::of(model).tool_folders.get(&host.folder))
+    {
+        return folder;
+    }
+
+    match start_script(node) {
+        Some((folder, _)) if folder.starts_with('/') && !folder.contains([HOLE, ' ']) => folder,
+        _ => "",
+    }
+}
+
+fn suffix(form: Form, node: &Node) -> &'static str {
+    let is_confluents = matches!(form, Form::CpAnsible | Form::ConfluentOperator)
+        || matches!(start_script(node), Some((_, "")));
+    if is_confluents { "" } else { image_facts(node).tools.suffix }
+}
+
+/// The folder and the suffix of the script that starts Kafka. The tools have the same.
+fn start_script(node: &Node) -> Option<(&str, &str)> {
+    node.starts.first()?.program.as_str().rsplit_once("kafka-server-start")
+}
+
+/// A shell in a container has Kafka's variables. One on a host does not.
+fn cleared(model: &Model, node: &Node) -> Vec<&'static str> {
+    let Some(process) = model.process_of(node) else { return Vec::new() };
+    let value = |name: &str| {
+        let value = process.variable(name).and_then(|variable| variable.value.as_ref());
+        value.map_or("", Text::as_str)
+    };
+
+    let mut names = Vec::from(VARIABLES);
+    names.retain(|name| opener(name, value(name)).is_some());
+    if has_jmx_from_values(model, node) && !names.contains(&"JMX_PORT") {
+        names.push("JMX_PORT");
+    }
+
+    // The limit may have no room for a second heap of that size. Strimzi makes the variable of `jvmOptions`.
+    let shares_heap = match Form::in_revision(model, node) {
+        Form::Strimzi => process.memory.is_some() || node.variable(HEAP).is_some(),
+        _ => process.memory.is_some() && !value(HEAP).is_empty(),
+    };
+    if shares_heap && !names.contains(&HEAP) {
+        names.push(HEAP);
+    }
+    names
+}
+
+/// Bitnami's chart sets `JMX_PORT` for its exporter.
+fn has_jmx_from_values(model: &Model, node: &Node) -> bool {
+    let enabled =
+        release_of(model, node).and_then(|release| release.get("metrics.jmx.enabled")?.value.as_ref());
+    enabled.is_some_and(|enabled| enabled.as_str() == "true")
+}
+
+/// What a listener asks of a tool, the least first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Access {
+    Open,
+    NeedsSettings,
+    /// It has no login, and an authorizer may refuse anonymous users.
+    Anonymous,
+}
+
+fn best_listener(node: &Node) -> Option<AdvertisedListener<'_>> {
+    let mut listeners = node.advertised_listeners();
+    let inter_broker = node.inter_broker();
+    let inter_broker = inter_broker.as_ref().map(model::InterBroker::name);
+    let inner_host = listeners.iter().find(|one| Some(one.opened.name) == inter_broker);
+    let inner_host = inner_host.and_then(|one| one.listener.host());
+
+    match node.member.as_ref().map(|member| member.operator) {
+        // Only Strimzi's own components have a certificate for that listener.
+        Some(Operator::Strimzi) => listeners.retain(|one| Some(one.opened.name) != inter_broker),
+        // What the others ask for depends on defaults that are not public.
+        Some(Operator::Confluent) => listeners.retain(|one| one.opened.name == "INTERNAL"),
+        None => {}
+    }
+
+    listeners.into_iter().min_by_key(|one| {
+        let is_inter_broker = Some(one.opened.name) == inter_broker;
+        let is_reachable = is_inter_broker || is_reachable_inside(node, one, inner_host);
+        (!is_reachable, access(node, one.opened.name), is_inter_broker)
+    })
+}
+
+/// A tool goes on to the address that each broker advertises. In a container, one for the outside leads
+/// nowhere.
+fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>, inner_host: Option<&str>) -> bool {
+    let is_for_docker_host = |host: &str| address::is_loopback(host) || host.ends_with(".docker.internal");
+    let host = one.listener.host();
+
+    one.listener.port() == one.opened.port()
+        && (host == inner_host
+            || host.is_some_and(|host| !is_for_docker_host(host))
+            || node.process.is_none())
+}
+
+/// Can a tool use this listener without client settings?
+pub(super) fn is_open(node: &Node, listener: &str) -> bool {
+    access(node, listener) == Access::Open
+}
+
+fn access(node: &Node, listener: &str) -> Access {
+    if node.protocol_of(listener) != Some("PLAINTEXT") {
+        return Access::NeedsSettings;
+    }
+
+    let value = |key: &str| node.settings.get(key).map_or("", |setting| setting.value.as_str().trim());
+    let lets_everyone_in = value("authorizer.class.name").is_empty()
+        || value("allow.everyone.if.no.acl.found").eq_ignore_ascii_case("true")
+        || value("super.users").split(';').any(|user| user.trim() == "User:ANONYMOUS");
+    if lets_everyone_in { Access::Open } else { Access::Anonymous }
+}
+
+fn address_of(model: &Model, node: &Node, one: &AdvertisedListener<'_>) -> String {
+    if let Some(service) = strimzis_service(model, node, &one.opened) {
+        return service;
+    }
+
+    let is_any = |host: &str| host.is_empty() || address::is_wildcard(host);
+    if let (Some(host), Some(port)) = (one.listener.host(), one.listener.port())
+        && !is_any(host)
+        && !is_made_up(model, node, host)
+    {
+        return if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
+    }
+
+    // A certificate is rarely valid for localhost.
+    let is_unencrypted = matches!(node.protocol_of(one.opened.name), Some("PLAINTEXT" | "SASL_PLAINTEXT"));
+    let host = if is_unencrypted && one.opened.host().is_some_and(is_any) { "localhost" } else { "HOST" };
+    match one.opened.port() {
+        Some(port) => format!("{host}:{port}"),
+        None => format!("{host}:PORT"),
+    }
+}
+
+/// The names of Strimzi's pods depend on ids that may be unknown, but its certificates also name this
+/// Service.
+fn strimzis_service(model: &Model, node: &Node, opened: &Listener<'_>) -> Option<String> {
+    let cluster = model.strimzi_cluster(node)?;
+    let listener = cluster.listeners.as_ref()?.iter().find(|one| Some(one.number) == opened.port())?;
+    let name = cluster.name.known()?;
+    if !listener.is_internal() || is_made_up(model, node, name) {
+        return None;
+    }
+    Some(format!("{name}-kafka-bootstrap:{}", listener.number))
+}
+
+/// If the files do not name the release or the namespace, the names of pods have Helm's defaults in
+/// their place.
+pub(super) fn is_made_up(model: &Model, node: &Node, host: &str) -> bool {
+    model.is_pod(node) && (host.contains("release-name") || host.contains(".default.svc"))
+}

@@ -1,0 +1,205 @@
+//! Findings that a comment ignores: `# kraftlint: ignore[KL101] reason`.
+//!
+//! At the end of a line, the comment applies to that line; on its own line, it applies to the next one. It
+//! works at any label of a finding. The parsers find the comments and pass their spans. For `--ignore`, see the
+//! settings.
+//!
+//! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
+
+use crate::base::diagnostic::Diagnostic;
+use crate::base::settings::Pattern;
+use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
+use reading::source::{File, FileId, MARK, Sources, Span};
+
+/// The maximum number of comments between a suppression and its line.
+const MOST_BETWEEN: usize = 50;
+
+/// The suppressions in the comments of a run.
+#[derive(Debug, Default)]
+pub(crate) struct Suppressions {
+    all: Vec<Suppression>,
+    /// Those that apply to a 0-based line.
+    by_line: HashMap<(FileId, usize), Vec<usize>>,
+    /// The files in which suppressions without a reason have no effect.
+    need_reasons: HashSet<FileId>,
+}
+
+/// A comment that ignores rules.
+#[derive(Debug)]
+pub(crate) struct Suppression {
+    /// From its `#` to the end of the line.
+    pub(crate) comment: Span,
+    /// The entries between the brackets, in order.
+    pub(crate) rules: Vec<Named>,
+    /// It gives a reason.
+    pub(crate) has_reason: bool,
+    /// The earlier revision does not have it.
+    is_new: bool,
+}
+
+/// An entry of a suppression: a code, a name or a prefix.
+#[derive(Debug)]
+pub(crate) struct Named {
+    pub(crate) span: Span,
+    /// The rules that it matches.
+    pub(crate) rules: Pattern,
+    /// It suppressed a finding.
+    pub(crate) is_used: bool,
+}
+
+impl Suppressions {
+    /// Reads those of `comments` (from the `#` to the end of the line) that are for kraftlint.
+    pub(crate) fn read(
+        comments: &[Span],
+        sources: &Sources,
+        needs_reason: impl Fn(FileId) -> bool,
+    ) -> Suppressions {
+        let mut found = Suppressions::default();
+        let mut comments: Vec<Span> = comments.to_vec();
+        comments.order();
+        comments.dedup();
+        for comment in comments {
+            if let Some(suppression) = suppression(&sources.text(comment), comment) {
+                found.need_reasons.extend(needs_reason(comment.file).then_some(comment.file));
+                let line = spoken_of(sources.file(comment.file), comment.start);
+                found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
+                found.all.push(suppression);
+            }
+        }
+        found
+    }
+
+    /// Finds those that the `earlier` comments lack. A comment that only moves to another file is not new.
+    pub(crate) fn mark_new(&mut self, sources: &Sources, earlier: &[Span], old_sources: &Sources) {
+        // How many more there are now of each text: in one file, and without a file in all of them.
+        let mut added: HashMap<(Option<&str>, String), isize> = HashMap::default();
+        let old = Suppressions::read(earlier, old_sources, |_| false);
+        for (all, sources, step) in [(&old.all, old_sources, -1), (&self.all, sources, 1)] {
+            for key in all.iter().flat_map(|one| one.keys(sources)) {
+                *added.entry(key).or_default() += step;
+            }
+        }
+        for one in &mut self.all {
+            one.is_new = one.keys(sources).iter().all(|key| added.get(key).is_some_and(|more| *more > 0));
+        }
+    }
+
+    /// Does a comment at one of its labels suppress `finding`? Marks every comment that does as used.
+    pub(crate) fn cover(&mut self, finding: &Diagnostic, sources: &Sources) -> bool {
+        let mut covered = false;
+        if self.all.is_empty() {
+            return covered;
+        }
+        for (label, _) in finding.labels() {
+            let file = sources.file(label.span.file);
+            // For a whole file, the comment is at its top.
+            let line = if sources.is_whole_file(label.span) {
+                spoken_of(file, 0)
+            } else {
+                file.line_of(label.span.start)
+            };
+            for i in self.by_line.get(&(label.span.file, line)).into_iter().flatten() {
+                let suppression = self.all.get_mut(*i).filter(|s| match finding.code.is_about_change() {
+                    true => s.has_reason && s.is_new,
+                    false => s.has_reason || !self.need_reasons.contains(&s.comment.file),
+                });
+                let rules = suppression.map_or(&mut [][..], |s| &mut s.rules);
+                for named in rules.iter_mut().filter(|named| named.rules.covers(finding)) {
+                    named.is_used = true;
+                    covered = true;
+                }
+            }
+        }
+        covered
+    }
+
+    /// Every suppression, by place.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Suppression> {
+        self.all.iter()
+    }
+}
+
+impl Suppression {
+    /// Its text, with the name of its file and without.
+    fn keys<'s>(&self, sources: &'s Sources) -> [(Option<&'s str>, String); 2] {
+        [Some(sources.name(self.comment.file)), None]
+            .map(|file| (file, sources.text(self.comment).trim().to_owned()))
+    }
+}
+
+/// The rules that a comment names, separated by commas. `None` if the comment is not for kraftlint.
+fn suppression(text: &str, comment: Span) -> Option<Suppression> {
+    let body = text.trim_start_matches(['#', '!']).trim_start();
+    let list = body
+        .strip_prefix(MARK)
+        .and_then(|rest| rest.trim_start().strip_prefix("ignore["))
+        .and_then(|rest| rest.split_once(']'));
+    let (list, behind) = list?;
+    let mut at = text.len() - behind.len() - 1 - list.len();
+    let mut rules = Vec::new();
+    for part in list.split(',') {
+        let name = part.trim();
+        let start = comment.range().start + at + (part.len() - part.trim_start().len());
+        let span = Span::new(comment.file, start..start + name.len());
+        rules.push(Named { span, rules: Pattern::new(name), is_used: false });
+        at += part.len() + 1;
+    }
+    Some(Suppression { comment, rules, has_reason: !behind.trim().is_empty(), is_new: false })
+}
+
+/// The 0-based line that a comment at byte `start` applies to.
+fn spoken_of(file: &File, start: u32) -> usize {
+    let own = file.line_of(start);
+    let line = |n: usize| {
+        let from = file.lines().get(n).map(|s| *s as usize)?;
+        let to = file.lines().get(n + 1).map_or(file.bytes().len(), |s| *s as usize);
+        file.bytes().get(from..to).map(|bytes| (from, bytes.trim_ascii()))
+    };
+    let before = line(own).and_then(|(from, _)| file.bytes().get(from..start as usize)).unwrap_or_default();
+    if !before.trim_ascii().is_empty() {
+        return own;
+    }
+    // There may be several comments above one line.
+    let is_comment = |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(b"#"));
+    own + 1 + (own + 1..).take(MOST_BETWEEN).take_while(is_comment).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::Code;
+
+    #[test]
+    fn reads_the_rules_of_a_comment() {
+        let whole = |text: &str| Span::new(FileId(0), 10..10 + text.len());
+        let codes = |text: &str| -> Vec<Code> {
+            let found = suppression(text, whole(text));
+            found.iter().flat_map(|s| &s.rules).flat_map(|r| r.rules.codes().to_vec()).collect()
+        };
+        assert_eq!(codes("# kraftlint: ignore[KL101, voters-differ] why"), [Code::KL101, Code::KL116]);
+        assert_eq!(codes("#kraftlint:ignore[KL85]"), [Code::KL850, Code::KL851, Code::KL852]);
+        let text = "# kraftlint: ignore[KL101, x] why";
+        let found = suppression(text, whole(text)).unwrap();
+        assert_eq!(found.rules.get(1).map(|r| r.span.range()), Some(37..38));
+        assert!(found.has_reason);
+        assert!(!suppression("# kraftlint: ignore[KL101] ", whole("")).unwrap().has_reason);
+        for comment in [
+            "# kraftlint: ignore",
+            "# see kraftlint: ignore[KL101]",
+            "# ignore[KL101]",
+            "# kraftlint: ignore[]",
+        ] {
+            assert!(codes(comment).is_empty(), "{comment}");
+        }
+    }
+
+    #[test]
+    fn a_comment_speaks_of_its_line_or_the_next() {
+        let mut sources = Sources::default();
+        let text = "a: 1 # x\n  # y\n  # z\nb: 2\n";
+        let file = sources.add("a.yml", text.as_bytes());
+        let at = |what: &str| spoken_of(sources.file(file), u32::try_from(text.find(what).unwrap()).unwrap());
+        assert_eq!([at("# x"), at("# y"), at("# z")], [0, 3, 3]);
+    }
+}

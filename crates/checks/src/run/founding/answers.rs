@@ -1,0 +1,207 @@
+//! Puts findings and outcomes together into six answers for each cluster.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use super::guard;
+use super::judgements::Judgements;
+use super::saved::{self, ShownBySource};
+use crate::base::check::Check;
+use crate::base::outcome::{Founding, Judgement, Lack, Missing, Outcome};
+use crate::base::prelude::*;
+use crate::base::report::{Answer, FoundingCheck, Status};
+use crate::rules::files::partly_seen::reported::Reported;
+use crate::run::table;
+use model::{Clusters, Doubt};
+
+const ANOTHER_FAULT: &str = "it depends on another fault";
+
+/// The six checks, in the order of their answers.
+static CHECKS: LazyLock<Vec<&Founding>> = LazyLock::new(|| {
+    let mut all = Vec::from_iter(table::CHECKS.into_iter().flatten().filter_map(Check::as_founding));
+    all.order_by_key(|founding| founding.check);
+    all
+});
+
+/// Does it report a fault that one of the six checks is about?
+pub(crate) fn is_founding(finding: &Finding) -> bool {
+    CHECKS.iter().any(|row| (row.is_broken_by)(finding))
+}
+
+/// The same without the message sizes, which keep no node out.
+pub(crate) fn is_about_forming(finding: &Finding) -> bool {
+    CHECKS.iter().any(|row| row.check != FoundingCheck::MessageSizes && (row.is_broken_by)(finding))
+}
+
+/// The rules and places of the errors and warnings that break each check.
+pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<(Code, Span)>>);
+
+impl Faults {
+    pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> Faults {
+        let mut faults: HashMap<_, Vec<_>> = HashMap::default();
+        for finding in found.iter().filter(|finding| finding.severity > Severity::Info) {
+            for row in CHECKS.iter().filter(|row| (row.is_broken_by)(finding)) {
+                for cluster in clusters_of(cx, finding) {
+                    faults
+                        .entry((cluster, row.check))
+                        .or_default()
+                        .push((finding.code, finding.primary.span));
+                }
+            }
+        }
+        for own in faults.values_mut() {
+            own.order_by_key(|(code, span)| (*code, cx.sources.name(span.file), span.start));
+        }
+        Faults(faults)
+    }
+}
+
+fn clusters_of(cx: &Context<'_>, finding: &Finding) -> BTreeSet<ClusterRef> {
+    let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at));
+    nodes.filter_map(|node| cx.cluster_of(node)).chain(finding.cluster).collect()
+}
+
+/// The answers for one cluster.
+#[derive(Default)]
+pub(crate) struct Answers {
+    pub(crate) all: Vec<Answer>,
+    /// With `--strict`: KL903 for what is missing, unless that gap has a finding already.
+    pub(crate) gaps: Sink,
+}
+
+/// One for each cluster. `suspected` also has the findings that only follow from those that were `found`.
+pub(crate) fn of(
+    cx: &Context<'_>,
+    clusters: &Clusters,
+    judgements: Vec<Judgements>,
+    found: &[Finding],
+    suspected: &Faults,
+    shown: &ShownBySource,
+) -> Vec<Answers> {
+    let judge = Judge {
+        cx,
+        faults: Faults::among(cx, found),
+        suspected,
+        shown,
+        reported: Reported::among(cx, found),
+    };
+
+    clusters.entries().zip(judgements).map(|((at, cluster), own)| judge.cluster(at, cluster, own)).collect()
+}
+
+/// Has a check looked at the value behind this doubt, and found that it fits?
+pub(crate) fn settle(answers: &[Answer], doubt: &Doubt) -> bool {
+    let has_passed = |answer: &Answer| matches!(answer.status, Status::Holds | Status::NotApplicable);
+    CHECKS.iter().zip(answers).any(|(row, answer)| has_passed(answer) && guard::weighs(&row.relies_on, doubt))
+}
+
+struct Judge<'m> {
+    cx: &'m Context<'m>,
+    faults: Faults,
+    suspected: &'m Faults,
+    shown: &'m ShownBySource,
+    reported: Reported,
+}
+
+impl Judge<'_> {
+    fn cluster(&self, at: ClusterRef, cluster: &Cluster, Judgements(mut judgements): Judgements) -> Answers {
+        let mut answers = Answers::default();
+        let Some(first) = self.cx.nodes(cluster).next() else { return answers };
+        let mut own_gaps = Reported::default();
+
+        judgements.order_by_key(|(check, _)| *check);
+        for (check, judgement) in judgements {
+            if let Some(faults) = self.faults.0.get(&(at, check)) {
+                answers.all.push(self.broken(check, faults));
+                continue;
+            }
+
+            let mut judgement = self.without_suspicion(at, check).and(judgement);
+            let saved_file = self.shown.needed_file(self.cx, cluster, check);
+            if let Some(place) = saved_file {
+                judgement = judgement.and_then(|outcome| saved::qualify(self.cx, check, outcome, place));
+            }
+
+            // `show` only sees one revision, so it cannot give this reason.
+            let is_outdated = saved_file.is_some_and(|place| saved::edited_source(self.cx, place).is_some());
+            if let Err(missing) = &judgement
+                && missing.lack == Lack::ToSupply
+                && (is_outdated || self.cx.settings_for(&gap(missing).node(first)).strict)
+                && !self.reported.has(self.cx, missing.place)
+                && own_gaps.add(self.cx, missing.place)
+            {
+                answers.gaps.push(gap(missing).node(first).cluster(at));
+            }
+
+            let lacks_verdict = judgement.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
+            let rules = if lacks_verdict { self.broken_rules(at) } else { Vec::new() };
+            let answer = self.answer(check, judgement);
+            answers.all.push(Answer { rules, span: answer.span.or(saved_file), ..answer });
+        }
+        answers
+    }
+
+    fn broken_rules(&self, at: ClusterRef) -> Vec<Code> {
+        let faults = CHECKS.iter().filter_map(|row| self.faults.0.get(&(at, row.check))).flatten();
+        distinct(faults.map(|(code, _)| *code))
+    }
+
+    fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {
+        // The check of the voters finds out by itself whether one of them has no node.
+        let mut suspected = self.suspected.0.get(&(at, check)).into_iter().flatten();
+        let Some((_, place)) = suspected.find(|(code, _)| *code != Code::KL118) else {
+            return Ok(());
+        };
+        Err(Missing::undecided(ANOTHER_FAULT.to_owned(), *place))
+    }
+
+    fn broken(&self, check: FoundingCheck, faults: &[(Code, Span)]) -> Answer {
+        let mut rules = Vec::from_iter(faults.iter().map(|(code, _)| *code));
+        rules.dedup();
+
+        // A summary names the fault first, and may explain it after a semicolon.
+        let summary = rules.first().and_then(|code| code.meta().summary.split(';').next());
+        let span = faults.first().map(|(_, span)| self.cx.sources.origin(*span));
+        Answer {
+            check,
+            status: Status::Broken,
+            reason: summary.unwrap_or_default().to_owned(),
+            help: None,
+            span,
+            rules,
+        }
+    }
+
+    fn answer(&self, check: FoundingCheck, judgement: Judgement) -> Answer {
+        let plain =
+            |status, reason| Answer { check, status, reason, help: None, span: None, rules: Vec::new() };
+        match judgement {
+            Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
+            Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
+            Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
+            Err(Missing { what, place, help, .. }) => Answer {
+                help: Some(help),
+                span: Some(self.cx.sources.origin(place)),
+                ..plain(Status::Unknown, what)
+            },
+        }
+    }
+}
+
+fn gap(missing: &Missing) -> Finding {
+    Finding::new(Code::KL903, missing.place, missing.what.clone())
+        .label("not known")
+        .help("Some checks were skipped.")
+        .advise(missing.help)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn loading_looks_for_each_key_that_a_check_relies_on() {
+        let relied_on = distinct(CHECKS.iter().flat_map(|row| row.relies_on.keys).copied());
+        assert_eq!(relied_on, model::loose_end::KEYS);
+    }
+}

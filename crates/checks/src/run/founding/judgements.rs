@@ -1,0 +1,32 @@
+//! Runs a check, and keeps its outcome until the findings are weighed.
+
+use super::guard;
+use crate::base::outcome::{Founding, FoundingCheck, Judgement, Outcome, Subject};
+use crate::base::prelude::*;
+
+/// What the six checks have made of one cluster.
+#[derive(Default)]
+pub(crate) struct Judgements(pub(super) Vec<(FoundingCheck, Judgement)>);
+
+impl Judgements {
+    /// Runs one check.
+    pub(crate) fn add<'m>(&mut self, founding: &Founding, one: &'m OneCluster<'m>, out: &mut Sink) {
+        let members = Vec::from_iter(one.members());
+        let Some(&first) = members.first() else { return };
+        let subject = Subject { one, members, first };
+
+        let judgement = match (founding.judge)(&subject, out) {
+            Ok(Outcome::Broken) => Ok(Outcome::Broken),
+            Ok(outcome) => guard::pass(&subject, &founding.relies_on).map(|()| outcome),
+            Err(missing) => Err(missing),
+        };
+        self.0.push((founding.check, judgement));
+    }
+
+    /// The checks that hold, or do not apply.
+    pub(crate) fn passed(&self) -> Vec<FoundingCheck> {
+        let passed =
+            self.0.iter().filter(|(_, one)| matches!(one, Ok(Outcome::Holds(_) | Outcome::DoesNotApply(_))));
+        passed.map(|(check, _)| *check).collect()
+    }
+}

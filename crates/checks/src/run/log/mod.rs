@@ -1,0 +1,375 @@
+//! Finds what went wrong in a log, and the rules behind it.
+//!
+//! The known lines come from the pages of the rules, where they are in double backticks or in `text` blocks, and from `signs`.
+
+mod entries;
+mod findings;
+mod letters;
+mod signs;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+#[doc(hidden)]
+pub use crate::base::diagnostic::mask::message::LogMask;
+use crate::base::diagnostic::{Code, Diagnostic, Severity};
+pub use entries::without_colours;
+use entries::{Container, Level, seconds};
+use findings::Findings;
+use letters::{Match, Patterns};
+use reading::sort::{Groups, Order as _, distinct};
+use signs::{Kind, NO_CONTROLLER};
+
+/// What a healthy cluster logs too is a fault if it goes on for this many seconds.
+const LASTING: u32 = 5;
+/// If it comes again after this many, it begins anew.
+const PAUSE: u32 = 60;
+
+/// A line of a log that shows a fault.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KnownLine {
+    /// Its number in the log, from 0.
+    pub number: usize,
+    /// The rules that may be behind it, by code; none if it is an error whose cause is not known.
+    pub rules: Vec<Code>,
+    /// Those of them that have a finding in the files.
+    pub confirmed: Vec<Code>,
+    /// What happens, in a sentence; may be empty.
+    pub meaning: &'static str,
+    /// True if the line does not say which of many causes it has.
+    pub is_symptom: bool,
+    /// True if the node has started since.
+    pub is_over: bool,
+}
+
+/// The lines of `log` that rules are about, without a look at any files.
+pub fn known_lines(log: &str) -> Vec<KnownLine> {
+    let mut lines = faults(log, &[]).unwrap_or_default();
+    lines.retain(|line| !line.rules.is_empty());
+    lines
+}
+
+/// The lines of `log` that show a fault, each kind once. First come those that the `findings` confirm, then causes before symptoms,
+/// errors before warnings, and earlier ones before later ones. `None` if nothing is known about the text, not even that it is a log.
+pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
+    let containers = entries::containers(log);
+    let levels = distinct(containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level));
+    let judge = Judge {
+        patterns: Patterns::new(),
+        findings: Findings::new(findings),
+        lines: log.lines().collect(),
+        is_excerpt: !levels.contains(&Level::Info),
+    };
+    let mut faults: Vec<(Level, KnownLine)> = containers.iter().flat_map(|one| judge.faults(one)).collect();
+
+    judge.drop_consequences(&mut faults);
+    faults.order_by_key(|(level, line)| {
+        let is_unknown = line.rules.is_empty();
+        (line.is_over, line.confirmed.is_empty(), line.is_symptom || is_unknown, Reverse(*level), line.number)
+    });
+    let (mut numbers, mut causes) = (BTreeSet::new(), BTreeSet::new());
+    let mut lines: Vec<KnownLine> = faults.into_iter().map(|(_, line)| line).collect();
+    lines.retain(|line| {
+        let rules = if line.confirmed.is_empty() { &line.rules } else { &line.confirmed };
+        numbers.insert(line.number) && causes.insert(rules.clone())
+    });
+    (!lines.is_empty() || !judge.is_excerpt).then_some(lines)
+}
+
+struct Judge<'j> {
+    patterns: Patterns,
+    findings: Findings<'j>,
+    lines: Vec<&'j str>,
+    /// True if the log has no ordinary lines: somebody has picked these, because they worry about them.
+    is_excerpt: bool,
+}
+
+/// One place in a log with a known line.
+struct Hit {
+    entry: usize,
+    line: usize,
+    kind: Kind,
+    meaning: &'static str,
+    /// The rules of the longest known line there.
+    rules: BTreeSet<Code>,
+    /// Those of the known lines that are a part of it, which say less.
+    others: BTreeSet<Code>,
+}
+
+impl Judge<'_> {
+    fn faults(&self, log: &Container) -> Vec<(Level, KnownLine)> {
+        let hits = self.hits(log);
+        let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
+        let started = last(Kind::Started);
+        let stopping =
+            last(Kind::Stopping).filter(|stopping| Some(*stopping) > started).unwrap_or(usize::MAX);
+        let level = |entry: usize| log.entries.get(entry).map_or(Level::Info, |entry| entry.level);
+        let is_over = |entry: usize| Some(entry) < started;
+
+        let mut kinds = Groups::default();
+        for hit in hits.iter().filter(|hit| !hit.rules.is_empty()) {
+            if hit.kind == Kind::Cause || !is_over(hit.entry) && hit.entry < stopping {
+                kinds.add((hit.kind, &hit.rules, is_over(hit.entry)), hit);
+            }
+        }
+        let mut explained = BTreeSet::new();
+        let mut faults = Vec::new();
+        for ((kind, _, is_over), all) in kinds {
+            let Some(hit) = all.iter().min_by_key(|hit| Reverse(level(hit.entry))) else { continue };
+            let (level, mut confirmed) = (level(hit.entry), self.confirmed(hit));
+            if confirmed.is_empty() && kind == Kind::Cause {
+                confirmed.extend(self.findings.hiding(&hit.rules));
+            }
+            let is_fault = match kind {
+                Kind::Cause | Kind::Symptom => true,
+                Kind::Passing => {
+                    self.is_excerpt
+                        || level == Level::Error
+                        || !confirmed.is_empty() && (level > Level::Info || log.entries.len() == 1)
+                        || level > Level::Info && lasts(log, &all)
+                }
+                Kind::Vague => level > Level::Info && !confirmed.is_empty(),
+                Kind::Started | Kind::Stopping => false,
+            };
+            if is_fault {
+                explained.extend(all.iter().map(|hit| hit.entry));
+                let rules = hit.rules.iter().chain(&confirmed).copied().collect::<BTreeSet<_>>();
+                let (number, meaning, is_symptom) = (hit.line, hit.meaning, kind != Kind::Cause);
+                let rules = rules.into_iter().collect();
+                faults.push((level, KnownLine { number, rules, confirmed, meaning, is_symptom, is_over }));
+            }
+        }
+        let mut entries = log.entries.iter().enumerate().take(stopping);
+        let unknown =
+            entries.find(|(i, entry)| entry.level == Level::Error && !is_over(*i) && !explained.contains(i));
+        if let Some((entry, _)) = unknown {
+            faults.push((Level::Error, self.by_settings(log, entry)));
+        } else if faults.is_empty() && self.is_excerpt && self.lines.len() == 1 {
+            // People often copy a message without its level.
+            let line = self.by_settings(log, 0);
+            faults.extend((!line.rules.is_empty()).then_some((level(0), line)));
+        }
+        faults
+    }
+
+    /// An error that no rule knows may still name a setting that has a finding.
+    fn by_settings(&self, log: &Container, entry: usize) -> KnownLine {
+        let first = log.entries.get(entry).map_or(0, |entry| entry.line);
+        for number in log.lines_of(entry) {
+            let line = self.lines.get(number).copied().unwrap_or_default();
+            let rules = distinct(self.findings.named_in(line));
+            // What else follows an error may be a list of all settings.
+            let is_message = number == first || line.contains("Exception: ");
+            if is_message && !rules.is_empty() {
+                let meaning = "No rule knows this error, but it names a setting that has a finding.";
+                let confirmed = rules.clone();
+                return KnownLine {
+                    rules,
+                    confirmed,
+                    meaning,
+                    is_symptom: true,
+                    ..KnownLine::unknown(number)
+                };
+            }
+        }
+        KnownLine::unknown(first)
+    }
+
+    /// A cause explains the symptoms that the files do not, and a known error the unknown ones after it.
+    fn drop_consequences(&self, faults: &mut Vec<(Level, KnownLine)>) {
+        let known = || faults.iter().filter(|(_, line)| !line.rules.is_empty() && !line.is_over);
+        let is_sure = |line: &KnownLine| !line.confirmed.is_empty();
+        let has_cause = !self.is_excerpt
+            && known().any(|(level, line)| is_sure(line) || !line.is_symptom && *level > Level::Info);
+        let errors = known().filter(|(level, line)| is_sure(line) || *level == Level::Error);
+        let first = errors.map(|(_, line)| line.number).min().unwrap_or(usize::MAX);
+        faults.retain(|(_, line)| match line.rules.is_empty() {
+            true => line.number < first,
+            false => !has_cause || !line.is_symptom || is_sure(line),
+        });
+    }
+
+    fn hits(&self, log: &Container) -> Vec<Hit> {
+        let (mut hits, mut longest): (Vec<Hit>, _) = (Vec::new(), (0..0, 0));
+        for Match { range, same, pattern } in self.patterns.find(log) {
+            let enclosing = if range.end <= longest.0.end { hits.last_mut() } else { None };
+            match enclosing {
+                Some(hit) if (&range, same) == (&longest.0, longest.1) => {
+                    hit.rules.extend(&pattern.rules);
+                    if pattern.kind > hit.kind {
+                        (hit.kind, hit.meaning) = (pattern.kind, pattern.meaning);
+                    }
+                }
+                Some(hit) => hit.others.extend(&pattern.rules),
+                None => {
+                    hits.push(Hit {
+                        entry: log.entry_at(range.start),
+                        line: log.line_at(range.start),
+                        kind: pattern.kind,
+                        meaning: pattern.meaning,
+                        rules: pattern.rules.iter().copied().collect(),
+                        others: BTreeSet::new(),
+                    });
+                    longest = (range, same);
+                }
+            }
+        }
+        hits
+    }
+
+    /// The rules of `hit` that have a finding. A hint is only enough for a line that names its cause.
+    fn confirmed(&self, hit: &Hit) -> Vec<Code> {
+        let is_found = |rule: &&Code| match self.findings.worst.get(rule) {
+            Some(Severity::Info) => hit.kind == Kind::Cause && hit.rules.contains(rule),
+            found => found.is_some(),
+        };
+
+        let is_about_joining = NO_CONTROLLER.iter().all(|rule| hit.rules.contains(rule));
+        let mut rules: Vec<&Code> = hit.rules.union(&hit.others).filter(is_found).collect();
+        if is_about_joining {
+            rules.extend(&self.findings.keep_out);
+        }
+        distinct(rules).into_iter().copied().collect()
+    }
+}
+
+impl KnownLine {
+    fn unknown(number: usize) -> KnownLine {
+        KnownLine {
+            number,
+            rules: Vec::new(),
+            confirmed: Vec::new(),
+            meaning: "",
+            is_symptom: false,
+            is_over: false,
+        }
+    }
+}
+
+/// Do these lines go on for a while, and does the log not go on for longer without them?
+fn lasts(log: &Container, hits: &[&Hit]) -> bool {
+    let mut times: Vec<u32> = hits.iter().filter_map(|hit| log.entries.get(hit.entry)?.time).collect();
+    times.dedup();
+    let burst = times.chunk_by(|a, b| seconds(*a, *b) < PAUSE).next_back();
+    match (burst, log.entries.iter().rev().find_map(|entry| entry.time)) {
+        (Some([first, _, .., last]), Some(end)) => seconds(*first, *last) >= LASTING.max(seconds(*last, end)),
+        (Some(_), _) => false,
+        // A program that retries logs about once a second.
+        (None, _) => hits.len() >= LASTING as usize,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::code::META;
+    use reading::source::{FileId, Span};
+
+    fn rules(log: &str) -> Vec<Code> {
+        known_lines(log).into_iter().flat_map(|line| line.rules).collect()
+    }
+
+    /// What is on top if the files have a finding of `rule`.
+    fn first(log: &str, rule: Code) -> Option<KnownLine> {
+        let finding = Diagnostic::new(rule, Span::new(FileId(0), 0..0), "").severity(Severity::Warning);
+        faults(log, &[finding])?.into_iter().next()
+    }
+
+    /// A log with one line a second.
+    fn timed(lines: &[&str]) -> String {
+        lines.iter().enumerate().map(|(i, line)| format!("[2026-01-02 03:04:{i:02},000] {line}\n")).collect()
+    }
+
+    #[test]
+    fn a_line_is_known_however_it_was_copied() {
+        let lines = [
+            "Unable to register broker 7 because the controller returned error DUPLICATE_BROKER_REGISTRATION",
+            "kafka-1  | [2026-01-02 03:04:05,678] ERROR [BrokerLifecycleManager id=7] Unable to register broker 7 because the \
+             controller returned error DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)",
+            "\u{1b}[36mkafka-1  |\u{1b}[0m Unable to register \u{1b}[31mbroker\u{1b}[0m 7 because the controller returned error \
+             DUPLICATE_BROKER_REGISTRATION",
+            "kafka-1  | Unable to register broker 7 beca\nkafka-1  | use the controller returned error DUPLICATE_BROKER_REGISTRATION",
+            "the controller returned error DUPLICATE_BROKER_REG",
+        ];
+        for line in lines {
+            assert_eq!(rules(line), [Code::KL101, Code::KL608], "{line}");
+        }
+    }
+
+    #[test]
+    fn a_longer_line_says_more() {
+        assert!(rules("UnknownHostException: kafka").len() > 1);
+        assert_eq!(rules("INCONSISTENT_VOTER_SET"), [Code::KL116]);
+        assert_eq!(rules("all is well here, and no error was found"), []);
+    }
+
+    #[test]
+    fn every_line_of_a_page_leads_to_its_rule() {
+        let (patterns, mut wrong) = (Patterns::new(), Vec::new());
+        for (meta, line) in META.iter().flat_map(|meta| meta.log.iter().map(move |line| (meta, line))) {
+            let log = entries::containers(&line.replace('…', " x1 "));
+            let found = patterns.find(log.first().unwrap());
+            if !found.iter().any(|found| found.pattern.rules.contains(&meta.code)) {
+                wrong.push(line);
+            }
+        }
+        assert!(wrong.is_empty(), "{wrong:#?}");
+    }
+
+    #[test]
+    fn a_common_exception_is_not_a_cause() {
+        let line = "ERROR Error while accepting connection\njava.io.IOException: Too many open files";
+        assert_eq!(first(line, Code::KL860), Some(KnownLine::unknown(0)));
+        assert_eq!(rules("java.lang.NullPointerException"), []);
+        assert_eq!(first("java.lang.NullPointerException", Code::KL322).unwrap().confirmed, [Code::KL322]);
+    }
+
+    #[test]
+    fn the_files_choose_among_the_causes_of_a_symptom() {
+        for (line, rule) in [
+            ("TimeoutException: Timed out waiting for a node assignment. Call: listNodes", Code::KL221),
+            ("Group coordinator lookup failed: COORDINATOR_NOT_AVAILABLE", Code::KL310),
+            ("Error: Could not find or load main class \"-Xmx2g -Xms2g\"", Code::KL014),
+            ("[At least one KafkaNodePool with the broker role and at least one replica", Code::KL632),
+            ("kafka.errors.NoBrokersAvailable: NoBrokersAvailable", Code::KL801),
+            (
+                "%3|1767323045.678|FAIL|rdkafka#producer-1| Failed to resolve 'bus:9092': Name or service not known",
+                Code::KL227,
+            ),
+            ("Caused by: javax.net.ssl.SSLHandshakeException: PKIX path building failed: x", Code::KL809),
+        ] {
+            assert!(rules(line).contains(&rule), "{line}");
+            assert_eq!(first(line, rule).unwrap().confirmed, [rule], "{line}");
+        }
+    }
+
+    #[test]
+    fn what_passes_is_no_fault() {
+        let waits = "WARN Connection to node 2 (b/10.0.0.2:9093) could not be established. Node may not be available.";
+        let (begins, started) = ("INFO Starting", "INFO [KafkaRaftServer nodeId=1] Kafka Server started");
+        let stops = "INFO Terminating process due to signal SIGTERM";
+        let is_fault = |parts: &[&[&str]]| !rules(&timed(&parts.concat())).is_empty();
+        assert!(is_fault(&[&[begins], &[waits; 9]]));
+        assert!(is_fault(&[&[started], &[waits; 9]]));
+        assert!(!is_fault(&[&[begins], &[waits; 9], &[started]]));
+        assert!(!is_fault(&[&[started], &[waits; 3]]));
+        assert!(!is_fault(&[&[started], &[waits; 9], &["INFO Rolled a segment"; 20]]));
+        assert!(!is_fault(&[&[started, stops], &[waits; 9]]));
+        let two_files = timed(&[&[begins][..], &[waits; 9]].concat()) + &timed(&[begins, started]);
+        assert!(!rules(&two_files).is_empty());
+    }
+
+    #[test]
+    fn errors_come_first_and_what_is_over_last() {
+        let lines = [
+            "ERROR Unexpected error INCONSISTENT_VOTER_SET in VOTE response",
+            "INFO Kafka Server started",
+            "INFO Principal = User:ann is Denied operation = READ",
+            "ERROR Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response",
+            "ERROR Exiting Kafka due to fatal exception",
+        ];
+        let numbers: Vec<usize> =
+            faults(&timed(&lines), &[]).unwrap().iter().map(|line| line.number).collect();
+        assert_eq!(numbers, [3, 2, 0]);
+    }
+}

@@ -1,0 +1,274 @@
+//! The lines of a log that belong to no single rule. A line on the page of a rule names a [`Kind::Cause`], unless it is listed here too.
+
+use crate::base::diagnostic::code::Code;
+use crate::base::diagnostic::code::Code::*;
+
+/// How much a line says.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    /// It names what is wrong.
+    Cause,
+    /// Something is wrong, for one of many reasons.
+    Symptom,
+    /// The same, but a healthy cluster logs it too, for a moment.
+    Passing,
+    /// Any program may log it, for any reason. It only counts if the files have a finding that fits.
+    Vague,
+    /// The node is up, so the trouble before it is over.
+    Started,
+    /// Somebody stops the node, so the warnings after it are no news.
+    Stopping,
+}
+
+pub(super) struct Sign {
+    pub(super) kind: Kind,
+    /// As on the pages: `…` is any text.
+    pub(super) lines: &'static [&'static str],
+    /// What happens, in a sentence; empty if the line says it.
+    pub(super) meaning: &'static str,
+    /// Its usual causes, besides the rules whose pages have the line.
+    pub(super) rules: &'static [Code],
+}
+
+/// Any other finding that keeps a node out of its cluster confirms a line with these, too.
+pub(super) const NO_CONTROLLER: &[Code] =
+    &[KL116, KL117, KL118, KL119, KL120, KL122, KL124, KL233, KL240, KL245];
+const NO_BROKER: &[Code] = &[KL221, KL226, KL227, KL241, KL801, KL802, KL803];
+
+pub(super) const SIGNS: &[Sign] = &[
+    Sign { kind: Kind::Started, lines: &["Kafka Server started"], meaning: "", rules: &[] },
+    Sign { kind: Kind::Stopping, lines: &["Terminating process due to signal"], meaning: "", rules: &[] },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "PKIX path building failed",
+            "unable to find valid certification path",
+            "certificate verify failed",
+        ],
+        meaning: "The trust store of this program has no certificate that signs that of the other side.",
+        rules: &[KL703, KL809],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["No subject alternative", "No name matching … found"],
+        meaning: "The certificate of the other side does not have the name to which this program connects.",
+        rules: &[KL730],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "Authentication failed: Invalid username or password",
+            "Authentication failed during authentication due to invalid credentials with SASL mechanism",
+        ],
+        meaning: "",
+        rules: &[KL807],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Client SASL mechanism … not enabled in the server, enabled mechanisms are"],
+        meaning: "",
+        rules: &[KL233, KL718, KL803],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "Authentication failed during authentication due to invalid credentials with SASL mechanism \
+             SCRAM-SHA-256",
+        ],
+        meaning: "",
+        rules: &[KL710, KL807, KL965],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["argument --cluster-id/-t: expected one argument"],
+        meaning: "The cluster id is empty, or begins with a dash.",
+        rules: &[KL126, KL131],
+    },
+    Sign {
+        kind: Kind::Cause,
+        // The name of the folder is empty.
+        lines: &["No meta.properties found in (have you run kafka-storage.sh to format the directory?)"],
+        meaning: "",
+        rules: &[KL301],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Controller 5 only supports versions", "Broker 5 only supports versions"],
+        meaning: "The node with this id runs an older release, or it was removed and is still registered.",
+        rules: &[KL508, KL958],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        // The word alone is also in `"OOMKilled": false`.
+        lines: &["Reason: OOMKilled"],
+        meaning: "The container needed more memory than it could get.",
+        rules: &[KL615],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull"],
+        meaning: "The image does not exist, or its registry does not answer or needs a login.",
+        rules: &[KL606],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "At least one KafkaNodePool with the controller role and at least one replica is required",
+            "At least one KafkaNodePool with the broker role and at least one replica is required",
+        ],
+        meaning: "",
+        rules: &[KL632],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Could not find or load main class"],
+        meaning: "Java takes the first word that is not an option for the name of a class.",
+        rules: &[KL014, KL618],
+    },
+    Sign { kind: Kind::Cause, lines: &["is Denied operation"], meaning: "", rules: &[KL711, KL719] },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Missing required configuration \"node.id\" which has no default value"],
+        meaning: "",
+        rules: &[KL102],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["OutOfMemoryError: Java heap space"],
+        meaning: "The heap is too small, or a program without TLS reads a TLS answer as a huge message.",
+        rules: &[KL233],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["SSL handshake failed", "Failed to process post-handshake messages"],
+        meaning: "The two sides do not agree on TLS. A line with `Caused by`, on either side, may say why.",
+        rules: &[KL233, KL703, KL715, KL730, KL809],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Failed authentication with", "SaslAuthenticationException"],
+        meaning: "A login was refused.",
+        rules: &[KL233, KL710, KL712, KL807],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &[
+            "Shutting down because we were unable to register with the controller quorum",
+            "Unable to register the broker because the RPC got timed out before it could be sent",
+        ],
+        meaning: "The broker got no answer from an active controller.",
+        rules: NO_CONTROLLER,
+    },
+    Sign {
+        kind: Kind::Passing,
+        lines: &["the loader is still catching up because we still don't know the high water mark yet"],
+        meaning: "The node has not reached an active controller yet.",
+        rules: NO_CONTROLLER,
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &[
+            "Timed out waiting for a node assignment",
+            "Topic … not present in metadata",
+            "NoBrokersAvailable",
+            "Failed to acquire metadata",
+            "client has run out of available brokers to talk to",
+            "kafka: client has run out of available brokers to talk to",
+        ],
+        meaning: "The client cannot use the broker that it starts with, or those that this broker advertises.",
+        rules: NO_BROKER,
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Expiring … record(s)", "Expiring … record(s) for"],
+        meaning: "The leader of the partition did not accept the messages in time.",
+        rules: &[KL221, KL225, KL226, KL227, KL232, KL245, KL311, KL312],
+    },
+    Sign {
+        kind: Kind::Passing,
+        lines: &[
+            "Connection to node 2 (…) could not be established. Node may not be available.",
+            "Connection to node 2 (…) could not be established. Broker may not be available.",
+            "Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available.",
+            "Connection to node 1 (localhost/127.0.0.1:9092) could not be established",
+        ],
+        meaning: "Nothing answers at this address: the node is down, or the address is wrong.",
+        rules: &[KL116, KL117, KL221, KL226, KL245, KL801],
+    },
+    Sign {
+        kind: Kind::Passing,
+        lines: &[
+            "UnknownHostException",
+            "Failed to resolve",
+            "getaddrinfo ENOTFOUND",
+            "DNS lookup failed for",
+            "Couldn't resolve server … as DNS resolution failed",
+            "No resolvable bootstrap urls",
+        ],
+        meaning: "The host name is not known where this program runs.",
+        rules: &[KL119, KL227, KL228, KL249, KL801],
+    },
+    Sign {
+        kind: Kind::Passing,
+        lines: &[
+            "COORDINATOR_NOT_AVAILABLE",
+            "coordinator is not available",
+            "Timeout expired … while awaiting InitProducerId",
+        ],
+        meaning: "The internal topic for consumer groups or transactions does not exist, or cannot be written.",
+        rules: &[KL310, KL311, KL312],
+    },
+    Sign {
+        kind: Kind::Passing,
+        lines: &[
+            "Node 1 disconnected",
+            "Bootstrap broker … disconnected",
+            "LEADER_NOT_AVAILABLE",
+            "NOT_LEADER_OR_FOLLOWER",
+            "NotLeaderOrFollowerException",
+            "Not Coordinator",
+            "UNKNOWN_TOPIC_OR_PARTITION",
+            "This server does not host this topic-partition",
+            "AuthorizerNotReadyException",
+            "Fencing broker 11 because its session has timed out",
+            "Shrinking ISR from 11,12 to 11",
+            "Truncated to offset 0 from Fetch response from leader",
+            "Still waiting for ZK brokers [12] to register with KRaft",
+            "These configurations '[…]' were supplied but are not used yet.",
+            "… isn't a known config",
+            "default.replication.factor is defined in the broker role. This configuration will be ignored in 5.0",
+            "is already formatted",
+            "Log directory … is already formatted. Use --ignore-formatted to ignore this directory and format the others.",
+            "Check if /var/lib/kafka/data is writable",
+            "Check if Zookeeper is healthy",
+        ],
+        meaning: "",
+        rules: &[],
+    },
+    Sign {
+        kind: Kind::Vague,
+        lines: &["Missing required configuration … which has no default value"],
+        meaning: "",
+        rules: &[KL603, KL804, KL810, KL873],
+    },
+    Sign {
+        kind: Kind::Vague,
+        lines: &[
+            "ClassCastException",
+            "ClassNotFoundException",
+            "InvalidConfigurationException",
+            "IOException",
+            "NoSuchFileException",
+            "NullPointerException",
+            "RestClientException",
+            "SSLHandshakeException",
+            "UnsupportedVersionException",
+            "Connection refused",
+            "Is a directory",
+            "no such file or directory",
+            "Permission denied",
+        ],
+        meaning: "",
+        rules: &[],
+    },
+];

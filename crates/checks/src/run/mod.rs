@@ -1,0 +1,24 @@
+//! The top layer: runs the checks, decides which of their findings count, and makes the report.
+//!
+//! Start with `examine`.
+
+pub(crate) mod changes;
+pub(crate) mod consequences;
+mod deletions;
+mod directives;
+pub(crate) mod examine;
+pub(crate) mod filled_in;
+pub(crate) mod founding;
+mod joined_lines;
+pub mod log;
+pub(crate) mod passed_secrets;
+pub(crate) mod report;
+pub(crate) mod search;
+mod stakes;
+pub(crate) mod suppression;
+pub(crate) mod table;
+mod unfilled;
+pub(crate) mod variants;
+pub(crate) mod verdict;
+mod views;
+mod weigh;

@@ -1,0 +1,278 @@
+//! Turns the model and the verdicts into the plain data of the report.
+//!
+//! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
+
+use crate::base::prelude::*;
+use crate::base::report::{self, Config, Verdict};
+use crate::base::settings::Detail;
+use crate::rules::clients::constructor;
+use crate::rules::startup::values::undecided;
+use crate::run::report::outside::depends_on_more;
+use crate::run::report::routes::Routes;
+use crate::run::report::{attendance, tolerance};
+use knowledge::kafka::cluster_id::IdValue;
+use knowledge::kafka::version::Release;
+use model::links::Links;
+use model::{Deployed as _, Doubt, Evidence, Loaded, Table};
+use reading::source::Sources;
+
+const VOTERS: &str = "controller.quorum.voters";
+
+/// What keeps a node from starting.
+#[derive(Default, Clone, Copy)]
+struct Refused {
+    /// Releases on which it certainly does not start.
+    starts: Option<VersionSet>,
+    /// Releases whose configuration class rejects its settings.
+    config: Option<VersionSet>,
+    /// True if an uncertain finding may keep it from starting.
+    doubt: bool,
+}
+
+pub(crate) fn clusters(
+    loaded: &Loaded,
+    found: &[Finding],
+    wanted: Detail,
+) -> Table<ClusterRef, report::Cluster> {
+    let mut refused: HashMap<NodeRef, Refused> = HashMap::default();
+    for d in found.iter().filter(|d| d.effect == Effect::RefusesStart) {
+        for node in &d.nodes {
+            let entry = refused.entry(*node).or_default();
+            // Only one of the nodes fails to start, and which one is unknown.
+            if d.code == Code::KL242 {
+                entry.doubt = true;
+                continue;
+            }
+            let all = if d.refused_in.is_empty() { VersionSet::all() } else { d.refused_in };
+            if d.severity == Severity::Error || !d.refused_in.is_empty() {
+                entry.starts = Some(entry.starts.map_or(all, |s| s.or(all)));
+                if d.refused_by == Some(RefusedBy::Config) {
+                    entry.config = Some(entry.config.map_or(all, |s| s.or(all)));
+                }
+            } else {
+                entry.doubt = true;
+            }
+        }
+    }
+    let mut stopped: HashMap<usize, VersionSet> = HashMap::default();
+    for d in found.iter().filter(|d| d.effect == Effect::RefusesStart) {
+        if let Some(client) = d.client {
+            let releases = if d.refused_in.is_empty() { VersionSet::all() } else { d.refused_in };
+            let entry = stopped.entry(client).or_insert(VersionSet::NONE);
+            *entry = entry.or(releases);
+        }
+    }
+    let Loaded { sources, model, clusters, .. } = loaded;
+    // Only `show` prints them.
+    let routes = (wanted >= Detail::Settings).then(|| Routes::new(model, clusters));
+    let clients = |cluster: &Cluster| {
+        let mut connections = routes.as_ref().map(|routes| routes.of_clients(cluster)).unwrap_or_default();
+        let clients = cluster.clients.iter().filter_map(|i| Some((*i, model.clients.get(*i)?)));
+        clients
+            .map(|(i, c)| report::Client {
+                connections: connections.remove(&i).unwrap_or_default(),
+                ..client(sources, c, stopped.get(&i).copied().unwrap_or(VersionSet::NONE), wanted)
+            })
+            .collect()
+    };
+    clusters
+        .iter()
+        .map(|cluster| (cluster, if routes.is_some() { Links::of(model, cluster) } else { Links::default() }))
+        .map(|(cluster, links)| report::Cluster {
+            name: cluster.name.clone(),
+            complete: attendance::has_every_voter(model, cluster),
+            evidence: cluster.evidence.clone(),
+            nodes: cluster
+                .nodes
+                .iter()
+                .filter_map(|n| model.nodes.get(*n))
+                .map(|n| report::Node {
+                    connections: routes
+                        .as_ref()
+                        .map(|routes| routes.of_node(cluster, &links, n))
+                        .unwrap_or_default(),
+                    host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
+                    // `Cluster::lacks_nodes` asks for them.
+                    voters: (wanted > Detail::Names || !cluster.complete).then(|| voters(n)).flatten(),
+                    ..node(sources, n, refused.get(&n.at).copied().unwrap_or_default(), wanted)
+                })
+                .collect(),
+            clients: clients(cluster),
+            tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
+            answers: Vec::new(),
+            formation: None,
+            tolerance: (wanted >= Detail::Settings).then(|| tolerance::of(model, sources, cluster)).flatten(),
+            doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
+        })
+        .collect()
+}
+
+fn doubts(model: &Model, cluster: &Cluster) -> Vec<Doubt> {
+    let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.place(model));
+    let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)?.place(model));
+    let deployments = distinct(nodes.chain(clients).map(|(deployment, _)| deployment));
+    let all = deployments.into_iter().filter_map(|at| model.deployments.get(at)).flat_map(Deployment::doubts);
+    distinct(all).into_iter().cloned().collect()
+}
+
+/// `stopped`: the releases whose constructor rejects the client's settings.
+fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detail) -> report::Client {
+    let named = report::Client {
+        name: client.name.clone(),
+        kind: client.kind.name(),
+        files: files(sources, &client.files),
+        versions: client.versions,
+        starts: None,
+        verdicts: Vec::new(),
+        connections: Vec::new(),
+    };
+    if wanted == Detail::Names {
+        return named;
+    }
+
+    let unknown = constructor::judge(client).unknown;
+    let starts = |releases: VersionSet| {
+        if releases.within(stopped) {
+            Some(false)
+        } else {
+            (!releases.meets(stopped.or(unknown))).then_some(true)
+        }
+    };
+    let one = |release: Release| starts(VersionSet::from(release));
+    report::Client {
+        starts: if client.versions.is_empty() { None } else { starts(client.versions) },
+        verdicts: client.versions.iter().map(|release| (release.name(), one(release))).collect(),
+        ..named
+    }
+}
+
+fn files(sources: &Sources, files: &[FileId]) -> Vec<String> {
+    files.iter().map(|f| sources.name(*f).to_owned()).collect()
+}
+
+fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> report::Node {
+    // A release older than the catalog is checked as the catalog's first one, which is not reliable enough for a verdict.
+    let early = node.is_early();
+    let known = |versions: VersionSet, early: bool| if early { VersionSet::NONE } else { versions };
+    let named = report::Node {
+        name: node.name.clone(),
+        id: node.id().map(i64::from),
+        files: files(sources, &node.files),
+        versions: known(node.versions, early),
+        roles: node.roles().map(knowledge::kafka::role::Roles::names),
+        unknown_image: node.unknown_image,
+        ..report::Node::default()
+    };
+    if wanted == Detail::Names {
+        return named;
+    }
+    let (undecided, outside) = (undecided(node), depends_on_more(node));
+    let verdict = |release: VersionSet| {
+        let stops = refused.starts.is_some_and(|r| release.within(r));
+        let config = match refused.config {
+            Some(refusing) if release.within(refusing) => Config::Refused,
+            Some(refusing) if release.meets(refusing) => Config::Unknown,
+            _ if release.meets(undecided) => Config::Unknown,
+            _ => Config::Accepted,
+        };
+        let starts = if stops {
+            Some(false)
+        } else {
+            (config == Config::Accepted
+                && !refused.doubt
+                && !outside
+                && !refused.starts.is_some_and(|r| release.meets(r)))
+            .then_some(true)
+        };
+        (starts, config)
+    };
+    let verdicts = known(node.versions, early)
+        .iter()
+        .map(|release| {
+            let (starts, config) = verdict(VersionSet::from(release));
+            Verdict { version: release.name(), starts, config }
+        })
+        .collect();
+    let (starts, config) = match verdict(node.versions) {
+        (starts, _) if early => (starts.filter(|starts| !starts), Config::Unknown),
+        all => all,
+    };
+    let evidence = |e: &Evidence| report::Evidence {
+        kind: e.witness.name(),
+        text: e.words.replace(HOLE, "${…}"),
+        span: e.span,
+        versions: known(e.named.versions, e.named.early),
+    };
+    report::Node {
+        releases_from: node.evidence.iter().map(evidence).collect(),
+        image: image_facts(node).name().map(str::to_owned),
+        cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
+            IdValue::Known(text) => text.known().map(str::to_owned),
+            _ => None,
+        }),
+        listeners: entries(node, "listeners").or_else(|| match node.lookup("listeners") {
+            Lookup::Default(value) => Some(vec![value.to_owned()]),
+            _ => None,
+        }),
+        starts,
+        config,
+        verdicts,
+        settings: settings(node, wanted),
+        ..named
+    }
+}
+
+fn voters(node: &Node) -> Option<Vec<String>> {
+    entries(node, VOTERS).or_else(|| node.lookup(VOTERS).is_unset().then(Vec::new))
+}
+
+/// The entries of a list; `None` if it is not set, or a part is unknown.
+fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
+    let value = node.settings.get(key)?.value.slice();
+    (!value.has_hole()).then(|| list::filled(value).map(|entry| entry.as_str().to_owned()).collect())
+}
+
+fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {
+    if wanted < Detail::Settings {
+        return Vec::new();
+    }
+    let mut out: Vec<report::Setting> = node
+        .settings
+        .iter()
+        // A line without a separator is not a setting and may be anything, even a password that lost its key.
+        .filter(|s| !s.value.as_str().is_empty() || s.key().contains('.'))
+        .map(|s| node.provided.iter().find(|written| written.key() == s.key()).unwrap_or(s))
+        .map(|s| report::Setting {
+            key: s.key().replace(HOLE, "${…}"),
+            value: s.value.as_str().replace(HOLE, "${…}"),
+            origin: if s.origin == Origin::Image && node.member.is_some() {
+                "operator"
+            } else {
+                s.origin.name()
+            },
+            span: (s.origin != Origin::Image).then(|| s.value.span()),
+            overrides: s.overrides.iter().rev().copied().collect(),
+        })
+        .collect();
+    if wanted == Detail::Defaults {
+        for key in catalog::keys(Scope::Server) {
+            if let Lookup::Default(value) = node.lookup(key) {
+                // Kafka copies each of these keys to the other.
+                let value = match (key, node.id_setting()) {
+                    ("broker.id" | "node.id", Some(id)) => id.value.as_str().replace(HOLE, "${…}"),
+                    _ => value.to_owned(),
+                };
+                let key = key.to_owned();
+                out.push(report::Setting {
+                    key,
+                    value,
+                    origin: "default",
+                    span: None,
+                    overrides: Vec::new(),
+                });
+            }
+        }
+    }
+    out.order_by(|a, b| a.key.cmp(&b.key));
+    out
+}

@@ -1,0 +1,145 @@
+//! Puts faults into words. Apart from masking, only this folder reads a message or a help.
+
+mod help;
+mod names;
+pub(crate) mod repeats;
+
+use super::merge::{Fault, numbered_node};
+use crate::base::diagnostic::{Diagnostic, Label, Secrets, trace};
+use crate::base::prelude::*;
+use crate::run::variants;
+use crate::run::variants::sharing::{Sharing, Users};
+use knowledge::script::unit_of_drop_in;
+use model::Variant;
+use model::finished::Finished;
+use repeats::{Gist, Printed, SameFaults};
+
+/// A diagnostic for each fault, which points into the user's own files.
+pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> {
+    let users = Users::of(cx.model);
+    let secrets = Secrets::new(cx.sources);
+    let samples: HashSet<Span> = cx.model.nodes.iter().filter_map(|node| node.sample).collect();
+
+    let mut same_faults = SameFaults::default();
+    let mut known = Vec::with_capacity(faults.len());
+    for fault in faults {
+        let variants = variants_of(cx, &users, &fault.first);
+        let gist = Gist::of(cx, &fault.first, !variants.is_empty());
+        for variant in &variants {
+            same_faults.add(&fault.first, &gist, variant);
+        }
+        known.push((fault, gist, variants));
+    }
+
+    let mut printed = Vec::with_capacity(known.len());
+    for (mut fault, gist, variants) in known {
+        let has_same_help = help::is_same_for_all(cx, &fault);
+        help::complete(cx, &mut fault, has_same_help);
+
+        let finding = &mut fault.first;
+        match variants.first() {
+            Some(own) if !finding.code.is_about_change() && finding.code != Code::KL903 => {
+                let with_fault = &same_faults.variants(finding, &gist);
+                let sharing = Sharing { sources: cx.sources, users: &users, own, with_fault };
+                let fits_all = has_same_help && is_about_one_workload(cx, finding);
+                variants::redirect(cx, &sharing, finding, fits_all);
+            }
+            _ => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
+        }
+        let saved = &Finished::of(cx.model).files;
+        finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
+        for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
+            if samples.contains(&label.span) {
+                mark_as_sample(label);
+            }
+        }
+
+        let mut diagnostic = diagnostic(cx, fault);
+        trace::add_variables(&mut diagnostic, cx.sources);
+        trace::to_origins(&mut diagnostic, cx.sources, &secrets);
+        printed.push(Printed { diagnostic, gist, variants });
+    }
+    printed
+}
+
+/// The hosts of one template may be in several inventories.
+fn variants_of<'m>(cx: &Context<'m>, users: &Users<'m>, finding: &Finding) -> Vec<&'m Variant> {
+    let place = finding.primary.span;
+    if finding.nodes.is_empty() && trace::is_rendered(place, cx.sources) {
+        return users.of_file(place.file).to_vec();
+    }
+    let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at));
+    let mut variants = Vec::from_iter(nodes.filter_map(|node| cx.model.variant_of(node)));
+    variants.dedup_by_key(|variant| variant.name.as_str());
+    variants
+}
+
+fn is_about_one_workload(cx: &Context<'_>, finding: &Finding) -> bool {
+    let nodes = finding.at_fault().filter_map(|at| cx.model.node(at));
+    HashSet::from_iter(nodes.map(|node| cx.model.workload_name(node))).len() <= 1
+}
+
+/// Kafka's sample file is in none of the user's files, so a label points at its path, and must say why.
+fn mark_as_sample(label: &mut Label) {
+    if !label.message.is_empty() {
+        let note = label.message.trim_end_matches(" by the image");
+        label.message = format!("in Kafka's sample file: {note}").into();
+    }
+}
+
+/// A fault of a plain unit has the same fingerprint whether or not it is known which hosts get the unit.
+fn is_about_copied_unit(cx: &Context<'_>, finding: &Finding) -> bool {
+    let file = cx.sources.file(finding.primary.span.file);
+    let is_unit = file.name().ends_with(".service") || unit_of_drop_in(file.name()).is_some();
+    let node = finding.nodes.first().and_then(|at| cx.model.node(*at));
+
+    matches!(finding.code, Code::KL017 | Code::KL618 | Code::KL623)
+        && is_unit
+        && file.rendering().is_some()
+        && node.is_some_and(|node| node.process.is_none())
+}
+
+fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
+    let message = match numbered_node(cx.model, &fault.first) {
+        Some(node) => names::for_all_copies(cx.model, &mut fault, node),
+        None => names::message(&fault.first),
+    };
+    let finding = fault.first;
+    let (help, help_layout) = help::print(cx, &finding);
+
+    let has_no_owner = is_about_copied_unit(cx, &finding);
+    let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| cx.model.node(*at)));
+    let mut workloads = Vec::new();
+    if nodes.iter().any(|node| cx.model.is_numbered(node)) {
+        workloads.extend(nodes.iter().map(|node| cx.model.workload_name(node).to_owned()));
+    }
+    let compared =
+        finding.compared.iter().filter_map(|(at, span)| Some((cx.model.node(*at)?.name.clone(), *span)));
+
+    Diagnostic {
+        has_no_owner,
+        code: finding.code,
+        severity: finding.severity,
+        effect: finding.effect,
+        refused_by: finding.refused_by,
+        refused_in: finding.refused_in,
+        quiet: finding.quiet,
+        message,
+        help,
+        help_layout,
+        primary: finding.primary,
+        related: finding.related,
+        cluster: finding.cluster,
+        client: finding.client,
+        nodes: nodes.iter().map(|node| node.name.clone()).chain(finding.program).collect(),
+        workloads,
+        compared: compared.collect(),
+        keys: finding.keys,
+        policy: finding.policy,
+        fixes: finding.fixes,
+        fingerprint: 0,
+        former_fingerprint: None,
+        fingerprint_file: finding.fingerprint_file,
+        deletion: finding.deletion,
+    }
+}

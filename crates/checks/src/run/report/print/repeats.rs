@@ -1,0 +1,114 @@
+//! What several variants or projects would print in the same words at the same place is printed once.
+
+use std::mem;
+
+use super::names;
+use crate::base::diagnostic::{Diagnostic, trace};
+use crate::base::prelude::*;
+use crate::run::variants::sharing::short_names;
+use model::Variant;
+
+/// A diagnostic, with what it takes to find its repeats.
+pub(crate) struct Printed<'m> {
+    pub(crate) diagnostic: Diagnostic,
+    pub(super) gist: Gist,
+    pub(super) variants: Vec<&'m Variant>,
+}
+
+/// What a finding says and where, whichever deployment it is about.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct Gist {
+    code: Code,
+    place: Span,
+    message: String,
+}
+
+impl Gist {
+    pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> Gist {
+        let mut message = names::message(finding);
+        if let Some(node) = finding.nodes.first().and_then(|at| cx.model.node(*at)) {
+            if cx.model.is_numbered(node) {
+                message = names::for_workload(cx.model, &message, node);
+            }
+            let workload = cx.model.workload_name(node);
+            message = message.replace(workload, workload.rsplit(['/', ':']).next().unwrap_or(workload));
+            if is_in_variant {
+                message = message.replace(&path::child(path::parent(&node.name), ""), "");
+            }
+        }
+        Gist { code: finding.code, place: cx.sources.origin(finding.primary.span), message }
+    }
+}
+
+/// The variants in which a rule finds something at a place.
+#[derive(Default)]
+pub(super) struct SameFaults<'m>(HashMap<(Code, Span), Vec<Occurrence<'m>>>);
+
+struct Occurrence<'m> {
+    variant: &'m Variant,
+    message: String,
+    new_values: Vec<String>,
+}
+
+impl<'m> SameFaults<'m> {
+    pub(super) fn add(&mut self, finding: &Finding, gist: &Gist, variant: &'m Variant) {
+        let one = Occurrence { variant, message: gist.message.clone(), new_values: new_values(finding) };
+        self.0.entry((gist.code, gist.place)).or_default().push(one);
+    }
+
+    /// Those that get the same message, or need the same values.
+    pub(super) fn variants(&self, finding: &Finding, gist: &Gist) -> Vec<&'m Variant> {
+        let values = new_values(finding);
+        let here = self.0.get(&(gist.code, gist.place)).into_iter().flatten();
+        let same = here.filter(|other| other.message == gist.message || other.new_values == values);
+        each_once(same.map(|other| other.variant).collect())
+    }
+}
+
+fn new_values(finding: &Finding) -> Vec<String> {
+    let advised = finding.new_values().flat_map(|new| &new.values).map(|(_, value)| value);
+    let fixed = finding.fixes.iter().filter_map(|fix| fix.edits.first()).map(|edit| &edit.replacement);
+    advised.chain(fixed).cloned().collect()
+}
+
+fn each_once(mut variants: Vec<&Variant>) -> Vec<&Variant> {
+    variants.order_by_key(|variant| &variant.name);
+    variants.dedup_by_key(|variant| variant.name.as_str());
+    variants
+}
+
+/// The first of each, which names the nodes and the variants of its repeats.
+pub(crate) fn once(all: Vec<Printed<'_>>) -> Vec<Diagnostic> {
+    let mut positions = HashMap::default();
+    let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
+
+    for Printed { mut diagnostic, gist, variants } in all {
+        let identity = (gist, diagnostic.policy.clone(), diagnostic.severity, diagnostic.changed_cluster());
+        let position = *positions.entry(identity).or_insert(kept.len());
+        let Some((first, known)) = kept.get_mut(position) else {
+            kept.push((diagnostic, variants));
+            continue;
+        };
+
+        // Baselines know that of the first project in the alphabet.
+        if variants.is_empty() && diagnostic.message < first.message {
+            mem::swap(first, &mut diagnostic);
+        }
+        diagnostic.nodes.iter().for_each(|node| first.add_node(node));
+        first.related.retain(|label| !trace::names_variant(label) || diagnostic.related.contains(label));
+        known.extend(variants);
+    }
+    kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants))).collect()
+}
+
+fn naming(mut diagnostic: Diagnostic, variants: &[&Variant]) -> Diagnostic {
+    if variants.len() < 2 {
+        return diagnostic;
+    }
+    // The pods of all of them have the same names, apart from their folder.
+    for variant in variants.iter().filter(|variant| !variant.outputs.is_empty()) {
+        diagnostic.message = diagnostic.message.replace(&path::child(&variant.name, ""), "");
+    }
+    diagnostic.message = format!("{} (in {})", diagnostic.message, join_names(&short_names(variants)));
+    diagnostic
+}

@@ -1,0 +1,168 @@
+//! How many nodes of a cluster may fail before something stops.
+
+use crate::base::lookups::numbers::number;
+use crate::base::prelude::*;
+use crate::base::report::{MayFail, Tolerance};
+use knowledge::neighbour::Created;
+use model::quorum::has_static_voters;
+use reading::source::Sources;
+use reading::state::{Quorum, State};
+
+/// What stops if too many brokers fail: the keys for its replicas, and for those that must be in sync.
+const USES: [(&str, &str, &str); 3] = [
+    ("consumer groups", "offsets.topic.replication.factor", "min.insync.replicas"),
+    ("transactions", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"),
+    ("topics with the default factor", "default.replication.factor", "min.insync.replicas"),
+];
+
+const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
+
+/// `None` if the files do not show the whole cluster.
+pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<Tolerance> {
+    if !cluster.complete && !cluster.declared {
+        return None;
+    }
+
+    let mut nodes: Vec<&Node> = Vec::new();
+    for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
+        nodes.extend(std::iter::repeat_n(node, usize::from(u8::try_from(model.copies(node)?).ok()?)));
+    }
+    if nodes.iter().any(|n| n.roles().is_none()) {
+        return None;
+    }
+
+    let controllers: Vec<&Node> = nodes.iter().copied().filter(|n| n.is_controller()).collect();
+    // From 4.1 on, their min.insync.replicas counts; see KL317.
+    let is_new = !controllers.is_empty()
+        && controllers.iter().all(|n| n.versions.within(VersionSet::since((4, 1, 0))));
+    let brokers: Vec<&Node> = nodes.iter().copied().filter(|n| n.is_broker()).collect();
+    if brokers.is_empty() {
+        return None;
+    }
+
+    let state = cluster.state.as_deref();
+    let observers = match state.and_then(|state| state.quorum.as_ref()) {
+        Some(quorum) => real_observers(quorum, &controllers),
+        None => observers(model, sources, &controllers),
+    };
+    let controllers_may_fail = (controllers.len() - observers.len()).saturating_sub(1) / 2;
+    // Without a quorum, nobody replaces the leaders that have failed.
+    let combined = brokers.iter().filter(|n| n.is_controller()).count();
+    let most = if combined > controllers_may_fail { controllers_may_fail } else { brokers.len() };
+
+    // A topic never has more replicas than there are brokers.
+    let may_fail = |replicas: i64, in_sync: i64| {
+        let replicas = usize::try_from(replicas).unwrap_or(0).min(brokers.len());
+        replicas.saturating_sub(usize::try_from(in_sync).unwrap_or(0).max(1)).min(most)
+    };
+    let known = |key: &str| {
+        let deciding = if key == "min.insync.replicas" && is_new { &controllers } else { &brokers };
+        let value = number(deciding.first()?, key)?.value;
+        deciding.iter().all(|n| number(n, key).is_some_and(|n| n.value == value)).then_some(value)
+    };
+
+    let uses = USES.iter().filter_map(|(what, replicas, in_sync)| {
+        let mut least = known(replicas)?;
+        // For a topic that a tool creates, the default of the controllers counts; see KL314.
+        if *replicas == "default.replication.factor" {
+            for factor in controllers.iter().filter_map(|n| number(n, replicas)) {
+                least = least.min(factor.value);
+            }
+        }
+        Some(MayFail { what: (*what).to_owned(), number: may_fail(least, known(in_sync)?) })
+    });
+    let topics = cluster.topics.iter().filter_map(|t| model.topics.get(*t)).filter_map(|topic| {
+        let replicas = topic.replication.as_ref()?.known()?.trim().parse().ok()?;
+        let own = topic.configs.iter().find(|(key, _)| key.as_str() == "min.insync.replicas");
+        let in_sync = match own {
+            Some((_, value)) => value.number()?,
+            None => known("min.insync.replicas")?,
+        };
+        Some(MayFail { what: format!("topic {}", topic.name.known()?), number: may_fail(replicas, in_sync) })
+    });
+    let programs = cluster.neighbours.iter().filter_map(|n| model.neighbours.get(*n)).filter_map(|program| {
+        let number = may_fail(fewest_replicas(program)?, known("min.insync.replicas")?);
+        Some(MayFail { what: format!("the topics of {}", program.name), number })
+    });
+
+    let mut uses: Vec<MayFail> = uses.chain(topics).chain(programs).collect();
+    uses.dedup();
+    if let Some(state) = state {
+        add_real_topics(&mut uses, state, most);
+    }
+    Some(Tolerance {
+        nodes: nodes.len(),
+        controllers: controllers.len(),
+        controllers_may_fail,
+        observers,
+        brokers: brokers.len(),
+        brokers_may_fail: uses,
+    })
+}
+
+/// The saved state only makes an answer worse, because it may be old.
+fn add_real_topics(uses: &mut Vec<MayFail>, state: &State, most: usize) {
+    let known: HashMap<String, usize> = uses.iter().map(|one| one.what.clone()).zip(0..).collect();
+    for (name, topic) in &state.topics {
+        let Some(in_sync) = topic.partitions.iter().map(|partition| partition.in_sync.len()).min() else {
+            continue;
+        };
+        let needed = topic.min_in_sync().and_then(|minimum| usize::try_from(minimum.value).ok()).unwrap_or(1);
+        let number = in_sync.saturating_sub(needed).min(most);
+
+        let what = match name.as_str() {
+            "__consumer_offsets" => "consumer groups".to_owned(),
+            "__transaction_state" => "transactions".to_owned(),
+            _ => format!("topic {name}"),
+        };
+        match known.get(&what).and_then(|at| uses.get_mut(*at)) {
+            Some(from_files) => from_files.number = from_files.number.min(number),
+            None => uses.push(MayFail { what, number }),
+        }
+    }
+}
+
+fn real_observers(quorum: &Quorum, controllers: &[&Node]) -> Vec<String> {
+    let observes = |node: &Node| node.id().is_some_and(|id| !quorum.voters.contains_key(&id));
+    controllers.iter().filter(|node| observes(node)).map(|node| node.title()).collect()
+}
+
+/// The controllers of a dynamic quorum that nothing in the files makes voters.
+fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<String> {
+    let starts_as_observer = |node: &Node| {
+        !node.formats.is_empty()
+            && node.formats.iter().all(|format| format.no_initial_controllers.is_some())
+            && has_static_voters(node) == Some(false)
+            && node.settings.get(AUTO_JOIN).is_none_or(|setting| setting.value.as_str().trim() == "false")
+    };
+    let observers = Vec::from_iter(controllers.iter().filter(|node| starts_as_observer(node)));
+    let Some(first) = observers.first() else { return Vec::new() };
+
+    let scripts = model.scripts.iter().flat_map(|script| &script.actions.commands);
+    let mut commands = scripts.chain(model.processes().flat_map(|(_, process)| &process.actions().commands));
+    let adds_voter = |command: &Command| {
+        command.has_word("add-controller") && model.concerns(sources.name(command.span.file), first)
+    };
+    // Without any first voter, the quorum was made before these files.
+    if observers.len() == controllers.len() || commands.any(adds_voter) {
+        return Vec::new();
+    }
+    observers.iter().map(|node| node.title()).collect()
+}
+
+/// The lowest factor of the topics that a program creates in its own cluster, as far as it is known.
+fn fewest_replicas(program: &Neighbour) -> Option<i64> {
+    let topics = program.program.topics.iter().filter(|topic| match topic.created {
+        Created::Always | Created::Capped => true,
+        Created::With(key) => {
+            program.get(key).is_some_and(|setting| setting.value.as_str().trim() != "false")
+        }
+        Created::AtSource | Created::AtTarget => false,
+    });
+    let factors = topics.filter_map(|topic| match program.get(topic.key) {
+        Some(setting) => setting.value.number(),
+        None if program.is_complete => topic.default.map(i64::from),
+        None => None,
+    });
+    factors.filter(|factor| *factor > 0).min()
+}

@@ -1,0 +1,90 @@
+//! Advice for an overlay, a values file or an inventory. It goes where the user can follow it without changing
+//! another variant that does not have the fault.
+
+mod change;
+mod overlay;
+pub(crate) mod sharing;
+mod variables;
+
+use crate::base::diagnostic::trace;
+use crate::base::english::sentence;
+use crate::base::prelude::*;
+use crate::base::wording::keep_disk;
+use change::{Change, Paste, Rewrite};
+use model::VariantKind;
+use sharing::Sharing;
+
+/// Moves the advice and the fix of `finding` to the files of its variant. `fits_all` says that its pods or
+/// hosts all need the same values.
+pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_>, finding: &mut Finding, fits_all: bool) {
+    // A disk may only take another value for a key.
+    for part in std::mem::take(&mut finding.advice) {
+        match part {
+            Advice::KeepDisk(disk) => keep_disk::word(cx, &disk).add_to(&mut finding.advice),
+            other => finding.advice.push(other),
+        }
+    }
+
+    let changes = if fits_all { change::wanted(cx, finding) } else { Vec::new() };
+    let rewrite = match sharing.own.kind {
+        VariantKind::Overlay => overlay::patch(cx, sharing, &changes),
+        _ => variables::set(cx, sharing, &changes),
+    };
+
+    finding.fixes.retain(|fix| fix.edits.iter().all(|edit| sharing.spared(edit.span).is_empty()));
+    trace::drop_rendered_fixes(&mut finding.fixes, cx.sources);
+    match rewrite {
+        Some(rewrite) => apply(finding, rewrite),
+        None => finding.advice.extend(in_general(cx, sharing, finding, &changes).map(Advice::from)),
+    }
+}
+
+fn apply(finding: &mut Finding, rewrite: Rewrite) {
+    let mut lead = finding.new_values().next().map_or("", |new| &new.lead);
+    // A lead may go on from the sentence before it.
+    let position_of_warning = if lead.is_empty() { 0 } else { rewrite.pastes.len() };
+
+    let mut parts = Vec::new();
+    for Paste { what, lines } in rewrite.pastes {
+        parts.push(Advice::from(sentence(lead, &what)).then(Advice::Lines(lines)));
+        lead = "";
+    }
+    if let Some(warning) = rewrite.warning {
+        parts.insert(position_of_warning, warning.into());
+    }
+
+    let advice = Advice::All(parts);
+    match finding.advice.iter_mut().find(|part| matches!(part, Advice::Set(_))) {
+        Some(old) => *old = advice,
+        None => finding.advice.push(advice),
+    }
+    if finding.code.meta().fix.is_some() {
+        finding.fixes = Vec::from_iter(rewrite.fix);
+    }
+}
+
+/// Where a change belongs, if there are no lines to paste for it.
+fn in_general(
+    cx: &Context<'_>,
+    sharing: &Sharing<'_>,
+    finding: &Finding,
+    changes: &[Change],
+) -> Option<String> {
+    let mut places = changes.iter().map(|change| change.place).chain([finding.primary.span]);
+    let (place, warning) = places.find_map(|place| Some((place, sharing.warning(place)?)))?;
+
+    let files = sharing.files_with_fault(|variant| cx.sources.name(variant.file).to_owned());
+    let is_in_template = variables::is_template(cx.sources.name(cx.sources.origin(place).file));
+    let how = match sharing.own.kind {
+        VariantKind::Overlay => format!("Make the change with a patch in {files}."),
+        VariantKind::Inventory | VariantKind::CpAnsible => format!(
+            "Make the change with a variable of the inventory {files}, and keep today's value as a default of the role."
+        ),
+        _ if !sharing.built_on_own().is_empty() => {
+            "If the change does not suit all, let each values file choose.".to_owned()
+        }
+        _ if is_in_template => format!("Make the change with a value that only {files} sets."),
+        _ => format!("Copy the value to {files}, and change it there."),
+    };
+    Some(format!("{warning} {how}"))
+}

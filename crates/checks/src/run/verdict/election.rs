@@ -1,0 +1,356 @@
+//! Tries each voter as the leader. Does it get a majority, and which nodes then reach it?
+//!
+//! A candidate asks the voters in its own list. Afterwards the others connect to the leader, each by its own list. So a
+//! node that nobody reaches can still win, and then nobody follows it. What the files do not show is taken to work.
+
+use super::harm::{Fault, Harm};
+use super::roster::{Roster, may_be_broker};
+use super::start;
+use super::wiring::{State, Wire};
+use crate::base::prelude::*;
+use model::quorum::{has_static_voters, may_be_controller};
+
+pub(super) struct Trial<'m> {
+    pub(super) leader: Option<&'m Node>,
+    /// A broker has taken the port or the directory of a controller.
+    pub(super) is_unlucky: bool,
+    pub(super) ending: Ending<'m>,
+}
+
+pub(super) enum Ending<'m> {
+    AllJoin,
+    /// There is a leader and a broker, but these nodes stay out.
+    Without(Vec<&'m Node>),
+    Fails(String),
+}
+
+impl<'m> Ending<'m> {
+    fn without(out: Vec<&'m Node>) -> Ending<'m> {
+        if out.is_empty() { Ending::AllJoin } else { Ending::Without(out) }
+    }
+
+    pub(super) fn badness(&self) -> usize {
+        match self {
+            Ending::AllJoin => 0,
+            Ending::Without(out) => out.len(),
+            Ending::Fails(_) => usize::MAX,
+        }
+    }
+
+    pub(super) fn describe(&self) -> String {
+        match self {
+            Ending::AllJoin => "all nodes join".to_owned(),
+            Ending::Without(out) => {
+                let names = Vec::from_iter(out.iter().map(|node| node.name.as_str()));
+                format!("{} {} out", join_names(&names), if out.len() == 1 { "stays" } else { "stay" })
+            }
+            Ending::Fails(why) => why.clone(),
+        }
+    }
+}
+
+/// Each way in which the start can go, given those of the `faults` that are certain.
+pub(super) fn try_each_leader<'m>(roster: &Roster<'m>, faults: &[Fault<'m>]) -> Vec<Trial<'m>> {
+    let mut trials = Election::new(roster, faults, false).trials();
+    if faults.iter().any(|fault| matches!(fault.harm, Harm::Clash { is_race: true, .. })) {
+        trials.extend(Election::new(roster, faults, true).trials());
+    }
+    trials
+}
+
+struct Election<'e, 'm> {
+    roster: &'e Roster<'m>,
+    is_unlucky: bool,
+    fatal: Option<&'static str>,
+    stopped: HashSet<NodeRef>,
+    /// What keeps running nodes from talking to each other.
+    rifts: Vec<&'e Harm<'m>>,
+    /// False if the rules only warn of the barriers on the links.
+    are_barriers_certain: bool,
+    /// The static voters of each node whose ids are all known. If an id is listed twice, the last entry counts.
+    lists: HashMap<NodeRef, HashMap<i32, &'m Wire>>,
+    /// The voters for a node without such a list.
+    founders: Vec<&'m Node>,
+}
+
+impl<'e, 'm> Election<'e, 'm> {
+    fn new(roster: &'e Roster<'m>, faults: &'e [Fault<'m>], is_unlucky: bool) -> Election<'e, 'm> {
+        let harms = Vec::from_iter(faults.iter().filter(|fault| fault.is_certain).map(|fault| &fault.harm));
+        let mut election = Election {
+            roster,
+            is_unlucky,
+            fatal: None,
+            stopped: HashSet::default(),
+            rifts: Vec::new(),
+            are_barriers_certain: !faults.iter().any(|fault| matches!(fault.harm, Harm::Links)),
+            lists: static_lists(roster),
+            founders: founders(roster),
+        };
+        for &harm in &harms {
+            match harm {
+                Harm::Fatal(why) => election.fatal = Some(why),
+                Harm::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
+                Harm::Divides(_) | Harm::Refuses { .. } => election.rifts.push(harm),
+                Harm::Links => election.are_barriers_certain = true,
+                Harm::Clash { .. } | Harm::Unusable(_) | Harm::Unclear => {}
+            }
+        }
+
+        // A node that does not start takes nothing from another.
+        for harm in harms {
+            let Harm::Clash { rivals, is_race } = harm else { continue };
+            let running = rivals.iter().copied().filter(|node| election.runs(node)).collect();
+            election.stopped.extend(start::losers(roster, running, is_unlucky && *is_race));
+        }
+        election
+    }
+
+    fn trials(&self) -> Vec<Trial<'m>> {
+        let trial = |leader, ending| Trial { leader, is_unlucky: self.is_unlucky, ending };
+        if let Some(ending) = self.without_vote() {
+            return vec![trial(None, ending)];
+        }
+
+        let mut candidates =
+            Vec::from_iter(self.roster.controllers().filter(|node| self.runs(node) && self.is_voter(node)));
+        // Without lists or rifts, all voters that can be reached fare the same.
+        if self.lists.is_empty()
+            && self.rifts.is_empty()
+            && candidates.iter().all(|node| has_static_voters(node) == Some(false))
+        {
+            candidates.dedup_by_key(|node| self.advertises_well(node));
+        }
+        let leaders = Vec::from_iter(
+            candidates.iter().copied().filter(|node| self.is_majority(node, &self.votes(node))),
+        );
+        if leaders.is_empty() {
+            return vec![trial(None, Ending::Fails(self.why_no_leader(&candidates)))];
+        }
+        if self.has_two_majorities(&leaders) {
+            return vec![trial(None, Ending::Fails("its voter lists allow two leaders at once".to_owned()))];
+        }
+        leaders.into_iter().map(|leader| trial(Some(leader), self.under(leader))).collect()
+    }
+
+    /// The ending, if the start of the nodes decides it, or if the voters are not all here to be asked.
+    fn without_vote(&self) -> Option<Ending<'m>> {
+        let roster = self.roster;
+        let stopped = Vec::from_iter(roster.nodes.iter().copied().filter(|node| !self.runs(node)));
+        let are_all_here = roster.is_whole || roster.uses_zookeeper();
+
+        if let Some(why) = self.fatal {
+            return Some(Ending::Fails(why.to_owned()));
+        }
+        if are_all_here && stopped.len() == roster.nodes.len() {
+            let is_single = roster.count(stopped.into_iter()) == 1;
+            return Some(Ending::Fails(
+                if is_single { "its only node fails" } else { "all of its nodes fail" }.to_owned(),
+            ));
+        }
+        if roster.is_whole && !roster.uses_zookeeper() {
+            return None;
+        }
+
+        let Some(voters) = roster.voters() else { return Some(Ending::without(stopped)) };
+        let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
+            true => voters,
+            false => roster.count(stopped.iter().copied().filter(|node| self.is_voter(node))),
+        };
+        let left = voters.saturating_sub(lost);
+        Some(if left > voters / 2 { Ending::without(stopped) } else { Ending::Fails(too_few(left, voters)) })
+    }
+
+    fn runs(&self, node: &Node) -> bool {
+        !self.stopped.contains(&node.at)
+    }
+
+    fn is_founder(&self, node: &Node) -> bool {
+        self.founders.binary_search_by_key(&node.at, |founder| founder.at).is_ok()
+    }
+
+    fn is_voter(&self, node: &Node) -> bool {
+        match self.lists.get(&node.at).zip(node.id()) {
+            Some((list, id)) => list.contains_key(&id),
+            None => self.is_founder(node),
+        }
+    }
+
+    /// The voters that `candidate` can ask, itself included.
+    fn votes(&self, candidate: &'m Node) -> Vec<&'m Node> {
+        let mut voters = Vec::new();
+        if let Some(list) = self.lists.get(&candidate.at) {
+            for (id, wire) in list {
+                if candidate.id() == Some(*id) {
+                    voters.push(candidate);
+                } else if let Some(voter) = self.end_of(wire) {
+                    voters.push(voter);
+                }
+            }
+        } else {
+            voters.extend(
+                self.founders.iter().filter(|voter| **voter == candidate || self.advertises_well(voter)),
+            );
+        }
+        voters.retain(|voter| *voter == candidate || self.runs(voter) && self.is_heard(candidate, voter));
+        voters
+    }
+
+    /// How many voters there are in the eyes of `candidate`.
+    fn size(&self, candidate: &Node) -> usize {
+        match self.lists.get(&candidate.at) {
+            Some(list) => list.len(),
+            None => self.founders.len(),
+        }
+    }
+
+    fn is_majority(&self, candidate: &Node, voters: &[&Node]) -> bool {
+        voters.len() > self.size(candidate) / 2
+    }
+
+    fn why_no_leader(&self, candidates: &[&'m Node]) -> String {
+        let best = candidates.iter().min_by_key(|node| std::cmp::Reverse(self.votes(node).len()));
+        match best {
+            Some(candidate) => too_few(self.votes(candidate).len(), self.size(candidate)),
+            None if self.roster.controllers().next().is_none() => "it has no controller".to_owned(),
+            None => too_few(0, self.roster.controllers().count()),
+        }
+    }
+
+    /// Can another node win without the voters of the one with the shortest list?
+    fn has_two_majorities(&self, leaders: &[&'m Node]) -> bool {
+        let Some(&first) = leaders.iter().min_by_key(|leader| self.size(leader)) else { return false };
+        let taken: HashSet<NodeRef> = self.votes(first).iter().map(|voter| voter.at).collect();
+
+        for &other in leaders
+            .iter()
+            .filter(|other| !taken.contains(&other.at) && self.roster.cx.model.together(first, other))
+        {
+            let mut votes = self.votes(other);
+            votes.retain(|voter| !taken.contains(&voter.at));
+            if self.is_majority(other, &votes) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// What becomes of the cluster if this node wins.
+    fn under(&self, leader: &'m Node) -> Ending<'m> {
+        let nodes =
+            self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.together(leader, node));
+        let (joined, out): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| self.follows(node, leader));
+
+        let voters = joined.iter().copied().filter(|node| *node != leader && self.has_vote(node, leader));
+        let (following, size) = (self.roster.count(voters.chain([leader])), self.size(leader));
+        if following <= size / 2 && !out.is_empty() {
+            return Ending::Fails(match self.votes(leader).len() < size {
+                true => too_few(following, size),
+                false => "the other voters cannot reach the leader".to_owned(),
+            });
+        }
+        if out.iter().any(|node| may_be_broker(node)) && !joined.iter().any(|node| may_be_broker(node)) {
+            return Ending::Fails("no broker can join it".to_owned());
+        }
+        // A broker that cannot register takes the controller in its process down with it.
+        if out.contains(&leader) && size < 3 {
+            return Ending::Fails("its leader cannot reach its own controller listener".to_owned());
+        }
+        Ending::without(out)
+    }
+
+    /// Does `leader` count on this node?
+    fn has_vote(&self, node: &Node, leader: &Node) -> bool {
+        match self.lists.get(&leader.at).zip(node.id()) {
+            Some((list, id)) => list.contains_key(&id),
+            None => self.is_founder(node),
+        }
+    }
+
+    fn follows(&self, node: &Node, leader: &Node) -> bool {
+        // Only a broker connects to the controller in its own process.
+        if node == leader && !node.is_broker() {
+            return true;
+        }
+        if !self.runs(node) || !self.is_heard(node, leader) {
+            return false;
+        }
+
+        if has_static_voters(leader) == Some(false) {
+            return self.advertises_well(leader) && (self.is_voter(node) || self.finds_quorum(node));
+        }
+        match self.lists.get(&node.at).zip(leader.id()) {
+            Some((list, id)) => list.get(&id).is_some_and(|wire| self.is_open(wire)),
+            None => self
+                .roster
+                .wiring
+                .listed_on(node)
+                .iter()
+                .all(|wire| wire.to != Some(leader.at) || self.is_open(wire)),
+        }
+    }
+
+    /// In a dynamic quorum, any controller names the leader.
+    fn finds_quorum(&self, node: &Node) -> bool {
+        let wires = self.roster.wiring.listed_on(node);
+        wires.is_empty()
+            || wires
+                .iter()
+                .any(|wire| self.is_open(wire) && wire.to.is_none_or(|to| !self.stopped.contains(&to)))
+    }
+
+    fn advertises_well(&self, controller: &Node) -> bool {
+        self.roster.wiring.to_controller(controller).is_none_or(|wire| self.is_open(wire))
+    }
+
+    /// The controller with the id of this voter, if the connection gets there.
+    fn end_of(&self, wire: &Wire) -> Option<&'m Node> {
+        let node = self.roster.get(wire.to?)?;
+        let has_id = node.id().is_none() || node.id() == wire.id;
+        (has_id && may_be_controller(node) && self.is_open(wire)).then_some(node)
+    }
+
+    fn is_open(&self, wire: &Wire) -> bool {
+        wire.state != State::Blocked || !self.are_barriers_certain
+    }
+
+    /// Does `server` accept the cluster id, the protocol and the login of `caller`?
+    fn is_heard(&self, caller: &Node, server: &Node) -> bool {
+        self.rifts.iter().all(|rift| match rift {
+            Harm::Divides(camps) => {
+                camps.get(&caller.at).zip(camps.get(&server.at)).is_none_or(|(own, other)| own == other)
+            }
+            Harm::Refuses { callers, servers } => {
+                !callers.contains(&caller.at) || !servers.contains(&server.at)
+            }
+            _ => true,
+        })
+    }
+}
+
+fn static_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
+    let mut lists = HashMap::default();
+    for node in roster
+        .nodes
+        .iter()
+        .filter(|node| node.is_kraft() && node.voter_ids().is_some_and(|ids| !ids.is_empty()))
+    {
+        let wires = roster.wiring.listed_on(node).iter();
+        lists.insert(node.at, wires.filter_map(|wire| Some((wire.id?, wire))).collect());
+    }
+    lists
+}
+
+/// A dynamic quorum starts with the controller that was formatted with `--standalone`, or else with all of them.
+fn founders<'m>(roster: &Roster<'m>) -> Vec<&'m Node> {
+    let is_standalone = |node: &&Node| node.formats.iter().any(|format| format.standalone.is_some());
+    let standalone = Vec::from_iter(roster.controllers().filter(is_standalone));
+    if standalone.is_empty() { roster.controllers().collect() } else { standalone }
+}
+
+fn too_few(left: usize, voters: usize) -> String {
+    match (left, voters) {
+        (0, 1) => "its only controller fails".to_owned(),
+        (0, _) => "all of its controllers fail".to_owned(),
+        _ => format!("the quorum needs {} of {voters} voters, but at most {left} can join", voters / 2 + 1),
+    }
+}

@@ -1,0 +1,150 @@
+//! Works out what becomes of each cluster, in Kafka's order:
+//!
+//! 1. Which nodes start? (`harm`, `start`)
+//! 2. Can one majority elect a leader, and which nodes reach it? (`election`)
+//! 3. Can a message be written, and read by a group? (`harm`)
+//!
+//! Errors decide a step, and warnings put it at risk. If nothing speaks against the cluster, `unseen` asks whether
+//! the files show each step. Findings that the user ignores count too: ignoring one does not make a node join.
+
+mod election;
+mod harm;
+mod roster;
+pub(crate) mod start;
+mod unseen;
+pub(crate) mod wiring;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::prelude::*;
+use crate::base::report::{self, Answer, ClusterVerdict, Formation, Obstacle};
+use election::Ending;
+use harm::{Fault, Harm};
+use model::{Clusters, Table};
+use roster::Roster;
+use start::Refusals;
+use wiring::Wiring;
+
+/// A verdict, and the sentence that gives its reason.
+struct Said(ClusterVerdict, String);
+
+/// Gives each cluster that has nodes its formation. It must have its answers.
+pub(crate) fn add(
+    reported: &mut Table<ClusterRef, report::Cluster>,
+    cx: &Context<'_>,
+    clusters: &Clusters,
+    wirings: &[Wiring],
+    found: &[Finding],
+    refusals: &Refusals,
+) {
+    let mut findings = harm::by_cluster(cx, found);
+    for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
+        if cluster.nodes.is_empty() {
+            continue;
+        }
+        let roster = Roster::new(cx, cluster, wiring, reported.complete);
+        let own = findings.remove(&at).unwrap_or_default();
+        let mut faults =
+            Vec::from_iter(own.into_iter().filter_map(|finding| Fault::of(finding, &roster, refusals)));
+        faults.order_by_key(|fault| (!fault.is_certain, Reverse(fault.finding.severity), fault.finding.code));
+
+        let Said(verdict, summary) = judge(&roster, &faults, &reported.answers);
+        let obstacles =
+            if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults) };
+        let formation = Formation { forms: verdict.forms(), summary, voters: roster.voters(), obstacles };
+        debug_assert_eq!(ClusterVerdict::of(&formation), verdict);
+        reported.formation = Some(formation);
+    }
+}
+
+fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Said {
+    if let Some(said) = who_joins(roster, faults) {
+        return said;
+    }
+
+    if let Some(fault) = faults.iter().find(|fault| !matches!(fault.harm, Harm::Unusable(_))) {
+        return Said(
+            ClusterVerdict::AtRisk,
+            format!("This cluster may not form: {}.", fault.describe(roster)),
+        );
+    }
+    if let Some(why) = unseen::step(roster, answers) {
+        return Said(ClusterVerdict::Unknown, format!("It is not known whether this cluster forms: {why}."));
+    }
+
+    if let Some(fault) = faults.first() {
+        let why = fault.describe(roster);
+        return match fault.is_certain {
+            true => {
+                Said(ClusterVerdict::Unusable, format!("This cluster starts, but cannot be used: {why}."))
+            }
+            false => {
+                Said(ClusterVerdict::AtRisk, format!("This cluster starts, but may not be usable: {why}."))
+            }
+        };
+    }
+
+    let conditions = unseen::conditions(roster, answers);
+    if conditions.is_empty() {
+        return Said(ClusterVerdict::Forms, "This cluster forms, as far as the files show.".to_owned());
+    }
+    Said(ClusterVerdict::Forms, format!("This cluster forms, if {}.", conditions.join(", and if ")))
+}
+
+/// What the errors lead to. `None` if all nodes join, whoever leads.
+fn who_joins(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Option<Said> {
+    let harms = Vec::from_iter(faults.iter().filter(|fault| fault.is_certain).map(|fault| &fault.harm));
+    if harms.iter().all(|harm| matches!(harm, Harm::Unusable(_))) {
+        return None;
+    }
+
+    let trials = election::try_each_leader(roster, faults);
+    let best = trials.iter().min_by_key(|trial| trial.ending.badness())?;
+    let worst = trials.iter().min_by_key(|trial| Reverse(trial.ending.badness()))?;
+
+    match (&best.ending, &worst.ending) {
+        (_, Ending::AllJoin) => None,
+        (Ending::Fails(why), _) => {
+            Some(Said(ClusterVerdict::Fails, format!("This cluster does not form: {why}.")))
+        }
+        (Ending::Without(_), Ending::Without(_)) => {
+            let mut why = best.ending.describe();
+            if harms.iter().any(|harm| harm.may_crash_voters()) {
+                why.push_str(", and may crash the others");
+            }
+            let sentence = format!("This cluster does not form with all of its nodes: {why}.");
+            Some(Said(ClusterVerdict::Partly, sentence))
+        }
+        _ => {
+            let when = match worst.leader {
+                Some(leader) if !worst.is_unlucky => format!("if {leader} is elected"),
+                _ => "if the wrong node starts first".to_owned(),
+            };
+            Some(Said(
+                ClusterVerdict::AtRisk,
+                format!("This cluster may not form: {when}, {}.", worst.ending.describe()),
+            ))
+        }
+    }
+}
+
+/// One for each rule and severity, errors first.
+fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<Obstacle> {
+    let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
+    for Fault { finding, .. } in faults {
+        let names = rules.entry((Reverse(finding.severity), finding.code)).or_default();
+        // The fault is with a node that is not there, or with no single one.
+        if finding.code == Code::KL118 || finding.stops_cluster {
+            continue;
+        }
+        let at_fault = finding.at_fault().chain(finding.stops.iter().copied());
+        names.extend(at_fault.filter_map(|at| roster.get(at)).map(|node| node.name.as_str()));
+    }
+
+    let mut obstacles = Vec::new();
+    for ((Reverse(severity), code), names) in rules {
+        obstacles.push(Obstacle { code, severity, nodes: names.into_iter().map(str::to_owned).collect() });
+    }
+    obstacles
+}

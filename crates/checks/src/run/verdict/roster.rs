@@ -1,0 +1,71 @@
+//! The nodes of the cluster that a verdict is about.
+
+use super::wiring::Wiring;
+use crate::base::prelude::*;
+use model::quorum::{self, may_be_controller};
+
+pub(super) struct Roster<'m> {
+    pub(super) cx: &'m Context<'m>,
+    pub(super) cluster: &'m Cluster,
+    /// In the order of the model.
+    pub(super) nodes: Vec<&'m Node>,
+    pub(super) wiring: &'m Wiring,
+    /// The nodes name no controller that is not in the files.
+    pub(super) is_whole: bool,
+}
+
+impl<'m> Roster<'m> {
+    pub(super) fn new(
+        cx: &'m Context<'m>,
+        cluster: &'m Cluster,
+        wiring: &'m Wiring,
+        has_every_voter: bool,
+    ) -> Roster<'m> {
+        let nodes = Vec::from_iter(cx.nodes(cluster));
+        let names_nobody = |node: &&Node| quorum::list(node).is_none() && node.incomplete.is_none();
+        let finds_all = !wiring.listed.is_empty()
+            && wiring.listed.iter().all(|wire| wire.id.is_some() && wire.to.is_some())
+            && nodes.iter().all(|node| node.voter_ids().is_some_and(|ids| ids.len() <= nodes.len()));
+
+        let is_whole = has_every_voter || cluster.declared || finds_all || nodes.iter().all(names_nobody);
+        Roster { cx, cluster, nodes, wiring, is_whole }
+    }
+
+    pub(super) fn get(&self, at: NodeRef) -> Option<&'m Node> {
+        self.nodes.get(self.nodes.binary_search_by_key(&at, |node| node.at).ok()?).copied()
+    }
+
+    /// Those of `nodes` that are in this cluster.
+    pub(super) fn own(&self, nodes: &[NodeRef]) -> Vec<&'m Node> {
+        nodes.iter().filter_map(|at| self.get(*at)).collect()
+    }
+
+    pub(super) fn controllers(&self) -> impl Iterator<Item = &'m Node> {
+        self.nodes.iter().copied().filter(|node| may_be_controller(node))
+    }
+
+    pub(super) fn uses_zookeeper(&self) -> bool {
+        self.nodes.iter().all(|node| node.roles().is_some() && !node.is_kraft())
+    }
+
+    /// How many processes run for these nodes.
+    pub(super) fn count<'n>(&self, nodes: impl Iterator<Item = &'n Node>) -> usize {
+        nodes.map(|node| self.cx.model.copies(node).unwrap_or(1) as usize).sum()
+    }
+
+    /// The number of voters, if it is known.
+    pub(super) fn voters(&self) -> Option<usize> {
+        let listed = self.nodes.iter().filter_map(|node| Some(node.voter_ids()?.len())).max().unwrap_or(0);
+        let voters = match listed {
+            0 if self.cluster.complete || self.cluster.declared => {
+                self.count(self.controllers().filter(|node| node.is_controller()))
+            }
+            _ => listed,
+        };
+        (voters > 0).then_some(voters)
+    }
+}
+
+pub(super) fn may_be_broker(node: &Node) -> bool {
+    node.is_broker() || !node.is_controller()
+}

@@ -1,0 +1,106 @@
+//! What the files leave open about a cluster that no finding speaks against.
+
+use super::roster::{Roster, may_be_broker};
+use super::wiring::{State, Wire};
+use crate::base::prelude::*;
+use crate::base::report::{Answer, FoundingCheck, Status};
+use crate::base::wording::supply::is_left_to_operator;
+use crate::run::report::outside::depends_on_more;
+use model::is_finished;
+
+/// Whether a node finds its quorum depends on these.
+const KEYS: [&str; 4] = [
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "listeners",
+];
+
+/// Whether a message can be written and read depends on these.
+const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replication.factor"];
+
+/// Why a step cannot be worked out.
+pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
+    if roster.uses_zookeeper() {
+        return Some("its brokers use ZooKeeper, which is not checked".to_owned());
+    }
+
+    let hidden = roster.nodes.iter().filter(|node| has_hidden_settings(roster.cx.model, node));
+    let hidden = distinct(hidden.map(|node| node.name.as_str()));
+    if !hidden.is_empty() {
+        return Some(format!("the files do not show all settings of {}", join_names(&hidden)));
+    }
+    if !roster.cluster.complete && !roster.cluster.declared {
+        return Some("not all of its nodes are here".to_owned());
+    }
+    if !roster.nodes.iter().any(|node| may_be_broker(node)) {
+        return Some("no broker is in these files".to_owned());
+    }
+
+    let unclear =
+        roster.wiring.listed.iter().filter(|wire| !matches!(wire.state, State::Open | State::Likely));
+    let blocked = roster.wiring.to_controllers.iter().filter(|wire| is_blocked(wire));
+    let is_by_operator = |wire: &Wire| {
+        roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
+    };
+    if let Some(wire) = unclear.chain(blocked).find(|wire| !is_by_operator(wire)) {
+        let to = wire.to.and_then(|at| roster.get(at)).map_or("each controller", |node| node.name.as_str());
+        return Some(format!("the files do not show a way to the controller listener of {to}"));
+    }
+
+    let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
+    needed.into_iter().find_map(|check| open(answers, check)).map(|answer| answer.reason.clone())
+}
+
+/// What must also be true, and is usually in no file.
+pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
+    let mut conditions = Vec::new();
+    if open(answers, FoundingCheck::ClusterId).is_some() {
+        conditions.push("all nodes were formatted with one id");
+    }
+    if open(answers, FoundingCheck::ControllerPort).is_some() {
+        conditions.push("the controller port is open to all nodes");
+    }
+    if roster.nodes.iter().any(|node| depends_on_more(node)) {
+        conditions.push("its key stores, logins and plugins work");
+    }
+
+    let mut brokers = roster.nodes.iter().filter(|node| node.is_broker());
+    if brokers.clone().any(|broker| !is_known_to_answer(roster, broker)) {
+        conditions.push("the advertised addresses lead to the brokers");
+    }
+    if brokers.any(|broker| FACTORS.iter().any(|key| has_hole(broker, key))) {
+        conditions.push("it has enough brokers for its replication factors");
+    }
+    conditions
+}
+
+fn open(answers: &[Answer], check: FoundingCheck) -> Option<&Answer> {
+    answers.iter().find(|answer| answer.check == check && answer.status == Status::Unknown)
+}
+
+fn is_blocked(wire: &Wire) -> bool {
+    matches!(wire.state, State::Suspect | State::Blocked)
+}
+
+fn is_known_to_answer(roster: &Roster<'_>, broker: &Node) -> bool {
+    is_left_to_operator(broker, "advertised.listeners")
+        || roster
+            .wiring
+            .to_broker(broker)
+            .map_or(!has_hole(broker, "advertised.listeners"), |wire| wire.state == State::Open)
+}
+
+fn has_hole(node: &Node, key: &str) -> bool {
+    node.settings.get(key).is_some_and(|setting| setting.value.known().is_none())
+}
+
+fn has_hidden_settings(model: &Model, node: &Node) -> bool {
+    let is_hidden = |key: &&str| match node.lookup(key) {
+        _ if is_left_to_operator(node, key) => false,
+        Lookup::Set(setting) => setting.value.known().is_none(),
+        _ => !node.is_complete() && !is_finished(model, node),
+    };
+    let lacks_id = node.id().is_none() && !is_left_to_operator(node, "node.id");
+    node.roles().is_none() || lacks_id || KEYS.iter().any(is_hidden)
+}

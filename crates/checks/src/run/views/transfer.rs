@@ -1,0 +1,105 @@
+//! Moves a finding from another view into the model of the run. It is printed first, because its advice may be for a node that
+//! only that view has.
+
+use crate::base::diagnostic::{Diagnostic, HelpPart};
+use crate::base::prelude::*;
+use model::Loaded;
+use reading::source::{self, Sources};
+
+pub(super) struct Transfer<'m> {
+    from: &'m Loaded,
+    sources: &'m mut Sources,
+    files: HashMap<FileId, FileId>,
+    nodes: HashMap<&'m str, NodeRef>,
+    clusters: HashMap<NodeRef, ClusterRef>,
+}
+
+impl<'m> Transfer<'m> {
+    pub(super) fn new(from: &'m Loaded, into: &'m mut Loaded) -> Self {
+        let Loaded { sources, model, clusters, comments, .. } = into;
+        let members =
+            clusters.entries().flat_map(|(at, cluster)| cluster.nodes.iter().map(move |node| (*node, at)));
+        let mut transfer = Transfer {
+            from,
+            sources,
+            files: HashMap::default(),
+            nodes: model.nodes.iter().map(|node| (node.name.as_str(), node.at)).collect(),
+            clusters: members.collect(),
+        };
+
+        // A comment that ignores such a finding may be in a file that only the other view has used.
+        let with_comments: HashSet<FileId> = comments.iter().map(|comment| comment.file).collect();
+        let others = from.comments.iter().map(|comment| transfer.place(*comment));
+        comments.extend(others.filter(|comment| !with_comments.contains(&comment.file)));
+        transfer
+    }
+
+    /// It loses its fixes, which cannot be tried on this model.
+    pub(super) fn finding(&mut self, mut printed: Diagnostic) -> Finding {
+        for label in [&mut printed.primary].into_iter().chain(&mut printed.related) {
+            label.span = self.place(label.span);
+        }
+
+        let (mut nodes, mut program) = (Vec::new(), None);
+        for name in &printed.nodes {
+            match self.nodes.get(name.as_str()) {
+                Some(node) => nodes.push(*node),
+                None => program = program.or(Some(name)),
+            }
+        }
+        let compared = printed
+            .compared
+            .iter()
+            .filter_map(|(name, place)| Some((*self.nodes.get(name.as_str())?, self.place(*place))));
+
+        let plain = Finding::new(printed.code, printed.primary.span, printed.message.as_str());
+        Finding {
+            compared: compared.collect(),
+            cluster: self.cluster(&printed),
+            nodes,
+            program: program.cloned(),
+            advice: printed.help_parts().into_iter().map(advice).collect(),
+            // The help already has it.
+            precaution: Some(""),
+            severity: printed.severity,
+            effect: printed.effect,
+            refused_by: printed.refused_by,
+            refused_in: printed.refused_in,
+            fingerprint_file: printed.fingerprint_file.map(|file| self.file(file)),
+            primary: printed.primary,
+            related: printed.related,
+            keys: printed.keys,
+            ..plain
+        }
+    }
+
+    /// There is none if saved nodes replace all nodes of its cluster.
+    fn cluster(&self, printed: &Diagnostic) -> Option<ClusterRef> {
+        let members = printed
+            .cluster
+            .and_then(|at| self.from.clusters.get(at))
+            .into_iter()
+            .flat_map(|cluster| &cluster.nodes);
+        let of_members = members.filter_map(|at| self.from.model.node(*at)).map(|node| &node.name);
+
+        let node = printed.nodes.iter().chain(of_members).find_map(|name| self.nodes.get(name.as_str()))?;
+        self.clusters.get(node).copied()
+    }
+
+    fn place(&mut self, place: Span) -> Span {
+        let place = self.from.sources.origin(place);
+        Span { file: self.file(place.file), ..place }
+    }
+
+    fn file(&mut self, file: FileId) -> FileId {
+        *self.files.entry(file).or_insert_with(|| source::adopt(self.sources, &self.from.sources, file))
+    }
+}
+
+fn advice(part: HelpPart) -> Advice {
+    match part {
+        HelpPart::Text(text) => text.into(),
+        HelpPart::Lines(lines) => Advice::Lines(lines),
+        HelpPart::Steps(steps) => Advice::Steps(steps.into_iter().map(Advice::from).collect()),
+    }
+}

@@ -1,0 +1,54 @@
+//! Weighs the findings about a change that only writes down what the cluster already runs with.
+
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use crate::rules::identity::cluster_ids::{comparable, effective};
+use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
+use model::state::{address_in_files, address_of};
+use reading::state::State;
+
+/// The state may be older than the earlier files, so each finding only goes down by one step.
+pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
+    let Some(state) = cx.state() else { return };
+    let pairs: HashMap<NodeRef, Pair<'_>> = cx.pairs().map(|pair| (pair.new.at, pair)).collect();
+
+    for finding in found {
+        let shown = |node| already_runs(state, finding.code, finding.keys.first()?, *pairs.get(node)?);
+        let places: Option<Vec<Span>> = finding.nodes.iter().map(shown).collect();
+        let Some([place, ..]) = places.as_deref() else { continue };
+
+        finding.severity =
+            if finding.severity == Severity::Error { Severity::Warning } else { Severity::Info };
+        finding.push_related(*place, "the cluster already runs with the new value");
+        finding
+            .advice
+            .insert(0, "If the state is current, the files only catch up, and you can accept this.".into());
+    }
+}
+
+/// The place that shows the new value at work.
+fn already_runs(state: &State, rule: Code, key: &str, Pair { old, new }: Pair<'_>) -> Option<Span> {
+    use Code::*;
+    if rule == KL951 {
+        let real = state.cluster_id.as_ref()?;
+        return (comparable(effective(new)?, new.versions)? == real.known()?).then_some(real.span);
+    }
+
+    let broker = state.brokers.get(&new.id()?)?;
+    match rule {
+        KL950 => (address_of(broker.advertised()?)? == address_in_files(old)?).then_some(broker.span),
+        // In a container, the same path may be on another volume.
+        KL952 | KL953 | KL954 if new.process.is_some() => None,
+        KL952 | KL953 | KL954 | KL956 | KL962 | KL963 | KL964 => {
+            let (real, place) = match dynamic_setting(state, new.id(), key) {
+                Some((key, stored)) => (canonical(key, stored.known()?), stored.span),
+                None => (
+                    in_state(broker, new, key)?,
+                    real_setting(broker, key).map_or(broker.span, |(_, value)| value.span),
+                ),
+            };
+            (in_files(new, key)? == real && in_files(old, key)? != real).then_some(place)
+        }
+        _ => None,
+    }
+}
