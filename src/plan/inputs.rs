@@ -7,12 +7,16 @@ use super::document::{Document, Edit, Line, first_difference};
 use super::pair::Pair;
 use super::parts::{Changed, Comparison, NO_PARTS};
 use super::side::Side;
-use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts};
+use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts, VOLUME};
 use engine::cluster::{Origin, Setting};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::Text;
+
+/// Source: `VolumeHash` in Compose's `pkg/compose/hash.go`.
+const MAY_RECREATE_VOLUME: &str = "the definition of a volume changes, so Compose offers to recreate the volume, \
+    which erases its data; answer no, and do not pass --yes";
 
 /// Comes after all other comparisons, so that it does not repeat what they have found.
 pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, 'r>) {
@@ -36,6 +40,9 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
         }
 
         pair.doubts.extend(may_be_refused(&changed));
+        if changed.name.starts_with(VOLUME) && !changed.name.ends_with(" external") {
+            pair.doubts.insert(MAY_RECREATE_VOLUME.to_owned());
+        }
 
         pair.takes = pair.takes.max(changed.takes);
         if changed.name == DEFINITION {

@@ -76,11 +76,15 @@ impl<'r> Plan<'r> {
         let findings = ByCluster::new(after, &changes, !unknown.is_empty());
 
         let clusters = changes.iter().filter_map(|change| Cluster::new(change, &old, &new, &findings));
+        let clusters = Vec::from_iter(clusters);
+        if !clusters.iter().any(|cluster| cluster.rollout.is_refused()) {
+            unknown.extend(doubts::about_deployers(&old, &new));
+        }
         unknown.extend(doubts::about_tools(&old, &new));
         unknown.extend(switched_off(before, after));
         Plan {
             report: &after.report,
-            clusters: clusters.collect(),
+            clusters,
             findings: findings.outside,
             unknown,
             notes: Vec::new(),

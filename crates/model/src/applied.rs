@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::inputs::Parts;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::Text;
@@ -39,6 +40,8 @@ pub struct Applied {
     pub secrets: HashMap<String, Vec<SecretSource>>,
     /// The references of programs to Secrets.
     pub secret_uses: Vec<SecretUse>,
+    /// Whatever deploys Kafka, as far as no rule judges it. Only collected for a plan.
+    pub deployers: Parts,
     /// What had to be assumed to compare these files with the earlier ones.
     pub doubts: BTreeSet<String>,
 }
@@ -50,6 +53,8 @@ pub struct Applier {
     pub title: String,
     /// The file that has it.
     pub file: String,
+    /// The `kind` of its object, if it is one.
+    pub object: Option<Span>,
     /// The folder or file that it applies.
     pub path: String,
     /// The controller that it is for.

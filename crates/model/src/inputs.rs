@@ -26,6 +26,9 @@ pub const ENCRYPTED: &str = "encrypted variables";
 /// While it stays the same, the values beside it that take a restart are at most written in another way.
 pub const DEFINITION: &str = "definition of the container";
 
+/// The start of the name of each field in the definition of a Compose volume.
+pub const VOLUME: &str = "volume ";
+
 /// Parts by the names that a plan gives them.
 pub type Parts = BTreeMap<String, Part>;
 

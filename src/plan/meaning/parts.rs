@@ -49,6 +49,7 @@ pub(super) fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
         "command" => by_commands(pair),
         "container_name" | "health" | "name" | "project" => Meaning::Judged,
         "mount" if difference.place.is_none() => of_mount(pair, difference),
+        "volume" => Meaning::judged_if(field != "external" || is_added(difference)),
         "task" => of_task(rest),
         "unit" if !difference.needs_restart && !rest.starts_with("Exec") => Meaning::Harmless,
         "PodDisruptionBudget" | "ServiceAccount" => Meaning::Harmless,

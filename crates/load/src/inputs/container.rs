@@ -6,7 +6,7 @@ use super::service_hash;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use model::Platform;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes, VOLUME};
 use reading::compose::Build;
 use reading::container::{FORM_OF, OtherOption};
 
@@ -66,6 +66,7 @@ fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node, process: 
 
 fn is_in_definition(name: &str) -> bool {
     !is_content(name)
+ && !name.starts_with(VOLUME)
         && !is_among(name, OPTIONS.no_restart)
         && !is_among(name, &["deploy.replicas", "healthcheck.test"])
 }
@@ -146,6 +147,8 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
 fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
     let OtherOption { name, value, file, .. } = option;
     let Some(takes) = OPTIONS.takes(name) else { return };
+    // A volume has a hash of its own.
+    let takes = if name.starts_with(VOLUME) { Takes::NoRestart } else { takes };
 
     if let Some(file) = file.as_ref().and_then(|file| opener.part(file, value.span(), Takes::ManualRestart)) {
         parts.insert(name.clone(), file);

@@ -4,6 +4,7 @@
 
 mod bitnami;
 mod container;
+mod deployers;
 mod fields;
 mod files;
 mod host;
@@ -23,6 +24,7 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use files::Opener;
 use kubernetes::Kubernetes;
+use model::applied::Applied;
 
 pub(crate) fn collect(
     reader: &Reader<'_>,
@@ -53,6 +55,8 @@ pub(crate) fn collect(
     }
 
     inputs.unread = unread::files(&opener, model, objects);
+    let deployers = deployers::find(&opener, model, objects, candidates);
     drop((kubernetes, disk));
+    Applied::of_mut(model).deployers = deployers;
     model.inputs = inputs;
 }

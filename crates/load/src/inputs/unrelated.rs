@@ -69,6 +69,11 @@ impl<'u> Unrelated<'u> {
             || (FOUND_BY_NAME.contains(&target.kind.as_str()) && self.is_other_name(&target.name))
     }
 
+    /// Does a node name it?
+    pub(super) fn is_named(&self, name: &str) -> bool {
+        self.words.contains(name)
+    }
+
     /// Is this the name of an object or an image that no node has to do with?
     fn is_other_name(&self, name: &str) -> bool {
         let own = path::file_name(name).split([':', '@']).next().unwrap_or_default();
@@ -112,7 +117,7 @@ impl<'u> Unrelated<'u> {
         without(file, &places)
     }
 
-    fn is_other_entry(&self, folder: &str, key: &str, entry: &Value) -> bool {
+    pub(super) fn is_other_entry(&self, folder: &str, key: &str, entry: &Value) -> bool {
         match key {
             // Manifests are compared without the overlay.
             "resources" => self.reader.sources.find(&path::join(folder, entry.as_str())).is_some(),

@@ -8,7 +8,7 @@ mod env_files;
 mod gitlab;
 mod job;
 pub(crate) mod kubernetes;
-mod launch;
+pub(crate) mod launch;
 mod lone_dockerfiles;
 mod machines;
 mod workflows;

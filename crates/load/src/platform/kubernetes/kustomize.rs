@@ -467,7 +467,7 @@ impl Overlays {
 }
 
 /// The files and folders that a kustomization names. Patches look like manifests, so they count, too.
-pub(super) fn entries(folder: &str, root: &Value) -> Vec<String> {
+pub(crate) fn entries(folder: &str, root: &Value) -> Vec<String> {
     let is_entry = |(key, value): &(&str, &Value)| {
         value.scalar().is_some()
             && ["resources", "bases", "components", "path", "patchesStrategicMerge"].contains(key)

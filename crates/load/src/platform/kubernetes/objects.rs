@@ -63,7 +63,7 @@ impl Object {
     }
 
     /// The controller that applies files or a chart as it says.
-    pub(super) fn deployer(&self) -> Option<Deployer> {
+    pub(crate) fn deployer(&self) -> Option<Deployer> {
         let is_of = |group: &str| self.root.str("apiVersion").starts_with(group);
         match self.kind.as_str() {
             "HelmRelease" => Some(Deployer::Flux),

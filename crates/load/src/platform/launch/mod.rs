@@ -3,7 +3,7 @@
 mod calls;
 mod deploys;
 mod reread;
-mod routines;
+pub(crate) mod routines;
 
 use std::sync::Arc;
 

@@ -8,31 +8,33 @@ use reading::source::is_makefile;
 use reading::text::HOLE;
 use reading::yaml::{Kind, NodeId};
 
-pub(super) const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
+pub(crate) const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
 
 /// A script, a unit, a target of make or a job.
-pub(super) struct Routine {
-    pub(super) file: FileId,
+pub(crate) struct Routine {
+    pub(crate) file: FileId,
+    /// All of its text.
+    pub(crate) place: Span,
     /// Empty if it is the whole file.
-    pub(super) name: String,
-    pub(super) purpose: Purpose,
+    pub(crate) name: String,
+    pub(crate) purpose: Purpose,
     /// The targets that make runs first.
-    pub(super) needs: Vec<String>,
-    pub(super) shells: Vec<Shell>,
+    pub(crate) needs: Vec<String>,
+    pub(crate) shells: Vec<Shell>,
 }
 
 /// Commands that share a working directory and variables.
 #[derive(Clone, Default)]
-pub(super) struct Shell {
-    pub(super) folder: String,
+pub(crate) struct Shell {
+    pub(crate) folder: String,
     /// The value of `COMPOSE_PROJECT_NAME` at its start.
-    pub(super) project_name: Option<String>,
-    pub(super) commands: Vec<Command>,
+    pub(crate) project_name: Option<String>,
+    pub(crate) commands: Vec<Command>,
 }
 
 /// What a routine seems to be for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     /// It starts a copy that is thrown away.
     Test,
     /// Whoever runs it wants the data gone.
@@ -61,16 +63,27 @@ impl Routine {
     fn new(reader: &Reader<'_>, file: FileId, name: &str, usual: Purpose) -> Routine {
         let of_file = Purpose::of(path::file_name(reader.sources.name(file)));
         let purpose = Purpose::of(name).or(of_file).unwrap_or(usual);
-        Routine { file, name: name.to_owned(), purpose, needs: Vec::new(), shells: Vec::new() }
+        let place = Span::new(file, 0..reader.sources.file(file).bytes().len());
+        Routine { file, place, name: name.to_owned(), purpose, needs: Vec::new(), shells: Vec::new() }
+    }
+
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.shells.iter().flat_map(|shell| &shell.commands)
+    }
+
+    /// Is it no job, but a part of a pipeline from which jobs get variables or commands?
+    pub(crate) fn is_shared(&self) -> bool {
+        const KEYS: [&str; 6] = ["after_script", "before_script", "default", "image", "include", "variables"];
+        self.name.starts_with('.') || KEYS.contains(&self.name.as_str())
     }
 
     /// What it is known by in another revision.
-    pub(super) fn key(&self, sources: &Sources) -> String {
+    pub(crate) fn key(&self, sources: &Sources) -> String {
         format!("{} {}", sources.name(self.file), self.name)
     }
 }
 
-pub(super) fn in_file(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Routine> {
+pub(crate) fn in_file(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Routine> {
     match candidate.role {
         Role::Yaml => jobs(reader, file),
         Role::Script if is_makefile(&candidate.path) => targets(reader, file),
@@ -110,10 +123,13 @@ fn targets(reader: &Reader<'_>, file: FileId) -> Vec<Routine> {
     let mut targets: Vec<Routine> = Vec::new();
     let mut end = 0;
     for line in code.as_str().split_inclusive('\n') {
+        let place = Span::new(file, end..end + line.len());
         end += line.len();
         if let Some((name, needs)) = rule(line) {
             let needs = needs.split_whitespace().map(str::to_owned).collect();
-            targets.push(Routine { needs, ..Routine::new(reader, file, name, Purpose::Unknown) });
+            targets.push(Routine { needs, place, ..Routine::new(reader, file, name, Purpose::Unknown) });
+        } else if line.starts_with('\t') && let Some(target) = targets.last_mut() {
+            target.place = target.place.cover(place);
         }
         if line.trim_end().ends_with('\\') {
             continue;
@@ -153,7 +169,8 @@ fn jobs(reader: &Reader<'_>, file: FileId) -> Vec<Routine> {
         for (name, job) in pairs(&tree, list) {
             let usual = if has_own_docker(&tree, *job) { Purpose::Test } else { Purpose::Unknown };
             let routine = Routine::new(reader, file, tree.str(*name).unwrap_or_default(), usual);
-            jobs.push(Routine { shells: steps(&tree, *job, &shared), ..routine });
+            let place = tree.span(*name).cover(tree.span(*job));
+ jobs.push(Routine { place, shells: steps(&tree, *job, &shared), ..routine });
         }
     }
     jobs

@@ -54,7 +54,7 @@ fn of_element(element: &Value) -> Parameters {
 
 fn of_folder(folder: &str) -> Parameters {
     let name = path::file_name(folder);
-    let normalised = name.to_ascii_lowercase().replace('_', "-");
+    let normalised = name.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
     let pairs = [
         ("path", folder),
         ("path.path", folder),

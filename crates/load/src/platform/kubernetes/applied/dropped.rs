@@ -70,12 +70,18 @@ impl<'c> Change<'c> {
         self.reader.sources.find(file).is_some_and(|file| deploy_kafka(self.reader, &[file]))
     }
 
+    fn may_affect_nodes(&self, name: &str) -> bool {
+        const KINDS: [&str; 4] = ["kind: ConfigMap", "kind: Job", "kind: NetworkPolicy", "kind: Secret"];
+        let Some(file) = self.reader.sources.find(name) else { return false };
+        self.has_server(name) || (self.reader.says(file, &KINDS) && self.reader.says(file, &["kafka"]))
+    }
+
     fn judge(&mut self, file: &'c str) {
         let (Some(was), Some(is)) = (self.then.files.get(file), self.now.files.get(file)) else { return };
         let is = Vec::from_iter(is.iter().filter(|by| self.is_at_work(by)).cloned());
 
         if let Some(by) = missing_from(was, &is).first() {
-            if was.is_empty() && self.then.unfollowed.contains_key(&by.title) && self.has_server(file) {
+            if was.is_empty() && self.then.unfollowed.contains_key(&by.title) && self.may_affect_nodes(file) {
                 self.doubts.insert(format!(
                     "{} now applies {file}, which was compared as if it ran already",
                     by.title

@@ -12,6 +12,9 @@ use crate::shared::yaml_parts;
 use model::applied::{Applier, Deployer};
 use reading::source::Glob;
 
+/// Argo CD matches a whole path as if it were one name, so `*` also stands for folders.
+const SLASH: &str = "\u{1}";
+
 /// One of them, with one of its paths as it is written.
 #[derive(Default)]
 pub(super) struct Start {
@@ -34,6 +37,7 @@ impl Start {
         if self.is_flat && file.contains('/') {
             return false;
         }
+        let file = &file.replace('/', SLASH);
         let is_included = self.include.is_empty() || self.include.iter().any(|glob| glob.matches(file));
         is_included && !self.exclude.iter().any(|glob| glob.matches(file))
     }
@@ -77,13 +81,14 @@ fn of_flux(file: &str, object: &Object) -> Option<Start> {
         return None;
     }
 
+    let prunes = is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan");
     let by = Applier {
         title: format!("the {} {} in {file}", object.kind, object.name()),
         file: file.to_owned(),
         path: named.to_owned(),
         deployer: Some(Deployer::Flux),
-        release: None,
-        prunes: is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan"),
+        prunes: prunes && !spec.is_true("suspend"),
+..Applier::default()
     };
     let target = spec.text("targetNamespace");
     let (forced, default) = if is_release { (None, target) } else { (target, None) };
@@ -110,6 +115,7 @@ fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
             release: release.or_else(|| Some(name.clone())).filter(|name| is_plain(name)),
             prunes: has_finalizer && !path::normalise(&named).is_empty(),
             path: named,
+ object: None,
         };
         all.push(Start {
             by,
@@ -126,6 +132,7 @@ fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
 
 /// `{kafka,topics}.yaml`
 fn globs(pattern: &str) -> Vec<Glob> {
+    let pattern = &pattern.replace('/', SLASH);
     let (start, rest) = pattern.split_once('{').unwrap_or(("", pattern));
     let (choices, end) = rest.split_once('}').unwrap_or((rest, ""));
     choices.split(',').filter_map(|choice| Glob::new(&format!("{start}{choice}{end}")).ok()).collect()

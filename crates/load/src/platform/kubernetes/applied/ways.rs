@@ -110,7 +110,8 @@ impl<'s> Search<'s> {
             self.applied.open_deployers.insert(file.to_owned());
         }
 
-        for start in starts::of_object(&self.paths, file, object) {
+        for mut start in starts::of_object(&self.paths, file, object) {
+ start.by.object = Some(object.kind.span());
             if !is_plain(&start.by.path) {
                 self.applied.open_deployers.insert(file.to_owned());
             }

@@ -1,0 +1,322 @@
+//! The scripts, targets of make, units and jobs that deploy Kafka.
+
+use std::collections::BTreeMap;
+
+use super::words;
+use crate::inputs::files::Opener;
+use crate::platform::kubernetes::commands::Call;
+use crate::platform::launch::routines::{self, Purpose, Routine};
+use crate::shared::prelude::*;
+use crate::shared::signs::{is_env_file, names_server};
+use knowledge::script::Input;
+use model::inferred::Inferred;
+use model::inputs::{Content, Part, Parts, Takes};
+use reading::source::Kind;
+use reading::text::{HOLE, Holes as _};
+
+const TITLE: &str = "the commands that deploy Kafka";
+
+/// The programs that deploy what they are given, with the words that make them do so.
+const DEPLOYING: [(&str, &[&str]); 11] = [
+    ("ansible-playbook", &[]),
+    ("argocd", &["create", "set", "sync"]),
+    ("compose", &["up"]),
+    ("envsubst", &[]),
+    ("flux", &["bootstrap", "create"]),
+    ("helm", &["install", "template", "upgrade"]),
+    ("helmfile", &["apply", "sync"]),
+    ("kubectl", &["apply", "kustomize", "replace"]),
+    ("kustomize", &["build"]),
+    ("oc", &["apply", "replace"]),
+    ("stack", &["deploy"]),
+];
+
+/// These programs only show something, or wait.
+const WATCHING: [&str; 7] = ["date", "echo", "kraftlint", "ls", "printf", "pwd", "sleep"];
+
+/// The same for the verbs of kubectl, Helm and Compose.
+const WATCHING_VERBS: [&str; 10] =
+    ["describe", "diff", "get", "lint", "list", "logs", "ps", "status", "version", "wait"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    DeploysKafka,
+    /// It only watches, or deploys another program.
+    Harmless,
+    Unknown,
+}
+
+struct Search<'s> {
+    reader: &'s Reader<'s>,
+    /// The files that deploy Kafka, and all folders above them.
+    deployed: HashSet<&'s str>,
+    /// For the word `up` of each command whose project is known, whether that has a node.
+    starts: HashMap<Span, bool>,
+    has_compose: bool,
+}
+
+/// Adds the words of each file with such commands, under its name.
+pub(super) fn add(
+    opener: &Opener<'_>,
+    model: &Model,
+    candidates: &[(Candidate, FileId)],
+    deployed: &HashSet<FileId>,
+    found: &mut BTreeMap<String, Parts>,
+) {
+    let reader = opener.reader;
+    let search = Search::new(reader, model, deployed);
+    let of_projects = model.files_of_deployments();
+    let mut add = |file: FileId, words: Vec<Text>| {
+        let part = Part { content: Content::Values(words), takes: Takes::NoRestart };
+        found.entry(reader.sources.name(file).to_owned()).or_default().insert(TITLE.to_owned(), part);
+    };
+
+    let mut all = Vec::new();
+    for (candidate, file) in candidates {
+        if candidate.role == Role::Script || !of_projects.contains(file) {
+            all.extend(routines::in_file(reader, candidate, *file));
+        }
+    }
+    let chosen = search.choose(&all);
+
+    let mut env_files = Vec::new();
+    for routines in all.chunk_by(|one, other| one.file == other.file) {
+        let Some(Routine { file, .. }) = routines.first() else { continue };
+        let (own, others): (Vec<_>, Vec<_>) = routines.iter().partition(|one| chosen.contains(&one.place));
+        if own.is_empty() {
+            if of_projects.contains(file) && deployed.contains(file) {
+                add(*file, words_about_volumes(&reader.script(*file)));
+            }
+            continue;
+        }
+
+        let mut left_out = Vec::from_iter(others.iter().filter(|one| !one.is_shared()).map(|one| one.place));
+        left_out.extend(own.iter().flat_map(|routine| search.understood(model, routine)));
+        let words = words::of(reader, *file, &left_out);
+        env_files.extend(search.read_by_shell(*file, &words));
+        add(*file, words);
+    }
+
+    for (name, place) in env_files {
+        let part = opener.part(&name, place, Takes::NoRestart);
+        let title = "the variables of the commands that deploy Kafka".to_owned();
+        found.entry(name).or_default().extend(part.map(|part| (title, part)));
+    }
+}
+
+/// The plan compares each `docker run` of a script, but not what else the script does to the disks.
+fn words_about_volumes(script: &Script) -> Vec<Text> {
+    let counts =
+        |command: &&Command| command.program() == "rm" || command.has_word("volume") || command.has_word("prune");
+    script.commands.iter().filter(counts).flat_map(|command| &command.words).map(|word| word.text.clone()).collect()
+}
+
+impl<'s> Search<'s> {
+    fn new(reader: &'s Reader<'s>, model: &Model, deployed: &HashSet<FileId>) -> Search<'s> {
+        let with_nodes: HashSet<_> = model.nodes.iter().filter_map(|node| Some(node.process?.deployment)).collect();
+        let launches = &Inferred::of(model).launches;
+
+        let mut starts = HashMap::default();
+        for (project, launch) in launches {
+            for start in &launch.starts {
+                *starts.entry(start.place).or_default() |= with_nodes.contains(project);
+            }
+        }
+
+        let names = deployed.iter().map(|file| reader.sources.name(*file));
+        Search {
+            reader,
+            deployed: names.flat_map(|name| path::folders_above(name).chain([name])).collect(),
+            starts,
+            has_compose: launches.keys().any(|project| with_nodes.contains(project)),
+        }
+    }
+
+    /// The places of the routines that deploy Kafka, of their callers, and of all that any of these run.
+    fn choose(&self, all: &[Routine]) -> HashSet<Span> {
+        let lasting = Vec::from_iter(all.iter().filter(|routine| routine.purpose != Purpose::Test));
+        let by_name: HashMap<String, Span> =
+            lasting.iter().map(|routine| (self.name_of(routine), routine.place)).collect();
+
+        let (mut callers, mut called): (Edges, Edges) = Default::default();
+        let mut first = HashSet::default();
+        for routine in lasting {
+            for other in self.called_by(routine, &by_name) {
+                callers.entry(other).or_default().push(routine.place);
+                called.entry(routine.place).or_default().push(other);
+            }
+            if self.effects(routine).iter().any(|(_, effect)| *effect == Effect::DeploysKafka) {
+                first.insert(routine.place);
+            }
+        }
+        reachable(reachable(first, &callers), &called)
+    }
+
+    /// The path of a script. A target is called as if it were a file beside its makefile.
+    fn name_of(&self, routine: &Routine) -> String {
+        let file = self.reader.sources.name(routine.file);
+        if routine.name.is_empty() { file.to_owned() } else { path::child(path::parent(file), &routine.name) }
+    }
+
+    fn called_by(&self, routine: &Routine, by_name: &HashMap<String, Span>) -> Vec<Span> {
+        let mut names = Vec::from_iter(routine.needs.iter().map(String::as_str));
+        for command in routine.commands() {
+            let runs_others =
+                matches!(command.program(), "." | "bash" | "exec" | "just" | "make" | "sh" | "source" | "sudo" | "task");
+            let is_variable = command.texts().next().is_some_and(|first| first.has_hole());
+            names.extend(command.texts().take(if runs_others || is_variable { usize::MAX } else { 1 }));
+        }
+
+        let folders = self.folders(routine);
+        let find = |name: &str| paths(&folders, name).find_map(|path| by_name.get(&path).copied());
+        names.into_iter().filter_map(find).collect()
+    }
+
+    /// Where the commands of a routine may run, the likeliest first.
+    fn folders(&self, routine: &Routine) -> Vec<String> {
+        let above = self.above(routine.file);
+        let mut ways = Vec::from_iter(routine.shells.iter().map(|shell| shell.folder.as_str()));
+        for command in routine.commands() {
+            match command.program() {
+                "cd" | "pushd" => ways.extend(command.texts().last()),
+                "make" => ways.extend(command.texts().skip_while(|word| *word != "-C").nth(1)),
+                _ => {}
+            }
+        }
+
+        let mut folders = Vec::from_iter(distinct(ways).into_iter().flat_map(|way| paths(&above, way)));
+        folders.retain(|folder| self.reader.files.kind(folder) == Kind::Directory);
+        [folders, above].concat()
+    }
+
+    fn above(&self, file: FileId) -> Vec<String> {
+        path::folders_above(self.reader.sources.name(file)).map(str::to_owned).collect()
+    }
+
+    fn effects<'r>(&self, routine: &'r Routine) -> Vec<(&'r Command, Effect)> {
+        let folders = self.folders(routine);
+        routine.commands().map(|command| (command, self.effect(&folders, command))).collect()
+    }
+
+    fn effect(&self, folders: &[String], command: &Command) -> Effect {
+        if let Some(has_node) = command.words.iter().find_map(|word| self.starts.get(&word.span)) {
+            return if *has_node { Effect::DeploysKafka } else { Effect::Harmless };
+        }
+        if is_watching(command) {
+            return Effect::Harmless;
+        }
+        let Some(program) = deploying_program(command) else { return Effect::Unknown };
+
+        let mut arguments = Vec::from_iter(command.texts().skip(1).filter_map(|word| word.rsplit('=').next()));
+        if let Some(Input::File(file)) = &command.input {
+            arguments.push(file.as_str());
+        }
+        let mut names_other_file = false;
+        for path in arguments.iter().flat_map(|word| paths(folders, word)) {
+            if self.deployed.contains(path.as_str()) {
+                return Effect::DeploysKafka;
+            }
+            names_other_file |= self.reader.files.kind(&path) != Kind::Missing;
+        }
+
+        let is_open = !names_other_file && arguments.iter().any(|word| word.has_hole());
+        let may_be_kafka = is_open || arguments.iter().any(|word| names_server(word) || word.contains("strimzi"));
+        match program {
+            "compose" if !self.has_compose => Effect::Unknown,
+            "helmfile" if !self.deployed.is_empty() => Effect::DeploysKafka,
+            _ if may_be_kafka => Effect::DeploysKafka,
+            "helm" | "kubectl" if names_other_file && !command.has_word("--prune") => Effect::Harmless,
+            _ => Effect::Unknown,
+        }
+    }
+
+    /// The places of the harmless commands, and of the values that the plan compares by what they do.
+    fn understood(&self, model: &Model, routine: &Routine) -> Vec<Span> {
+        let made = model.bitnami_releases.iter().filter(|release| release.folder.is_some());
+        let charts = Vec::from_iter(made.map(|release| release.place).filter(|at| at.file == routine.file));
+
+        let mut places = Vec::new();
+        for (command, effect) in self.effects(routine) {
+            if effect == Effect::Harmless {
+                places.extend(command.words.iter().map(|word| word.span));
+            } else if charts.iter().any(|chart| command.span.contains(*chart)) {
+                places.extend(known_values(command));
+            }
+        }
+        // A word may come from a variable that other commands use, too.
+        places.retain(|place| routine.place.contains(*place));
+        places
+    }
+
+    /// The env files among the `words` of a file, apart from those that Compose is given.
+    fn read_by_shell(&self, file: FileId, words: &[Text]) -> Vec<(String, Span)> {
+        let (above, mut found) = (self.above(file), Vec::new());
+        for (before, word) in words.iter().zip(words.iter().skip(1)) {
+            let name = word.as_str().trim_matches(['"', '\'', ')', ';']);
+            let name = if name.contains('$') { name.split_once('/').unwrap_or_default().1 } else { name };
+            if is_env_file(name) && before.as_str() != "--env-file" {
+                found.extend(paths(&above, name).map(|path| (path, word.span())));
+            }
+        }
+        found
+    }
+}
+
+/// For the place of a routine, the places of others.
+type Edges = HashMap<Span, Vec<Span>>;
+
+fn reachable(mut found: HashSet<Span>, edges: &Edges) -> HashSet<Span> {
+    let mut open = Vec::from_iter(found.iter().copied());
+    while let Some(place) = open.pop() {
+        for next in edges.get(&place).into_iter().flatten() {
+            if found.insert(*next) {
+                open.push(*next);
+            }
+        }
+    }
+    found
+}
+
+/// What a word may lead to. An unknown start is one of the folders, and an unknown end is anything in a folder.
+fn paths<'p>(folders: &'p [String], word: &'p str) -> impl Iterator<Item = String> {
+    let word = word.trim_start_matches(HOLE).trim_start_matches('/');
+    let known = word.split_once([HOLE, '*']).map_or(word, |(start, _)| path::parent(start));
+    let folders = if known.is_empty() || known.starts_with('-') { &[] } else { folders };
+    folders.iter().map(move |folder| path::join(folder, known))
+}
+
+fn deploying_program(command: &Command) -> Option<&'static str> {
+    if command.delegates {
+        return None;
+    }
+    // `sudo docker compose`, or `docker-compose`
+    let first_words = Vec::from_iter(command.texts().take(3).filter_map(|word| word.rsplit('/').next()));
+    let (program, verbs) = DEPLOYING.iter().find(|(program, _)| {
+        first_words.iter().any(|word| word.trim_start_matches("docker-") == *program)
+    })?;
+    (verbs.is_empty() || verbs.iter().any(|verb| command.has_word(verb))).then_some(*program)
+}
+
+fn is_watching(command: &Command) -> bool {
+    if !command.writes.is_empty() || command.is_substituted() {
+        return false;
+    }
+    match Call::of(command, &["compose", "docker-compose", "helm", "kubectl", "oc"]) {
+        Some(call) if call.verb == "rollout" => command.has_word("status"),
+        Some(call) => WATCHING_VERBS.contains(&call.verb),
+        None => WATCHING.contains(&command.program()),
+    }
+}
+
+/// The options of Helm for the values and the version of a chart.
+fn known_values(command: &Command) -> Vec<Span> {
+    const OPTIONS: [&str; 6] = ["--set", "--set-json", "--set-string", "--values", "--version", "-f"];
+
+    let mut places = Vec::new();
+    for (option, value) in command.words.iter().zip(command.words.iter().skip(1)) {
+        if OPTIONS.contains(&option.text.as_str()) && value.text.known().is_some() {
+            places.extend([option.span, value.span]);
+        }
+    }
+    places
+}

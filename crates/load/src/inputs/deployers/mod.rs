@@ -1,0 +1,59 @@
+//! Collects whatever deploys Kafka, without the parts that are harmless or compared elsewhere.
+//!
+//! Nothing here imitates these tools. If anything differs between two revisions, the plan is uncertain.
+
+mod commands;
+mod objects;
+mod words;
+
+use std::collections::BTreeMap;
+
+use super::files::Opener;
+use crate::platform::kubernetes::objects::Objects;
+use crate::shared::prelude::*;
+use crate::shared::signs::OPERATOR_KINDS;
+use model::inputs::{Part, Parts};
+
+pub(super) fn find(
+    opener: &Opener<'_>,
+    model: &Model,
+    all: &Objects,
+    candidates: &[(Candidate, FileId)],
+) -> Parts {
+    let mut deployed = files_of_kafka(&opener.reader.sources, model, all);
+
+    let mut by_path: BTreeMap<String, Parts> = BTreeMap::new();
+    objects::add(opener, model, all, &mut deployed, &mut by_path);
+    commands::add(opener, model, candidates, &deployed, &mut by_path);
+    by_path.into_iter().map(|(path, parts)| (path, Part::shared(parts))).collect()
+}
+
+/// The files that define a node, a topic or a user, whether they were read or not.
+fn files_of_kafka(sources: &Sources, model: &Model, objects: &Objects) -> HashSet<FileId> {
+    let mut files = Vec::from_iter(model.unread.iter().map(|unread| unread.span.file));
+    for node in &model.nodes {
+        files.push(node.anchor.file);
+        files.extend(&node.files);
+        files.extend(node.settings.iter().map(|setting| setting.value.file()));
+        files.extend(model.variant_of(node).map(|variant| variant.file));
+    }
+    for (_, pod) in model.pods() {
+        files.extend(pod.services.iter().map(|service| service.name.file()));
+    }
+    for release in &model.bitnami_releases {
+        files.push(release.place.file);
+    }
+    for object in &objects.all {
+        if OPERATOR_KINDS.contains(&object.kind.as_str()) || object.is("KafkaTopic") || object.is("KafkaUser") {
+            files.push(object.file());
+        }
+    }
+
+    let mut files: HashSet<FileId> = files.into_iter().map(|file| sources.template_of(file)).collect();
+    // Deployers and commands name the folder of a chart, and not its templates.
+    for file in files.clone() {
+        let mut folders = path::folders_above(sources.name(file));
+        files.extend(folders.find_map(|folder| sources.find(&path::child(folder, "Chart.yaml"))));
+    }
+    files
+}
