@@ -5,6 +5,7 @@ mod fixes;
 mod paste;
 mod prose;
 mod storage;
+mod storage_edits;
 mod words;
 
 use std::collections::BTreeMap;
