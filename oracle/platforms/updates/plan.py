@@ -23,11 +23,12 @@ class Action:
 
 
 class Plan:
-    def __init__(self, kraftlint: pathlib.Path, before: str, after: str) -> None:
+    def __init__(self, kraftlint: pathlib.Path, before: str, after: str, *options: str) -> None:
         with tempfile.TemporaryDirectory() as folder:
             unpack(before, pathlib.Path(folder, "before"))
             unpack(after, pathlib.Path(folder, "after"))
             command = [str(kraftlint.resolve()), "changes", "--isolated", "--format=json", "--before=before", "after"]
+            command += options
             self.json = json.loads(subprocess.run(command, check=False, cwd=folder, stdout=subprocess.PIPE).stdout)
         clusters = self.json["clusters"]
         self.findings = [one for part in [self.json, *clusters] for one in part["diagnostics"]]

@@ -17,6 +17,13 @@ def splices(old: str, new: str) -> list[list[int | str]]:
     return [[start, end, "".join(now[first:last])] for tag, start, end, first, last in codes if tag != "equal"]
 
 
+def spliced(old: str, ranges: list[tuple[int, int, str]]) -> str:
+    lines = old.splitlines(keepends=True)
+    for start, end, new in reversed(ranges):
+        lines[start:end] = [new]
+    return "".join(lines)
+
+
 def unpack(revision: str, folder: pathlib.Path) -> None:
     """Each file of a revision begins with `==> path`."""
     for file in revision.split("==> ")[1:]:
