@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 
 use libtest_mimic::Trial;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use super::{Complaints, case, cli, docs, run, trial};
 
@@ -15,7 +16,7 @@ const FOLLOWED: [&str; 3] = ["KL952", "KL961", "KL966"];
 const BY_HAND: [&str; 3] = ["rollout restart", "delete pod", "--force-recreate"];
 
 /// A range of lines, and its new text.
-type Splice = (usize, usize, String);
+pub(super) type Splice = (usize, usize, String);
 
 /// A line of a recording.
 #[derive(Deserialize)]
@@ -54,9 +55,9 @@ struct Run {
 /// All clusters of a plan together. `oracle/platforms/updates/plan.py` reads it in the same way.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Plan {
-    verdict: String,
-    certain: bool,
+pub(super) struct Plan {
+    pub(super) verdict: String,
+    pub(super) certain: bool,
     diagnostics: Vec<Finding>,
     instructions: Vec<String>,
     restarts: BTreeSet<String>,
@@ -73,7 +74,7 @@ struct Finding {
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("applied_changes::parity page", page)];
     for platform in PLATFORMS.map(str::to_lowercase) {
-        let (templates, changes) = recording(&platform);
+        let (templates, changes) = recording::<Change>(&platform);
         for change in changes {
             let name = format!("applied_changes::{platform} {}", change.seed);
             let (platform, template) = (platform.clone(), templates[&change.template].clone());
@@ -87,8 +88,8 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(case::root().join("testcases/oracle/platforms").join(name)).unwrap()
 }
 
-fn recording(platform: &str) -> (BTreeMap<String, String>, Vec<Change>) {
-    let text = read(&format!("{platform}.jsonl"));
+pub(super) fn recording<T: DeserializeOwned>(name: &str) -> (BTreeMap<String, String>, Vec<T>) {
+    let text = read(&format!("{name}.jsonl"));
     let mut lines = text.lines();
     let templates = serde_json::from_str(lines.next().unwrap()).unwrap();
     (templates, lines.map(|line| serde_json::from_str(line).unwrap()).collect())
@@ -96,8 +97,8 @@ fn recording(platform: &str) -> (BTreeMap<String, String>, Vec<Change>) {
 
 fn replay(platform: &str, template: &str, change: &Change, c: &mut Complaints) {
     let before = spliced(template, &change.before);
-    let plan =
-        Plan::of(&format!("applied-{platform}-{}", change.seed), &before, &spliced(&before, &change.after));
+    let after = spliced(&before, &change.after);
+    let plan = Plan::of(&format!("applied-{platform}-{}", change.seed), &before, &after, &[]);
     let is_open = !plan.certain && change.last == "uncertain";
     c.check(is_open || plan.agrees(&change.real), || {
         let real = match &change.real {
@@ -135,7 +136,7 @@ fn check_run(plan: &Plan, run: &Run, c: &mut Complaints) {
     }
 }
 
-fn spliced(text: &str, splices: &[Splice]) -> String {
+pub(super) fn spliced(text: &str, splices: &[Splice]) -> String {
     let mut lines = Vec::from_iter(text.split_inclusive('\n'));
     for (start, end, new) in splices.iter().rev() {
         lines.splice(*start..*end, [new.as_str()]);
@@ -154,7 +155,7 @@ impl Finding {
 }
 
 impl Plan {
-    fn of(name: &str, before: &str, after: &str) -> Plan {
+    pub(super) fn of(name: &str, before: &str, after: &str, options: &[&str]) -> Plan {
         let folder = cli::empty(name);
         for (revision, files) in [("before", before), ("after", after)] {
             for file in files.split("==> ").skip(1) {
@@ -163,7 +164,9 @@ impl Plan {
             }
         }
 
-        let ran = run::run(&folder, &["changes", "--isolated", "--format=json", "--before=before", "after"]);
+        let mut args = vec!["changes", "--isolated", "--format=json", "--before=before", "after"];
+        args.extend_from_slice(options);
+        let ran = run::run(&folder, &args);
         let mut plan: Plan = serde_json::from_str(&ran.out).unwrap();
         for cluster in std::mem::take(&mut plan.clusters) {
             plan.diagnostics.extend(cluster.diagnostics);
@@ -238,7 +241,7 @@ fn page(c: &mut Complaints) {
          |---|---|---|---|---|---|---|---|\n",
     );
     for platform in PLATFORMS {
-        let (_, changes) = recording(&platform.to_lowercase());
+        let (_, changes) = recording::<Change>(&platform.to_lowercase());
         let all = changes.len();
         c.check(all >= FEWEST_CHANGES, || format!("only {all} changes are recorded for {platform}"));
 

@@ -31,6 +31,7 @@ mod layers;
 mod layouts;
 mod library;
 mod limits;
+mod line_edits;
 mod logs;
 mod lsp;
 mod markers;
@@ -98,6 +99,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(launch::trials());
     trials.extend(kafka_steps::trials());
     trials.extend(sample::of(applied_changes::trials()));
+    trials.extend(line_edits::trials());
     trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());

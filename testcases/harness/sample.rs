@@ -23,6 +23,7 @@ const LONG: &[&str] = &[
     "cli::a closed pipe",
     "docs::fingerprints",
     "docs::links lead somewhere in the book",
+    "line_edits::harmless edits",
     "lsp::a large folder",
     "render::dependencies have an end",
     "secrets::marker in",

@@ -60,13 +60,18 @@ const WITH_TOOLS: &[(&str, Test)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
+    let is_skipped = is_skipped();
+    let named = |(name, test): &(&str, Test)| trial(format!("render::{name}"), *test);
+    let with_tools = WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(is_skipped));
+    WITHOUT_TOOLS.iter().map(named).chain(with_tools).collect()
+}
+
+/// Are the tests that need the tools left out?
+pub(super) fn is_skipped() -> bool {
     // CI sets this, so that it never skips them.
     let is_required = env::var_os("KRAFTLINT_TEST_TOOLS").is_some();
     let has_tools = TOOLS.iter().all(|tool| find(tool).is_some());
-
-    let named = |(name, test): &(&str, Test)| trial(format!("render::{name}"), *test);
-    let with_tools = WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(!has_tools && !is_required));
-    WITHOUT_TOOLS.iter().map(named).chain(with_tools).collect()
+    !has_tools && !is_required
 }
 
 pub(super) fn find(tool: &str) -> Option<PathBuf> {
