@@ -18,15 +18,6 @@ const RULES: [Code; 7] =
 /// These say that the data is in the wrong place, so their advice cannot leave it there.
 const WRONG_PLACE: [Code; 3] = [Code::KL303, Code::KL304, Code::KL611];
 
-/// Faults of `changes`. The list may only shrink.
-const UNNOTICED: &[&str] = &[
-    // It does not compare the volumes of a container in which `docker exec` starts the node.
-    "KL302 one-volume-in-a-loop",
-    // For KL304 the data of these pods is in the image's own volume, but for `changes` it is in the claim.
-    "KL304 help-same-claim",
-    "KL304 pod-above-the-image-volume",
-];
-
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let of = |rules: &[Code]| {
         let is_chosen = |subject: &&Subject| rules.iter().any(|rule| subject.name.contains(rule.id()));
@@ -59,7 +50,7 @@ fn review_all(subjects: &[Subject], c: &mut Complaints) {
     }
 
     unnoticed.sort();
-    c.equal("advice that leaves data behind unnoticed", &UNNOTICED.join(", "), &unnoticed.join(", "));
+    c.equal("advice that leaves data behind unnoticed", "", &unnoticed.join(", "));
     c.check(followed >= 70, || format!("only {followed} pieces of advice were followed"));
 }
 

@@ -113,7 +113,7 @@ impl fmt::Display for DataDir<'_> {
         let (kind, name) = match &self.disk {
             Disk::Volume(name) => ("volume", name),
             Disk::Claim(name) => ("claim", name),
-            _ if self.may_last() && self.mount.is_some() => {
+            _ if self.may_last() && (self.mount.is_some() || self.inside != path::normalise(self.path)) => {
                 return write!(f, "{} {ON_THE_HOST}", self.inside);
             }
             Disk::Machine | Disk::Temporary | Disk::Unknown => return f.write_str(self.path),
@@ -156,7 +156,11 @@ impl Model {
     fn locate(&self, node: &Node, dir: &DataDir<'_>) -> (Disk, String) {
         let nowhere = |disk| (disk, String::new());
         let Some((process, deployment)) = self.process_of(node).zip(self.deployment_of(node.process)) else {
-            return if node.run_volumes.is_empty() { on_machine(dir.path) } else { nowhere(Disk::Unknown) };
+            return if node.run_volumes.is_empty() {
+                on_machine(dir.path)
+            } else {
+                in_toolbox(node, dir.path).unwrap_or(nowhere(Disk::Unknown))
+            };
         };
         let inside = dir.below_mount();
         match (keeper(node, process, dir.path), dir.mount.map(|mount| &mount.source)) {
@@ -164,7 +168,7 @@ impl Model {
             _ if has_unknown_mount(process) || matches!(deployment.platform, Platform::Dockerfile) => {
                 nowhere(Disk::Unknown)
             }
-            // Kubernetes ignores the volumes that an image declares.
+            // Some runtimes ignore the volumes that an image declares, so a claim above one may have the data.
             _ if deployment.is_kubernetes() => {
                 self.pod(node).map_or(nowhere(Disk::Unknown), |pod| in_pod(pod, dir))
             }
@@ -214,6 +218,23 @@ pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
 
 fn on_machine(folder: &str) -> (Disk, String) {
     (if is_at_or_below(folder, "/tmp") { Disk::Temporary } else { Disk::Machine }, path::normalise(folder))
+}
+
+/// For a node that `docker exec` starts: where the `-v` of its container put a directory.
+fn in_toolbox(node: &Node, dir: &str) -> Option<(Disk, String)> {
+    let mut mounts = Vec::new();
+    for option in &node.run_volumes {
+        let mut parts = option.as_str().split(':');
+        mounts.extend(parts.next().zip(parts.next()));
+    }
+    mounts.retain(|(_, target)| is_at_or_below(dir, target));
+
+    let (source, target) = mounts.into_iter().max_by_key(|(_, target)| target.len())?;
+    let inside = dir.strip_prefix(target.trim_end_matches('/'))?.trim_start_matches('/');
+    if source.contains(['/', HOLE]) {
+        return Some(on_machine(&path::join(source, inside)));
+    }
+    Some((Disk::Volume(source.to_owned()), inside.to_owned()))
 }
 
 fn in_pod(pod: &Pod, dir: &DataDir<'_>) -> (Disk, String) {

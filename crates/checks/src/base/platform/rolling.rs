@@ -36,9 +36,22 @@ pub(crate) fn leaves_container_data(before: &Model, old: &Node, after: &Model, n
         return false;
     }
 
+    // containerd gives a pod the volume that its image declares, even below a claim.
+    if before.is_pod(old) && uses_image_volume(before, old) && !uses_image_volume(after, new) {
+        return true;
+    }
+
     let is_renamed = compose_name(before, old) != compose_name(after, new);
     let may_stay = |was: &DataDir<'_>| dirs.iter().any(|is| is.path == was.path && !is.may_last());
     dirs_in_container(before, old).iter().any(|was| is_renamed || !may_stay(was))
+}
+
+fn uses_image_volume(model: &Model, node: &Node) -> bool {
+    let Some(process) = model.process_of(node) else { return false };
+    model
+        .data_dirs(node)
+        .iter()
+        .any(|dir| dir.lasts() && matches!(keeper(node, process, dir.path), Keeper::Image))
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
