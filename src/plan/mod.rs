@@ -27,10 +27,10 @@ mod trust;
 
 use std::collections::BTreeSet;
 
-use engine::change::{ClusterChange, compare};
+use engine::change::ClusterChange;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::{Report, may_lack_nodes};
-use engine::rules::rollout::Transition;
+use engine::rules::rollout::{Comparable, Transition};
 use engine::rules::{Revision, join_names};
 use findings::{ByCluster, Findings, has_errors};
 use nodes::Nodes;
@@ -40,6 +40,8 @@ use side::Snapshot;
 
 pub(crate) use difference::{Difference, Kind, Shown, Values};
 pub(crate) use rollout::{Rollout, Step, Verdict};
+
+const NOT_COMPARED: &str = "does not parse in one of the revisions, so its nodes were not compared";
 
 /// The plan for all clusters.
 pub(crate) struct Plan<'r> {
@@ -70,7 +72,7 @@ pub(crate) struct Cluster<'r> {
 impl<'r> Plan<'r> {
     /// `after` must have been checked against `before`, and only have its new findings.
     pub(crate) fn new(before: &'r Revision, after: &'r Revision) -> Plan<'r> {
-        let changes = compare(before.side(), after.side());
+        let Comparable { clusters: changes, left_out } = Comparable::of(before, after);
         let (old, new) = (Snapshot::new(before), Snapshot::new(after));
         let mut unknown = doubts::about_files(&old, &new);
         let findings = ByCluster::new(after, &changes, !unknown.is_empty());
@@ -80,6 +82,7 @@ impl<'r> Plan<'r> {
         if !clusters.iter().any(|cluster| cluster.rollout.is_refused()) {
             unknown.extend(doubts::about_deployers(&old, &new));
         }
+        unknown.extend(left_out.iter().map(|file| format!("{file} {NOT_COMPARED}")));
         unknown.extend(doubts::about_tools(&old, &new));
         unknown.extend(switched_off(before, after));
         Plan {
@@ -172,7 +175,7 @@ impl<'r> Cluster<'r> {
 /// The names of the nodes that the change restarts.
 pub(crate) fn restarts(before: &Revision, after: &Revision) -> BTreeSet<String> {
     let (old, new) = (Snapshot::new(before), Snapshot::new(after));
-    let changes = compare(before.side(), after.side());
+    let changes = Comparable::of(before, after).clusters;
     let nodes = changes.iter().flat_map(|change| Nodes::compare(change, &old, &new, false).restarts);
     nodes.map(|node| node.name.clone()).collect()
 }

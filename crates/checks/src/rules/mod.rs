@@ -39,6 +39,7 @@ pub mod rollout {
     pub use crate::base::changes::transition::{Action, Step, Transition};
     pub use crate::base::platform::applying::{Applying, Update};
     pub use crate::base::wording::instructions::Instructions;
+    pub use crate::run::unparsed::Comparable;
 }
 
 /// What `kraftlint state` makes its script of.

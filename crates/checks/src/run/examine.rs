@@ -7,6 +7,7 @@ use super::directives::Suppressions;
 use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
+use super::unparsed::Unparsed;
 use super::{consequences, filled_in, stakes, suppression, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
@@ -63,15 +64,18 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);
+    let unparsed = Unparsed::among(&found);
+    unparsed.silence(&mut found, &cx, &loaded.clusters);
     weigh::findings(&mut found, &cx, &loaded.clusters);
     let refusals = Refusals::among(&found);
     let mut health = keep_causes(&mut found, &loaded);
+    health.unparsed = unparsed.names(&loaded.sources);
     let by_source = views::judge(&mut loaded, settings, &mut found);
 
     let cx = Context::new(&loaded, settings);
     // A state may be old, so its findings hide no others.
     found.extend(search::search_states(&CHECKS, before, &cx, &loaded.clusters));
-    let answers = answers::of(&cx, &loaded.clusters, judgements, &found, &suspected, &by_source);
+    let answers = answers::of(&cx, &loaded.clusters, judgements, &found, &suspected, &by_source, &unparsed);
     for (cluster, answers) in clusters.iter_mut().zip(answers) {
         cluster.doubts.retain(|doubt| !answers::settle(&answers.all, doubt));
         cluster.answers = answers.all;
@@ -158,6 +162,8 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
         gap.severity = Severity::Error;
     }
 
+    let unparsed = Unparsed::among(&found).names(cx.sources);
+
     // A rule of the user's own was switched off before.
     found.retain(|finding| finding.policy.is_some() || cx.settings_for(finding).wants(finding.code));
     let (suppressed, mut shown): (Vec<_>, Vec<_>) = not_ignored(&cx, &owners, found)
@@ -165,6 +171,7 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
         .partition(|one| suppressions.cover(&one.diagnostic, cx.sources) || new_lines.cover(&one.diagnostic));
 
     suppression::check(&suppressions, &cx, &mut about_ignoring);
+    about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));
     shown.extend(not_ignored(&cx, &owners, about_ignoring));
     for one in &mut shown {
         one.diagnostic.severity = severity(&one.diagnostic, owners.settings(&one.diagnostic));

@@ -18,6 +18,7 @@ mod stakes;
 pub(crate) mod suppression;
 pub(crate) mod table;
 mod unfilled;
+pub(crate) mod unparsed;
 pub(crate) mod variants;
 pub(crate) mod verdict;
 mod views;

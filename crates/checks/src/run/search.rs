@@ -1,5 +1,6 @@
 //! Calls each check with what it sees.
 
+use super::unparsed::Comparable;
 use crate::base::changes::view::OneChange;
 use crate::base::changes::whole::WholeChange;
 use crate::base::check::{Check, Sees};
@@ -54,7 +55,8 @@ pub(crate) fn search_changes(
     settings: &Settings,
 ) -> Sink {
     let cx = Context::new(loaded, settings);
-    let changes = compare(before.side(), Side { model: &loaded.model, clusters: &loaded.clusters });
+    let now = Side { model: &loaded.model, clusters: &loaded.clusters };
+    let changes = Comparable::new(before, now, &loaded.sources, &health.unparsed).clusters;
     let mut found = parallel::in_parts(&changes, |part| {
         let mut found = Sink::new();
         for change in part {

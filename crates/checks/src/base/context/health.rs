@@ -27,6 +27,8 @@ pub struct Health {
     rules: HashSet<(NodeRef, Code)>,
     /// How many findings say that a file is broken or was not read.
     unread: HashMap<String, usize>,
+    /// The files that are not valid YAML.
+    pub(crate) unparsed: Vec<String>,
 }
 
 impl Health {

@@ -12,6 +12,7 @@ use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
 use crate::rules::files::partly_seen::reported::Reported;
 use crate::run::table;
+use crate::run::unparsed::Unparsed;
 use model::{Clusters, Doubt};
 
 const ANOTHER_FAULT: &str = "it depends on another fault";
@@ -77,12 +78,14 @@ pub(crate) fn of(
     found: &[Finding],
     suspected: &Faults,
     shown: &ShownBySource,
+    unparsed: &Unparsed,
 ) -> Vec<Answers> {
     let judge = Judge {
         cx,
         faults: Faults::among(cx, found),
         suspected,
         shown,
+        unparsed,
         reported: Reported::among(cx, found),
     };
 
@@ -100,6 +103,7 @@ struct Judge<'m> {
     faults: Faults,
     suspected: &'m Faults,
     shown: &'m ShownBySource,
+    unparsed: &'m Unparsed,
     reported: Reported,
 }
 
@@ -116,7 +120,8 @@ impl Judge<'_> {
                 continue;
             }
 
-            let mut judgement = self.without_suspicion(at, check).and(judgement);
+            let mut judgement =
+                self.unparsed.gap(self.cx, cluster).and(self.without_suspicion(at, check)).and(judgement);
             let saved_file = self.shown.needed_file(self.cx, cluster, check);
             if let Some(place) = saved_file {
                 judgement = judgement.and_then(|outcome| saved::qualify(self.cx, check, outcome, place));

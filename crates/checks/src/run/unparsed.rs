@@ -1,0 +1,126 @@
+//! A file that does not parse is no fact. Any setting or node may be behind its error, so it only gets KL002.
+
+use crate::base::context::revision::Revision;
+use crate::base::outcome::Missing;
+use crate::base::prelude::*;
+use model::Clusters;
+use model::change::{self, ClusterChange, Side};
+use reading::source::Sources;
+
+/// These say that a node is not there.
+const ABSENT: [Code; 3] = [Code::KL118, Code::KL140, Code::KL801];
+
+/// The first syntax error of each file that has one.
+pub(super) struct Unparsed(HashMap<FileId, Span>);
+
+impl Unparsed {
+    pub(super) fn among(found: &[Finding]) -> Unparsed {
+        let errors = found.iter().filter(|one| one.code == Code::KL002 && one.severity == Severity::Error);
+        Unparsed(errors.rev().map(|one| (one.primary.span.file, one.primary.span)).collect())
+    }
+
+    pub(super) fn names(&self, sources: &Sources) -> Vec<String> {
+        distinct(self.0.keys().map(|file| sources.name(sources.template_of(*file)).to_owned()))
+    }
+
+    /// Why nothing can be said about this cluster, if it has a node from such a file.
+    pub(super) fn gap(&self, cx: &Context<'_>, cluster: &Cluster) -> Result<(), Missing> {
+        match cx.nodes(cluster).find_map(|node| self.error_of(cx, node)) {
+            Some(place) => Err(Missing::undecided("a file does not parse".to_owned(), place)),
+            None => Ok(()),
+        }
+    }
+
+    /// Compose reads all files of a project, or none. kubectl reads each manifest by itself.
+    fn error_of(&self, cx: &Context<'_>, node: &Node) -> Option<Span> {
+        let project = cx.model.deployment_of(node.process).filter(|own| !own.is_kubernetes());
+        let mut files = project.into_iter().flat_map(|own| &own.files).chain([&node.anchor.file]);
+        files.find_map(|file| self.0.get(file).copied())
+    }
+
+    /// Drops the findings that rest on such a file, or on the lack of a node that it may have.
+    pub(super) fn silence(&self, found: &mut Sink, cx: &Context<'_>, clusters: &Clusters) {
+        if self.0.is_empty() {
+            return;
+        }
+        // Each host may have a folder of its own.
+        let setups: HashSet<&str> =
+            self.0.keys().map(|file| path::parent(path::parent(cx.sources.name(*file)))).collect();
+
+        let rests_on_one = |finding: &Finding| {
+            let mut nodes = finding.at_fault().filter_map(|at| cx.model.node(at));
+            if self.0.contains_key(&finding.primary.span.file)
+                || nodes.any(|node| self.error_of(cx, node).is_some())
+            {
+                return true;
+            }
+
+            let cluster = finding.cluster.and_then(|at| clusters.get(at));
+            let is_affected = cluster.is_some_and(|own| !own.complete || self.gap(cx, own).is_err());
+            let mut folders = path::folders_above(cx.sources.name(finding.primary.span.file));
+            (ABSENT.contains(&finding.code) || finding.counts_brokers)
+                && is_affected
+                && folders.any(|folder| setups.contains(folder))
+        };
+        found.retain(|finding| finding.code == Code::KL002 || !rests_on_one(finding));
+    }
+}
+
+/// The clusters of two revisions, as far as their files parse.
+pub struct Comparable<'r> {
+    /// Without the nodes that the `left_out` files have a part in.
+    pub clusters: Vec<ClusterChange<'r>>,
+    /// The files that have changed, and do not parse in one of the revisions.
+    pub left_out: Vec<String>,
+}
+
+impl<'r> Comparable<'r> {
+    /// For two revisions that were checked.
+    pub fn of(before: &'r Revision, after: &'r Revision) -> Comparable<'r> {
+        Comparable::new(before, after.side(), &after.report.sources, &after.health.unparsed)
+    }
+
+    pub(super) fn new(
+        before: &'r Revision,
+        after: Side<'r>,
+        sources: &Sources,
+        unparsed: &[String],
+    ) -> Comparable<'r> {
+        let mut clusters = change::compare(before.side(), after);
+        let mut left_out = distinct(before.health.unparsed.iter().chain(unparsed).cloned());
+        left_out.retain(|name| bytes(&before.report.sources, name) != bytes(sources, name));
+        if left_out.is_empty() {
+            return Comparable { clusters, left_out };
+        }
+
+        let uses_one = |model: &Model, sources: &Sources, node: Option<&Node>| {
+            let files = node.map(|node| files_of(model, sources, node)).unwrap_or_default();
+            files
+                .iter()
+                .any(|file| left_out.binary_search_by(|name| name.as_str().cmp(sources.name(*file))).is_ok())
+        };
+        for cluster in &mut clusters {
+            cluster.nodes.retain(|node| {
+                !uses_one(&before.model, &before.report.sources, node.before)
+                    && !uses_one(after.model, sources, node.after)
+            });
+        }
+        clusters.retain(|cluster| !cluster.nodes.is_empty());
+        Comparable { clusters, left_out }
+    }
+}
+
+fn bytes<'s>(sources: &'s Sources, name: &str) -> Option<&'s [u8]> {
+    Some(sources.file(sources.find(name)?).bytes())
+}
+
+/// All files that have a part in a node.
+fn files_of(model: &Model, sources: &Sources, node: &Node) -> Vec<FileId> {
+    let mut files = vec![node.anchor.file];
+    files.extend(node.settings.iter().map(|setting| sources.origin(setting.value.span()).file));
+    files.extend(model.deployment_of(node.process).into_iter().flat_map(|own| &own.files));
+    if let Some(variant) = model.variant_of(node) {
+        files.extend(variant.inputs.iter().chain([&variant.file]));
+    }
+    files.into_iter().map(|file| sources.template_of(file)).collect()
+}
