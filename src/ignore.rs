@@ -10,7 +10,7 @@ use crate::input::Input;
 use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
 use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
+use reading::sort::{Order as _, distinct};
 use reading::source::{File, FileId, Files, Overlay, Span};
 
 /// The comments for all findings of a report.
@@ -120,6 +120,9 @@ impl Writer<'_> {
         if let Some(left) = spots.into_iter().find_map(|spot| self.accept(&[(group, spot)], left)) {
             return Some(left);
         }
+        if let Some(finding) = group.findings.iter().find(|d| d.code == Code::KL101 && d.nodes.len() > 2) {
+            return self.accept_for_each_node(group, finding, left);
+        }
         let [finding] = group.findings.as_slice() else { return None };
         finding.related.iter().take(MOST_LABELS).find_map(|label| {
             let (file, line) = line_of(label.span, self.report);
@@ -128,10 +131,33 @@ impl Writer<'_> {
         })
     }
 
+    /// A comment only excuses one of the nodes that share an id.
+    fn accept_for_each_node(
+        &mut self,
+        first: &Group<'_>,
+        finding: &Diagnostic,
+        left: usize,
+    ) -> Option<usize> {
+        let mut lines = distinct(finding.related.iter().map(|label| line_of(label.span, self.report)));
+        lines.retain(|line| *line != (first.file, first.line));
+        let others = Vec::from_iter(lines.into_iter().map(|(file, line)| Group {
+            file,
+            line,
+            findings: vec![finding],
+        }));
+
+        // One node may keep the id, and some labels show no id at all.
+        (0..=others.len().min(MOST_LABELS)).find_map(|more| {
+            let groups = [first].into_iter().chain(others.iter().take(finding.nodes.len() - 2 + more));
+            self.accept(&Vec::from_iter(groups.map(|group| (group, Spot::Above))), left)
+        })
+    }
+
     /// Accepts these comments if they work: of `left` findings, theirs disappear and no new ones appear. Returns how many are left.
     fn accept(&mut self, comments: &[(&Group<'_>, Spot)], left: usize) -> Option<usize> {
         let new: Vec<Edit> = comments.iter().map(|(group, spot)| self.edit(group, *spot)).collect();
-        let gone: usize = comments.iter().map(|(group, _)| group.findings.len()).sum();
+        let findings = comments.iter().flat_map(|(group, _)| &group.findings);
+        let gone = distinct(findings.map(|d| d.fingerprint)).len();
         let known: HashSet<u64> = self.report.diagnostics.iter().map(|d| d.fingerprint).collect();
         let report = self.found(&new);
         // Findings also disappear if a comment makes a file unreadable, as in a JAAS file.

@@ -51,8 +51,8 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
 }
 
 fn only_in<'r>(one: &'r Revision, other: &Revision) -> Vec<&'r Diagnostic> {
-    let known: HashSet<u64> = other.report.diagnostics.iter().map(|d| d.fingerprint).collect();
-    one.report.diagnostics.iter().filter(|d| !known.contains(&d.fingerprint)).collect()
+    let known: HashSet<_> = other.report.diagnostics.iter().map(|d| (d.fingerprint, &d.nodes)).collect();
+    one.report.diagnostics.iter().filter(|d| !known.contains(&(d.fingerprint, &d.nodes))).collect()
 }
 
 /// The nodes of a finding, if it has some and all of them are in both revisions.

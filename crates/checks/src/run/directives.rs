@@ -1,13 +1,15 @@
 //! Findings that a comment ignores: `# kraftlint: ignore[KL101] reason`.
 //!
 //! At the end of a line, the comment applies to that line; on its own line, it applies to the next one. It
-//! works at any label of a finding. The parsers find the comments and pass their spans. For `--ignore`, see the
+//! works at any label of a finding, but only excuses one of the nodes that share an id.
+//! The parsers find the comments and pass their spans. For `--ignore`, see the
 //! settings.
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
-use crate::base::diagnostic::Diagnostic;
+use crate::base::diagnostic::{Code, Diagnostic};
 use crate::base::settings::Pattern;
+use model::Model;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{File, FileId, MARK, Sources, Span};
@@ -85,12 +87,13 @@ impl Suppressions {
         }
     }
 
-    /// Does a comment at one of its labels suppress `finding`? Marks every comment that does as used.
-    pub(crate) fn cover(&mut self, finding: &Diagnostic, sources: &Sources) -> bool {
-        let mut covered = false;
+    /// Do the comments at its labels suppress `finding`? Marks each that names its rule as used.
+    pub(crate) fn cover(&mut self, finding: &Diagnostic, model: &Model, sources: &Sources) -> bool {
         if self.all.is_empty() {
-            return covered;
+            return false;
         }
+
+        let mut lines = HashSet::default();
         for (label, _) in finding.labels() {
             let file = sources.file(label.span.file);
             // For a whole file, the comment is at its top.
@@ -107,11 +110,11 @@ impl Suppressions {
                 let rules = suppression.map_or(&mut [][..], |s| &mut s.rules);
                 for named in rules.iter_mut().filter(|named| named.rules.covers(finding)) {
                     named.is_used = true;
-                    covered = true;
+                    lines.insert((label.span.file, line));
                 }
             }
         }
-        covered
+        !lines.is_empty() && lines.len() >= comments_needed(finding, model, sources)
     }
 
     /// Every suppression, by place.
@@ -126,6 +129,17 @@ impl Suppression {
         [Some(sources.name(self.comment.file)), None]
             .map(|file| (file, sources.text(self.comment).trim().to_owned()))
     }
+}
+
+/// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.
+fn comments_needed(finding: &Diagnostic, model: &Model, sources: &Sources) -> usize {
+    if finding.code != Code::KL101 || finding.nodes.len() < 3 {
+        return 1;
+    }
+    let names: HashSet<&String> = finding.nodes.iter().collect();
+    let nodes = model.nodes.iter().filter(|node| names.contains(&node.name));
+    let places = nodes.map(|node| node.id_setting().map_or(node.anchor, |id| id.place().span()));
+    HashSet::from_iter(places.map(|place| sources.line(sources.origin(place)))).len().saturating_sub(1)
 }
 
 /// The rules that a comment names, separated by commas. `None` if the comment is not for kraftlint.
@@ -168,7 +182,6 @@ fn spoken_of(file: &File, start: u32) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::diagnostic::Code;
 
     #[test]
     fn reads_the_rules_of_a_comment() {

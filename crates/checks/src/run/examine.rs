@@ -166,9 +166,10 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
 
     // A rule of the user's own was switched off before.
     found.retain(|finding| finding.policy.is_some() || cx.settings_for(finding).wants(finding.code));
-    let (suppressed, mut shown): (Vec<_>, Vec<_>) = not_ignored(&cx, &owners, found)
-        .into_iter()
-        .partition(|one| suppressions.cover(&one.diagnostic, cx.sources) || new_lines.cover(&one.diagnostic));
+    let (suppressed, mut shown): (Vec<_>, Vec<_>) =
+        not_ignored(&cx, &owners, found).into_iter().partition(|one| {
+            suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
+        });
 
     suppression::check(&suppressions, &cx, &mut about_ignoring);
     about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));

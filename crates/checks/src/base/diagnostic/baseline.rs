@@ -1,14 +1,14 @@
 //! Known findings, recorded so that only new ones are reported.
 //!
-//! The fingerprint identifies a finding. Its severity and keys show whether it got worse since; the rest of an entry is for people who
+//! The fingerprint identifies a finding. Its severity, keys and nodes show whether it got worse since; the rest of an entry is for people who
 //! read the file. It contains no values, because they may be secrets.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::mask::HIDDEN;
-use super::{Diagnostic, Severity};
+use super::{Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
-use reading::sort::Order as _;
+use reading::sort::{Order as _, distinct};
 use reading::source::{Sources, path};
 use serde::{Deserialize, Serialize};
 
@@ -34,6 +34,9 @@ struct Known {
     key: Option<String>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     other_keys: BTreeSet<String>,
+    /// Sorted; nodes on several hosts may have one name. An entry without it hides any further node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    nodes: Option<Vec<String>>,
     /// An entry without it hides its finding, whatever becomes of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     severity: Option<String>,
@@ -41,15 +44,37 @@ struct Known {
 }
 
 impl Known {
-    /// False if the finding is more severe than it was, or is about one more key.
+    /// False if the finding is more severe than it was, or is about one more key or node.
     fn covers(&self, finding: &Diagnostic) -> bool {
         let Some(name) = &self.severity else { return true };
         let was = [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
         let new = finding.keys.iter().skip(1).filter(|key| !self.other_keys.contains(*key)).count();
         // A key that was hidden may be shown now.
         let is_revealed = self.other_keys.contains(HIDDEN) && !finding.keys.iter().any(|key| key == HIDDEN);
-        was >= Some(finding.severity) && new <= usize::from(is_revealed)
+        was >= Some(finding.severity) && new <= usize::from(is_revealed) && self.has_nodes_of(finding)
     }
+
+    fn has_nodes_of(&self, finding: &Diagnostic) -> bool {
+        let Some(known) = &self.nodes else { return true };
+        let mut rest = known.iter();
+        nodes_of(finding).iter().all(|node| rest.any(|one| one == node))
+    }
+}
+
+/// The nodes at fault, sorted, and without their folders: those depend on the PATH that was given.
+///
+/// One more pod or host of a template only counts if the fault keeps it out of the cluster.
+fn nodes_of(finding: &Diagnostic) -> Vec<String> {
+    let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
+    let all = if keeps_out || finding.workloads.is_empty() {
+        Vec::from_iter(finding.at_fault())
+    } else {
+        distinct(finding.workloads.iter().map(String::as_str))
+    };
+
+    let mut names = Vec::from_iter(all.into_iter().map(|name| path::file_name(name).to_owned()));
+    names.order();
+    names
 }
 
 #[derive(Deserialize)]
@@ -93,6 +118,7 @@ impl Baseline {
             node: d.owner().map(str::to_owned),
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
+            nodes: d.owner().map(|_| nodes_of(d)),
             severity: Some(d.severity.name().to_owned()),
             fingerprint: format!("{:016x}", d.fingerprint),
         };
