@@ -13,18 +13,7 @@ use super::{Complaints, recorded, run, trial};
 /// A rule, the `MARKS` in one of its helps, and the recordings that follow that help.
 const PROCEDURES: &[(&str, &str, &[&str])] = &[
     ("KL710", "users", &["scram-user-created-before-full-stop"]),
-    ("KL950", "new-broker reassign unregister", &["broker-replaced"]),
-    (
-        "KL956",
-        "as-brokers lag status add",
-        &["voters-one-to-three-by-promotion", "voters-promoted-after-upgrade"],
-    ),
-    ("KL956", "upgrade dynamic servers format add", MADE_DYNAMIC),
-    ("KL956", "upgrade dynamic servers format add remove status", MADE_DYNAMIC),
-    ("KL956", "upgrade dynamic servers remove status", MADE_DYNAMIC),
     ("KL956", "remove status", &["controller-added-and-removed"]),
-    ("KL957", "dynamic servers", &["voters-to-dynamic-and-moved"]),
-    ("KL957", "upgrade dynamic servers", &["voters-to-dynamic-after-upgrade"]),
     ("KL958", "reassign unregister", &["broker-replaced", "broker-emptied-and-role-removed"]),
     (
         "KL961",
@@ -41,26 +30,34 @@ const PROCEDURES: &[(&str, &str, &[&str])] = &[
     ("KL975", "lag", &["repair-of-a-voter-list"]),
 ];
 
-const MADE_DYNAMIC: &[&str] = &["voters-to-dynamic-after-upgrade", "voters-to-dynamic-and-moved"];
+/// The pages with a fixed procedure, and the recordings that follow it.
+const PAGES: &[(&str, &[&str])] = &[
+    ("KL950-node-id-changed", &["broker-replaced"]),
+    (
+        "KL956-voters-changed",
+        &[
+            "voters-one-to-three-by-promotion",
+            "voters-promoted-after-upgrade",
+            "voters-to-dynamic-after-upgrade",
+            "voters-to-dynamic-and-moved",
+        ],
+    ),
+];
 
 /// What a help tells Kafka to do, and the words that show it. What the platform does is left out.
 const MARKS: &[(&str, &str)] = &[
     ("add", "add-controller"),
-    ("as-brokers", "as brokers only"),
     ("copy-back", "copy the topics back"),
     ("drop", "remove the old one"),
-    ("dynamic", "kraft.version=1"),
     ("empty", "to a backup"),
     ("first", "make it the first name"),
     ("format", " format --"),
     ("lag", "describe --replication"),
     ("listener", "add the new listener"),
     ("mirror", "to another cluster"),
-    ("new-broker", "add a broker"),
     ("reassign", "--execute"),
     ("remove", "remove-controller"),
     ("second-user", "second user"),
-    ("servers", "only replace controller.quorum.voters"),
     ("status", "describe --status"),
     ("switch", "or the mechanism to it"),
     ("unregister", " unregister "),
@@ -69,7 +66,16 @@ const MARKS: &[(&str, &str)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    vec![trial("procedures::helps", helps)]
+    vec![trial("procedures::helps", helps), trial("procedures::pages", pages)]
+}
+
+fn pages(c: &mut Complaints) {
+    let recordings = recorded::cases("changes");
+    for (rule, names) in PAGES {
+        let page = std::fs::read_to_string(case::root().join(format!("rules/{rule}.md"))).unwrap();
+        let (_, advice) = page.split_once("## What to do").unwrap();
+        check_followed(c, advice, &recordings, names);
+    }
 }
 
 fn helps(c: &mut Complaints) {

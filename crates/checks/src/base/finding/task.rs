@@ -84,8 +84,6 @@ pub(crate) enum Shell {
 /// A step in bringing changed files into effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Apply {
-    /// Apply them, and restart one node at a time.
-    Rolling,
     /// Apply them so that old and new nodes never run together.
     AllAtOnce,
     /// Apply a change for which no node has to restart, such as another number of replicas.

@@ -41,10 +41,6 @@ pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: A
             with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
         }
         Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
-        // The chart gives the pods a checksum of their settings, so they restart by themselves.
-        Form::BitnamiValues if step == Apply::Rolling => {
-            format!("{}, and wait until the pods have restarted.", capitalized(&applier.apply()))
-        }
         Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => on_kubernetes(step, applier),
         Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
         Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
@@ -59,7 +55,6 @@ pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
 fn with_compose(step: Apply) -> String {
     let up = format!("run `docker compose up -d --no-deps SERVICE` {AS_STARTED}");
     match step {
-        Apply::Rolling => format!("Apply this change to one node at a time: {up}."),
         Apply::AllAtOnce => format!(
             "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`, both \
              {AS_STARTED}."
@@ -74,7 +69,6 @@ fn with_compose(step: Apply) -> String {
 
 fn with_swarm(step: Apply) -> &'static str {
     match step {
-        Apply::Rolling => "Apply this change with `docker stack deploy`, for one service at a time.",
         Apply::AllAtOnce => {
             "Stop all nodes with `docker service scale SERVICE=0`, and then run `docker stack deploy`."
         }
@@ -87,9 +81,6 @@ fn with_swarm(step: Apply) -> &'static str {
 
 fn with_docker(step: Apply) -> &'static str {
     match step {
-        Apply::Rolling => {
-            "Replace one container at a time: `docker stop`, `docker rm`, then the new `docker run`."
-        }
         Apply::AllAtOnce => "Stop and remove all containers before you start any with the new `docker run`.",
         Apply::WithoutRestart => "Start the new containers, and stop those that are no longer in the files.",
         Apply::StopNode => STOP_CONTAINER,
@@ -100,7 +91,6 @@ fn with_docker(step: Apply) -> &'static str {
 
 fn on_hosts(step: Apply) -> &'static str {
     match step {
-        Apply::Rolling => "Install the new files and restart Kafka, one node at a time.",
         Apply::AllAtOnce => "Stop all nodes, install the new files, and only then start them.",
         Apply::WithoutRestart => "Install the new files.",
         Apply::StopNode => STOP_ON_HOST,
@@ -111,10 +101,6 @@ fn on_hosts(step: Apply) -> &'static str {
 
 fn with_ansible(step: Apply) -> &'static str {
     match step {
-        Apply::Rolling => {
-            "Run the playbook for one host at a time, with `serial: 1` or `--limit HOST`, and check that each \
-             node restarts."
-        }
         Apply::AllAtOnce => "Stop Kafka on all hosts, and then run the playbook for all of them at once.",
         Apply::WithoutRestart => "Run the playbook.",
         Apply::StopNode => STOP_ON_HOST,
@@ -154,10 +140,6 @@ fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
     };
 
     capitalized(&match step {
-        Apply::Rolling => format!(
-            "{apply}, and wait until the pods have restarted. If only a ConfigMap or a Secret changes, that \
-             takes a `kubectl rollout restart`."
-        ),
         Apply::AllAtOnce => format!(
             "{stop} all pods with `kubectl scale --replicas=0`. When they are gone, {apply_stopped}, and scale \
              them back up."
@@ -182,7 +164,7 @@ fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
 fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
     let apply = applier.apply();
     capitalized(&match step {
-        Apply::Rolling | Apply::StartNode => {
+        Apply::StartNode => {
             format!("{apply}, and wait until the operator has rolled it out.")
         }
         Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),

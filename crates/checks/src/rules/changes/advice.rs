@@ -27,6 +27,12 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
     Tools::of(cx, cx.later().find(|node| has_partitions(node)).unwrap_or(new))
 }
 
+/// Only the plan knows the order of the restarts, and what to wait for.
+pub(super) fn roll_out() -> Advice {
+    "Roll that out as `kraftlint changes` says; if this finding is left then, accept it with --add-ignore."
+        .into()
+}
+
 /// Stop all nodes, and start them with the change.
 pub(super) fn full_stop(new: &Node) -> Advice {
     Advice::Apply(new.at, Apply::AllAtOnce)

@@ -1,6 +1,6 @@
 //! KL964: users who could do everything need ACLs from now on.
 
-use super::advice::tools_after;
+use super::advice::{roll_out, tools_after};
 use super::together::once;
 use crate::base::advice::assignments::Assignments;
 use crate::base::changes::view::Pair;
@@ -51,7 +51,7 @@ fn grant_rights_first(cx: &OneChange<'_>, new: &Node) -> Advice {
 
     Advice::Steps(vec![
         allow_everyone.advice_after("For every node with the authorizer,"),
-        Advice::Apply(new.at, Apply::Rolling),
+        roll_out(),
         grant.then("The first ACL of a topic closes it to all others."),
         format!("Remove {ALLOW_EVERYONE}, and apply that in the same way.").into(),
     ])

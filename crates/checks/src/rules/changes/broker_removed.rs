@@ -1,6 +1,6 @@
 //! KL958: a broker that has data leaves its cluster.
 
-use super::advice::{tools_after, tools_before, unregister};
+use super::advice::{roll_out, tools_after, tools_before, unregister};
 use super::what_is_left;
 use crate::base::changes::view::Pair;
 use crate::base::english::join_all;
@@ -12,8 +12,8 @@ struct Removal<'m> {
     finding: Finding,
     /// Empty if they are copies of one node, whose ids are unknown.
     brokers: Vec<&'m Node>,
-    /// The step that removes them.
-    apply: Apply,
+    /// The step that removes them; none if they stay as controllers.
+    apply: Option<Apply>,
 }
 
 /// What the same change does to other brokers.
@@ -68,7 +68,7 @@ fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {
         .label("had the role broker")
         .node(new)
         .key(roles.key());
-    Some(Removal { finding, brokers: vec![old], apply: Apply::Rolling })
+    Some(Removal { finding, brokers: vec![old], apply: None })
 }
 
 /// One node stands for all copies of its workload.
@@ -80,7 +80,7 @@ fn fewer_copies<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<R
     Some(Removal {
         finding: at_replicas(cx, new, was, is)?,
         brokers: Vec::new(),
-        apply: Apply::WithoutRestart,
+        apply: Some(Apply::WithoutRestart),
     })
 }
 
@@ -104,7 +104,7 @@ fn gone<'m>(
     }
 
     let finding = at_replicas(cx, kept_pod, cx.before.model.replicas(old)?, cx.model.replicas(kept_pod)?)?;
-    Some(Removal { finding, brokers: pods, apply: Apply::WithoutRestart })
+    Some(Removal { finding, brokers: pods, apply: Some(Apply::WithoutRestart) })
 }
 
 /// Nothing of `old` is left to point at, so the finding is at a node that stays.
@@ -114,7 +114,7 @@ fn deleted<'m>(old: &'m Node, survivor: &Node) -> Removal<'m> {
         Finding::new(Code::KL958, survivor.anchor, message).label(format!("{old} was in this cluster"));
     // In the later revision, its ref would mean another node.
     finding.program = Some(old.name.clone());
-    Removal { finding, brokers: vec![old], apply: Apply::RemoveNode }
+    Removal { finding, brokers: vec![old], apply: Some(Apply::RemoveNode) }
 }
 
 /// The finding about a workload that goes from `was` replicas to `is`.
@@ -143,8 +143,7 @@ fn with_help(
 ) -> Finding {
     let Removal { finding, brokers, apply } = removal;
     // Applying takes the role from all of them at once.
-    let plan =
-        format!("without {}", names(if apply == Apply::Rolling { &others.lose_role } else { &brokers }));
+    let plan = format!("without {}", names(if apply.is_none() { &others.lose_role } else { &brokers }));
 
     let mut steps = Vec::new();
     if !survivor.serves_clients() {
@@ -153,15 +152,17 @@ fn with_help(
         steps.push("Add the new brokers in a change of their own, and wait until they run.".into());
     }
     steps.push(tools_before(cx, old).run(Task::Reassign { plan }));
-    steps.push(Advice::Apply(survivor.at, apply));
+    steps.push(apply.map_or_else(roll_out, |step| Advice::Apply(survivor.at, step)));
     if old.is_kraft() {
         steps.push(unregister(&tools_after(cx, survivor), &brokers));
     }
 
     let workload = finding.nodes.first().and_then(|node| cx.model.node(*node));
     let deleted = match apply {
-        Apply::RemoveNode => old_disks::deleted_with_workload(&cx.before.model, old),
-        Apply::WithoutRestart => workload.and_then(|new| old_disks::deleted_with_replicas(cx.model, new)),
+        Some(Apply::RemoveNode) => old_disks::deleted_with_workload(&cx.before.model, old),
+        Some(Apply::WithoutRestart) => {
+            workload.and_then(|new| old_disks::deleted_with_replicas(cx.model, new))
+        }
         _ => None,
     };
     finding

@@ -1,9 +1,8 @@
 //! KL950: a node that keeps its disk gets another id.
 
-use super::advice::{NEW_CLUSTER, tools_before, unregister};
+use super::advice::NEW_CLUSTER;
 use super::repairs::Repairs;
 use crate::base::changes::view::Pair;
-use crate::base::finding::task::Shell;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
 use model::storage::disks::DataDir;
@@ -35,7 +34,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .label(format!("was {was}"))
         .related_if(dir.mount.map(|mount| &mount.target), "has the old id")
         .help("Kafka does not start, because meta.properties has the old id.")
-        .advise(keep_or_replace(cx, pair, was, is))
+        .advise(keep_or_replace(cx, pair, was))
         .node(new)
         .key(setting.key());
     Some(finding)
@@ -64,7 +63,7 @@ fn disk_of_another_node(
         .key(id.key())
 }
 
-fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32, is: i32) -> Advice {
+fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32) -> Advice {
     if let Some(input) = input_of(cx, new, Part::NodeId) {
         if cx.earlier().any(|other| cx.before.health.has_any(other.at, &[Code::KL101, Code::KL115])) {
             let advice = format!(
@@ -84,35 +83,11 @@ fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32, is
         return advice.into();
     }
 
-    let keep = Advice::from(format!("Keep the id {was}."));
-    if old.is_controller() {
-        return keep.then(
-            "A controller with another id is another voter; `kraftlint explain KL956` shows how to add one.",
-        );
-    }
-
-    let tools = tools_before(cx, old);
-    let mut steps = vec![
-        format!("Add a broker with the id {is} and an empty disk.").into(),
-        tools.run(Task::Reassign { plan: format!("with {is} in place of {was}") }),
-        "Remove the old broker.".into(),
-    ];
-    if old.is_kraft() {
-        steps.push(unregister(&tools_without(cx, old), &[old]));
-    }
-    keep.then("To get another one:").then(Advice::Steps(steps))
-}
-
-/// The tools for a step after `old` is gone.
-fn tools_without(cx: &OneChange<'_>, old: &Node) -> Tools {
-    if let Some(other) = cx.earlier().find(|other| other.is_broker() && *other != old) {
-        return Tools::in_revision(&cx.before.model, other);
-    }
-
-    let mut tools = tools_before(cx, old);
-    "NEW_BROKER:PORT".clone_into(&mut tools.address);
-    if let Shell::Container(name) | Shell::Beside(name) = &mut tools.shell {
-        "the new broker".clone_into(name);
-    }
-    tools
+    let other_way = match old.is_controller() {
+        true => {
+            "A controller with another id is another voter; `kraftlint explain KL956` shows how to add one."
+        }
+        false => "To get another one, replace the broker as `kraftlint explain KL950` shows.",
+    };
+    format!("Keep the id {was}. {other_way}").into()
 }

@@ -1,6 +1,6 @@
 //! KL957: a controller goes from a static quorum to a dynamic one, or back, but its disk decides the kind.
 
-use super::quorum::{NEEDS_OWN_COMMAND, can_be_dynamic, make_dynamic, static_voters};
+use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic, static_voters};
 use super::repairs::Repairs;
 use super::together::once;
 use crate::base::changes::view::Pair;
@@ -39,8 +39,7 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
     let advice = match choose_quorum(cx, new, 0) {
         Some(stay_static) => Advice::from(stay_static),
         None if !can_be_dynamic(cx) => Advice::from("Keep the list.").then(NEEDS_OWN_COMMAND),
-        None => Advice::from("Keep the list until the quorum is dynamic:")
-            .then(Advice::Steps(make_dynamic(cx, old, new))),
+        None => MAKE_DYNAMIC.into(),
     };
 
     let message = "bootstrap servers replace the static voter list, but the disks were formatted for a \

@@ -1,6 +1,6 @@
 //! KL962: the brokers keep less than they did, so they delete what they have.
 
-use super::advice::tools_before;
+use super::advice::{roll_out, tools_before};
 use super::together::{Found, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
 use crate::base::changes::view::Pair;
@@ -104,7 +104,7 @@ fn protect_topics(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str, value: 
     let tools = tools_before(cx, pair.old);
     Advice::Steps(vec![
         tools.run_after("For each topic that must keep its messages,", Task::SetTopic { key, value }),
-        Advice::Apply(pair.new.at, Apply::Rolling),
+        roll_out(),
     ])
 }
 

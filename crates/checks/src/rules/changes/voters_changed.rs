@@ -1,16 +1,19 @@
 //! KL956: the voters of a quorum that has data change.
 
-use super::advice::{NEW_CLUSTER, full_stop, tools_before};
-use super::quorum::{NEEDS_OWN_COMMAND, can_be_dynamic, check_voters, make_dynamic, tools_for_dynamic};
+use super::advice::{NEW_CLUSTER, roll_out, tools_before};
+use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic};
 use super::repairs::{Repairs, stores_voters};
 use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, fixed_quorum, input_of};
 
+const PROMOTE_BROKERS: &str = "Keep the list for now, and start the new voters as brokers, so that they copy the \
+    metadata first: `kraftlint explain KL956` has the steps.";
+
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(old) = cx.earlier().find(|old| old.is_controller() && cx.has_data(old)) else { return };
-    out.extend(static_quorum(cx, old).or_else(|| dynamic_quorum(cx, old)).or_else(|| replaced_voter(cx)));
+    out.extend(static_quorum(cx).or_else(|| dynamic_quorum(cx, old)).or_else(|| replaced_voter(cx)));
 }
 
 /// The ids in a static voter list, before and after.
@@ -66,7 +69,7 @@ fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> 
     controllers.all(|other| other.voter_ids().as_ref() == Some(&ids)).then_some(ids)
 }
 
-fn static_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
+fn static_quorum(cx: &OneChange<'_>) -> Option<Finding> {
     let voters = Voters::of(cx)?;
     if (!voters.gains_some() && !voters.loses_some()) || Repairs::of(cx).has_voters {
         return None;
@@ -88,7 +91,7 @@ fn static_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
     if finding.severity == Severity::Info {
         return Some(finding);
     }
-    Some(finding.advise(change_voters(cx, &voters, old, new)))
+    Some(finding.advise(change_voters(cx, &voters, new)))
 }
 
 /// Adds the worst that can happen.
@@ -165,7 +168,7 @@ fn replaced_voter(cx: &OneChange<'_>) -> Option<Finding> {
     Some(finding.node(new).key(setting.key()))
 }
 
-fn change_voters(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) -> Advice {
+fn change_voters(cx: &OneChange<'_>, voters: &Voters, new: &Node) -> Advice {
     if let Some(advice) = keep_input(cx, new) {
         return advice.into();
     }
@@ -174,44 +177,14 @@ fn change_voters(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) ->
     // All pods of a workload have the same roles.
     let can_promote = !voters.loses_some() && cx.model.replicas(new) == Some(1);
     if can_promote && (is_repair || !can_be_dynamic(cx)) {
-        return promote_brokers(cx, voters, old, new);
+        return PROMOTE_BROKERS.into();
     }
     if !can_be_dynamic(cx) {
         let keep = format!("If the cluster has data, keep its voters, or {NEW_CLUSTER}");
         return Advice::from(keep).then(NEEDS_OWN_COMMAND);
     }
 
-    let tools = tools_for_dynamic(cx, old);
-    let mut steps = make_dynamic(cx, old, new);
-    if voters.gains_some() {
-        let format = Task::Format { option: "--no-initial-controllers" };
-        steps.push(tools.run_after("For each new controller,", format));
-        steps.push(tools.run_after("Start one at a time. When it has caught up,", Task::AddController));
-    }
-    if voters.loses_some() {
-        steps.push(remove_controllers(&tools));
-    }
-    Advice::from("Keep the list, and let Kafka change the voters:").then(Advice::Steps(steps))
-}
-
-/// The quorum stays static, and its new voters get the metadata log before they vote.
-fn promote_brokers(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) -> Advice {
-    let mut steps: Vec<Advice> = Vec::new();
-    if !old.versions.within(VersionSet::since((3, 8, 0))) {
-        steps.push("Upgrade to Kafka 3.9 or later, with the voters as they were.".into());
-    }
-    if !voters.empty.is_empty() {
-        steps.push(Advice::from(
-            "Start the new voters as brokers only, each on a lasting disk: with the old voter list, and without \
-             the controller's entry in their listeners. Create no topics until the last step is done.",
-        ));
-    }
-
-    let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --replication"));
-    steps.push(describe.then("Only go on when it lists each new voter with a Lag of 0."));
-    steps.push(Advice::from("Switch to the new files.").then(full_stop(new)));
-    steps.extend(check_voters(cx, new));
-    Advice::from("Let the new voters copy the metadata first:").then(Advice::Steps(steps))
+    MAKE_DYNAMIC.into()
 }
 
 /// A dynamic quorum has its voters in its log. They stay there when a controller leaves the files.
@@ -222,7 +195,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
     }
 
     let (new, servers) = cx.later().find_map(|new| Some((new, new.settings.get(SERVERS)?)))?;
-    let stop = Advice::from("Only then stop these controllers.").then(Advice::Apply(new.at, Apply::Rolling));
+    let stop = Advice::from("Only then stop these controllers.").then(roll_out());
 
     let gone = join_names(&gone);
     let message =

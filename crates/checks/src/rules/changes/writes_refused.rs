@@ -1,6 +1,6 @@
 //! KL963: the brokers refuse writes that they took before.
 
-use super::advice::tools_before;
+use super::advice::{roll_out, tools_before};
 use super::together::{Found, once_per_value};
 use super::values::{ChangedNumber, Number, OldNumber};
 use crate::base::changes::view::Pair;
@@ -32,7 +32,7 @@ fn lower_size(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str) -> Option<F
         let keep_size = Task::SetTopic { key: "max.message.bytes", value: was.to_string() };
         steps.push(tools_before(cx, pair.old).run_after("For each topic that needs larger ones,", keep_size));
     }
-    steps.push(Advice::Apply(pair.new.at, Apply::Rolling));
+    steps.push(roll_out());
 
     let finding = change
         .finding(Code::KL963, format!("{key} is lowered from {was} to {is}"), was)
@@ -64,7 +64,7 @@ fn more_in_sync(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> 
     let finding = change
         .finding(Code::KL963, message, was)
         .help("Up to Kafka 3.6, writes with acks=all and commits of offsets then fail.")
-        .advise(Advice::Steps(vec![add_replicas, Advice::Apply(pair.new.at, Apply::Rolling)]));
+        .advise(Advice::Steps(vec![add_replicas, roll_out()]));
     Some(change.found(finding))
 }
 

@@ -8,15 +8,8 @@ use crate::base::wording::generated;
 
 const MIGRATION: &str = "zookeeper.metadata.migration.enable";
 
-const MIGRATION_STEPS: [&str; 5] = [
-    "Run the brokers with Kafka 3.9 (Confluent 7.9), still with ZooKeeper.",
-    "Start separate controllers, formatted with the cluster id from meta.properties, with zookeeper.connect \
-     and zookeeper.metadata.migration.enable=true.",
-    "Give the brokers zookeeper.metadata.migration.enable=true and the settings of the quorum, and wait for \
-     `Completed migration` in the controller's log.",
-    "Switch the brokers to KRaft, one at a time.",
-    "Remove the migration and ZooKeeper from the controllers.",
-];
+const MIGRATE: &str =
+    "Keep ZooKeeper, and migrate with Kafka 3.9 instead: `kraftlint explain KL959` has the steps.";
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.pairs_with_data(), |pair| to_zookeeper(cx, pair)));
@@ -63,7 +56,7 @@ fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .label("was in ZooKeeper mode")
         .severity(if keeps_disk { Severity::Error } else { Severity::Warning })
         .help(outcome)
-        .advise(migrate(cx, pair.new))
+        .advise(generated::migration(cx, pair.new).unwrap_or(MIGRATE))
         .key(roles.key());
     Some(finding)
 }
@@ -95,15 +88,6 @@ fn too_late(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         )
         .key(setting.key());
     Some(finding)
-}
-
-fn migrate(cx: &OneChange<'_>, new: &Node) -> Advice {
-    match generated::migration(cx, new) {
-        Some(of_platform) => of_platform.into(),
-        None => {
-            Advice::from("Migrate instead:").then(Advice::Steps(MIGRATION_STEPS.map(Advice::from).into()))
-        }
-    }
 }
 
 /// `zookeeper.connect` of a broker in ZooKeeper mode that takes no part in a migration.

@@ -73,7 +73,7 @@ impl Safeguard<'_, '_> {
             Advice::All(parts) => Ok(vec![Advice::All(self.each_tried(parts)?)]),
             Advice::Apply(node, step) => {
                 let mut first = self.preconditions(*node, *step)?;
-                if self.leaves_disk && matches!(step, Apply::Rolling | Apply::AllAtOnce) {
+                if self.leaves_disk && *step == Apply::AllAtOnce {
                     first.insert(0, LEAVES_DISK.to_owned());
                 }
                 Ok(first.into_iter().map(Advice::from).chain([advice.clone()]).collect())

@@ -5,7 +5,7 @@ use crate::base::lookups::calls::{Call, Side};
 use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{ListenerKeys, Part, input_of, listener_keys};
-use crate::rules::changes::advice::{NEW_CLUSTER, full_stop, tools_before};
+use crate::rules::changes::advice::{NEW_CLUSTER, full_stop, roll_out, tools_before};
 use crate::rules::changes::rollout::peer::Obstacle;
 use crate::rules::changes::rollout::refusals::Refusal;
 
@@ -98,7 +98,7 @@ pub(super) fn move_voters(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Ad
 
     let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --status"));
     steps.extend([
-        Advice::from(ADD_TO_CONTROLLERS).then(Advice::Apply(new.at, Apply::Rolling)),
+        Advice::from(ADD_TO_CONTROLLERS).then(roll_out()),
         describe.then("Only go on if it shows the new listener for each voter."),
         format!("Make it the first name, put its port into {SERVERS}, and apply that in the same way.")
             .into(),
