@@ -50,7 +50,7 @@ fn review_all(subjects: &[Subject], c: &mut Complaints) {
     }
 
     unnoticed.sort();
-    c.equal("advice that leaves data behind unnoticed", "", &unnoticed.join(", "));
+    c.equal("advice that leaves data behind unnoticed", &String::new(), &unnoticed.join(", "));
     c.check(followed >= 70, || format!("only {followed} pieces of advice were followed"));
 }
 
