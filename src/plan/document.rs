@@ -120,7 +120,10 @@ impl<'d> Document<'d> {
             start += written.len() + 1;
         }
 
-        if format == Some("properties") && !lines.iter().any(|line| line.code.ends_with(b"\\")) {
+        if format == Some("properties")
+            && self.name.contains("properties")
+            && !lines.iter().any(|line| line.code.ends_with(b"\\"))
+        {
             lines.order_by(|a, b| a.key().cmp(b.key()));
         }
         lines
@@ -130,6 +133,14 @@ impl<'d> Document<'d> {
     fn format(self, text: &str) -> Option<&'d str> {
         let named = path::file_name(self.name).rsplit('.').find(|part| WITH_COMMENTS.contains(part));
         match named {
+            // Pods often have a checksum of all that such a template prints.
+            _ if text.contains("{{")
+                && ["kind: ConfigMap", "kind: Secret"].iter().any(|kind| text.contains(kind)) =>
+            {
+                None
+            }
+            // For Kustomize, Docker and systemd, only a whole line is a comment.
+            Some("env") => Some("properties"),
             None if text.starts_with("#!") || text.contains("_OPTS=") => Some("sh"),
             None | Some("conf" | "config") if text.contains("LoginModule") => Some("jaas"),
             named => named,

@@ -9,7 +9,7 @@ use super::parts::Comparison;
 use super::side::{Side, Snapshot};
 use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
-use engine::cluster::{Model, Origin, Tool};
+use engine::cluster::{Model, Origin, Tool, deployer};
 use engine::diagnostic::mask;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Role, role_of};
@@ -31,6 +31,7 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
     if !pair.differences.is_empty() {
         return;
     }
+    pair.doubts.extend(other_namespace(pair.old, pair.new));
 
     let (before, after) = (pair.old.sources(), pair.new.sources());
     for file in programs_with_gaps(pair.new) {
@@ -40,6 +41,12 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
             pair.doubts.insert(format!("{place} has changed, and not all settings from that file are known"));
         }
     }
+}
+
+fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {
+    let moved =
+        deployer::moved(deployer::placed(old.model(), old.node)?, deployer::placed(new.model(), new.node)?)?;
+    Some(format!("the steps leave out the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.

@@ -15,13 +15,7 @@ const PROCEDURES: &[(&str, &str, &[&str])] = &[
     ("KL710", "users", &["scram-user-created-before-full-stop"]),
     ("KL956", "remove status", &["controller-added-and-removed"]),
     ("KL958", "reassign unregister", &["broker-replaced", "broker-emptied-and-role-removed"]),
-    (
-        "KL961",
-        "listener switch drop",
-        &["inter-broker-all-stopped", "inter-broker-in-three-rolls", "scram-in-three-rolls"],
-    ),
-    ("KL961", "listener first drop", &["controller-all-stopped", "controller-in-three-rolls-on-4"]),
-    ("KL961", "listener status first drop", &["controller-in-three-rolls-dynamic"]),
+    ("KL961", "listener drop", &["inter-broker-all-stopped", "controller-all-stopped"]),
     ("KL961", "second-user", &["plain-second-user", "scram-second-user"]),
     ("KL965", "users", &["scram-clients-after-format", "scram-user-created-before-full-stop"]),
     ("KL975", "mirror empty", &["repair-of-both-ids", "repair-of-a-broker-id"]),
@@ -42,6 +36,15 @@ const PAGES: &[(&str, &[&str])] = &[
             "voters-to-dynamic-and-moved",
         ],
     ),
+    (
+        "KL961-listener-breaks-rolling-restart",
+        &[
+            "inter-broker-in-three-rolls",
+            "scram-in-three-rolls",
+            "controller-in-three-rolls-on-4",
+            "controller-in-three-rolls-dynamic",
+        ],
+    ),
 ];
 
 /// What a help tells Kafka to do, and the words that show it. What the platform does is left out.
@@ -50,7 +53,6 @@ const MARKS: &[(&str, &str)] = &[
     ("copy-back", "copy the topics back"),
     ("drop", "remove the old one"),
     ("empty", "to a backup"),
-    ("first", "make it the first name"),
     ("format", " format --"),
     ("lag", "describe --replication"),
     ("listener", "add the new listener"),
@@ -59,9 +61,7 @@ const MARKS: &[(&str, &str)] = &[
     ("remove", "remove-controller"),
     ("second-user", "second user"),
     ("status", "describe --status"),
-    ("switch", "or the mechanism to it"),
     ("unregister", " unregister "),
-    ("upgrade", "upgrade to kafka"),
     ("users", "--entity-type users"),
 ];
 

@@ -34,6 +34,8 @@ pub struct Applied {
     pub releases: HashMap<Vec<String>, Vec<Release>>,
     /// The installations of each `Chart.yaml` that was not given to Helm.
     pub unread_releases: HashMap<String, Vec<ReleaseName>>,
+    /// For each of these charts, the files outside it that give it values.
+    pub unread_values: HashMap<String, Vec<String>>,
     /// The names of the resources `Kafka` that are patched, but not in their version.
     pub settled_versions: HashSet<Span>,
     /// The objects that make a Secret, by its name.

@@ -200,6 +200,45 @@ setups:
     build.sh: "docker build -t acme/shop:2-queue queue\ndocker build -t acme/shop:2-site site"
     site/Dockerfile: FROM httpd:2
     queue/Dockerfile: "FROM apache/kafka:4.1.0\nENV KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker,controller"
+  - &compose
+    compose.yaml: |
+      services:
+        ledger:
+          image: apache/kafka:4.1.0
+          volumes: [disk:/var/lib/kafka/data]
+          environment:
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_NODE_ID: 1
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@ledger:9093
+            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_LISTENERS: PLAINTEXT://ledger:9092,CONTROLLER://ledger:9093
+            KAFKA_LOG_DIRS: /var/lib/kafka/data
+      volumes:
+        disk: {name: books}
+  - &make
+    Makefile: "LINTER = 1.2\nexport HEAP = 2g\n\ndeploy: fetch\n\t@echo Starting\n\tdocker compose up -d\n\nfetch:\n\tgit pull\n\nlint:\n\tlinter-$(LINTER) src\n"
+  - &pipeline
+    .github/workflows/ship.yml: |
+      name: Ship
+      on: push
+      jobs:
+        docs:
+          runs-on: self-hosted
+          steps: [{run: mkdocs build}]
+        ship:
+          runs-on: self-hosted
+          env: {KUBECONFIG: east}
+          steps:
+            - uses: actions/checkout@v4
+            - name: Apply it
+              run: kubectl apply -k base
+            - run: kubectl rollout status statefulset/ledger --timeout 5m
+  - &class
+    disks/class.yaml: |
+      apiVersion: storage.k8s.io/v1
+      kind: StorageClass
+      metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+      reclaimPolicy: Retain
 
 changes:
   topic-dropped:
@@ -258,7 +297,7 @@ changes:
   near-deployer-without-pruning-deleted:
     files: [*pod, *argo]
     delete: [sync/argo.yaml]
-    gives: nothing
+    gives: nothing?
   near-deployer-misspelt:
     files: [*pod, *flux]
     edit: [[sync/flux.yaml, toolkit., ""]]
@@ -271,7 +310,7 @@ changes:
     files: [*pod, {kustomization.yaml: "resources: [base]"}]
     edit: [[kustomization.yaml, base, ""]]
     add: *argo
-    gives: nothing
+    gives: nothing?
   near-entry-not-found:
     files: [*strimzi, *listed]
     edit: [[base/kustomization.yaml, topic.yaml, elsewhere.yaml]]
@@ -329,18 +368,18 @@ changes:
   near-namespace-overridden:
     files: [*pod, *argo, {base/kustomization.yaml: "namespace: own\nresources: [kafka.yaml]"}]
     edit: [[sync/argo.yaml, books, files]]
-    gives: nothing
+    gives: nothing?
   near-other-deployer:
     files: [*strimzi, *argo]
     delete: [sync/argo.yaml]
     add: *set
-    gives: nothing
+    gives: nothing?
 
   release-generated:
     files: [*umbrella, *argo]
     delete: [sync/argo.yaml]
     add: *set
-    gives: nothing
+    gives: nothing?
   release-generated-with-another-name:
     files: [*umbrella, *argo]
     delete: [sync/argo.yaml]
@@ -445,3 +484,88 @@ changes:
     files: [*strimzi, *user]
     delete: [base/user.yaml, base/shop.yaml]
     gives: no-restart? # other clients may use it
+
+  application-renamed:
+    files: [*strimzi, *argo]
+    edit: [["sync/argo.yaml", "name: base", "name: books"]]
+    gives: nothing?
+  flux-deletes-otherwise:
+    files: [*strimzi, *flux]
+    edit: [["sync/flux.yaml", "prune: true", "prune: true, deletionPolicy: Delete"]]
+    gives: nothing?
+  near-flux-interval:
+    files: [*strimzi, *flux]
+    edit: [["sync/flux.yaml", "prune: true", "prune: true, interval: 1h"]]
+    gives: nothing
+  selectors-get-a-label:
+    files: [*pod]
+    edit: [["base/kustomization.yaml", "resources", "commonLabels: {team: books}\nresources"]]
+    gives: nothing?
+  class-deletes-disks:
+    files: [*pod, *class]
+    edit: [["disks/class.yaml", "Retain", "Delete"]]
+    gives: nothing?
+  volume-gets-a-label:
+    files: [*compose]
+    edit: [["compose.yaml", "name: books", "name: books, labels: {tier: gold}"]]
+    gives: no-restart?
+  near-volume-becomes-external:
+    files: [*compose]
+    edit: [["compose.yaml", "name: books", "name: books, external: true"]]
+    gives: no-restart
+  target-gets-an-option:
+    files: [*compose, *make]
+    edit: [["Makefile", "up -d", "up -d --renew-anon-volumes"]]
+    gives: nothing?
+  prerequisite-prunes:
+    files: [*compose, *make]
+    edit: [["Makefile", "git pull", "docker system prune --volumes"]]
+    gives: nothing?
+  make-exports-another-value:
+    files: [*compose, *make]
+    edit: [["Makefile", "2g", "1g"]]
+    gives: nothing?
+  near-other-target:
+    files: [*compose, *make]
+    edit: [["Makefile", "1.2", "1.3"]]
+    gives: nothing
+  near-other-message:
+    files: [*compose, *make]
+    edit: [["Makefile", "Starting", "Here we go"]]
+    gives: nothing
+  job-gets-another-cluster:
+    files: [*pod, *pipeline]
+    edit: [[".github/workflows/ship.yml", "east", "west"]]
+    gives: nothing?
+  job-forces:
+    files: [*pod, *pipeline]
+    edit: [[".github/workflows/ship.yml", "apply -k", "replace --force -k"]]
+    gives: nothing?
+  near-other-job:
+    files: [*pod, *pipeline]
+    edit: [[".github/workflows/ship.yml", "mkdocs build", "mkdocs build --strict"]]
+    gives: nothing
+  near-job-waits-longer:
+    files: [*pod, *pipeline]
+    edit: [[".github/workflows/ship.yml", "5m", "9m"]]
+    gives: nothing
+  near-step-renamed:
+    files: [*pod, *pipeline]
+    edit: [[".github/workflows/ship.yml", "Apply it", "Ship it"]]
+    gives: nothing
+  compose-file-broken:
+    files: [*compose]
+    edit: [["compose.yaml", "KAFKA_NODE_ID: 1", "KAFKA_NODE_ID=1"]]
+    gives: KL002?
+  manifest-broken:
+    files: [*pod]
+    edit: [["base/kafka.yaml", "  serviceName:", "\tserviceName:"]]
+    gives: KL002?
+  pool-broken:
+    files: [*strimzi]
+    edit: [["base/pool.yaml", "[broker]", "[broker"]]
+    gives: KL002?
+  sourceignore-added:
+    files: [*strimzi, *flux]
+    add: {.sourceignore: topic.yaml}
+    gives: nothing?

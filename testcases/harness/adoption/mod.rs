@@ -7,6 +7,7 @@ mod chart_updates;
 mod deletions;
 mod deployed;
 mod differences;
+mod further_nodes;
 mod hooks;
 mod hosts;
 mod line_ends;
@@ -36,6 +37,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         since::TESTS,
         changes::TESTS,
         chart_updates::TESTS,
+        further_nodes::TESTS,
         hooks::TESTS,
         hosts::TESTS,
         line_ends::TESTS,

@@ -33,6 +33,15 @@ impl Unparsed {
 
     /// Compose reads all files of a project, or none. kubectl reads each manifest by itself.
     fn error_of(&self, cx: &Context<'_>, node: &Node) -> Option<Span> {
+        // Any manifest beside the resource of an operator may have its pools.
+        if node.member.is_some() {
+            return self
+                .0
+                .values()
+                .copied()
+                .filter(|error| is_beside(cx.sources.name(error.file), node))
+                .min();
+        }
         let project = cx.model.deployment_of(node.process).filter(|own| !own.is_kubernetes());
         let mut files = project.into_iter().flat_map(|own| &own.files).chain([&node.anchor.file]);
         files.find_map(|file| self.0.get(file).copied())
@@ -94,10 +103,12 @@ impl<'r> Comparable<'r> {
         }
 
         let uses_one = |model: &Model, sources: &Sources, node: Option<&Node>| {
-            let files = node.map(|node| files_of(model, sources, node)).unwrap_or_default();
-            files
-                .iter()
-                .any(|file| left_out.binary_search_by(|name| name.as_str().cmp(sources.name(*file))).is_ok())
+            let Some(node) = node else { return false };
+            let files = files_of(model, sources, node);
+            left_out.iter().any(|name| {
+                sources.find(name).is_some_and(|file| files.contains(&file))
+                    || (node.member.is_some() && is_beside(name, node))
+            })
         };
         for cluster in &mut clusters {
             cluster.nodes.retain(|node| {
@@ -108,6 +119,10 @@ impl<'r> Comparable<'r> {
         clusters.retain(|cluster| !cluster.nodes.is_empty());
         Comparable { clusters, left_out }
     }
+}
+
+fn is_beside(file: &str, node: &Node) -> bool {
+    path::parent(file) == node.folder
 }
 
 fn bytes<'s>(sources: &'s Sources, name: &str) -> Option<&'s [u8]> {

@@ -81,10 +81,20 @@ impl DataDir<'_> {
         if self.inside == other.inside && self.disk.may_be(&other.disk) {
             return None;
         }
-        if self.is_elsewhere_in_any_project(other) {
+        if self.is_elsewhere_in_any_project(other) || self.has_other_volume_name(other) {
             return Some(false);
         }
         (!is_open(self) && !is_open(other)).then_some(false)
+    }
+
+    /// `data-$n` is not `data`, whatever `n` is.
+    fn has_other_volume_name(&self, other: &DataDir<'_>) -> bool {
+        let (Disk::Volume(own), Disk::Volume(theirs)) = (&self.disk, &other.disk) else { return false };
+        match (own.split_once(HOLE), theirs.split_once(HOLE)) {
+            (Some((start, _)), None) => !theirs.starts_with(start),
+            (None, Some((start, _))) => !own.starts_with(start),
+            _ => false,
+        }
     }
 
     /// Are these other volumes, or other folders of one, whatever the unknown name of their project is?
@@ -231,7 +241,7 @@ fn in_toolbox(node: &Node, dir: &str) -> Option<(Disk, String)> {
 
     let (source, target) = mounts.into_iter().max_by_key(|(_, target)| target.len())?;
     let inside = dir.strip_prefix(target.trim_end_matches('/'))?.trim_start_matches('/');
-    if source.contains(['/', HOLE]) {
+    if source.contains('/') || source.starts_with(HOLE) {
         return Some(on_machine(&path::join(source, inside)));
     }
     Some((Disk::Volume(source.to_owned()), inside.to_owned()))

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::mask::HIDDEN;
-use super::{Diagnostic, Effect, Severity};
+use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
 use reading::sort::{Order as _, distinct};
 use reading::source::{Sources, path};
@@ -56,6 +56,10 @@ impl Known {
 
     fn has_nodes_of(&self, finding: &Diagnostic) -> bool {
         let Some(known) = &self.nodes else { return true };
+        // How many copies a topic has is a fault of the cluster, however many brokers repeat it.
+        if (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
+            return true;
+        }
         let mut rest = known.iter();
         nodes_of(finding).iter().all(|node| rest.any(|one| one == node))
     }
@@ -190,7 +194,6 @@ impl Baseline {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::diagnostic::Code;
     use reading::source::Span;
 
     fn baseline(nodes: &[&str]) -> Baseline {

@@ -150,13 +150,7 @@ fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
              a temporary pod."
         ),
         Apply::StartNode => format!("{apply_stopped}, and scale the workload back up."),
-        Apply::RemoveNode => match applier {
-            Applier::Helm => format!("{apply}."),
-            Applier::Deployer(_) => format!("{apply}. Unless it prunes the removed workload, delete that."),
-            _ => "delete the removed workload with `kubectl delete`: `kubectl apply` leaves it running."
-                .to_owned(),
-        },
-        Apply::WithoutRestart => format!("{apply}."),
+        Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),
     })
 }
 

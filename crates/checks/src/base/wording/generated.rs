@@ -123,22 +123,6 @@ pub(crate) fn migration(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
     }
 }
 
-/// Where the user adds a listener, and what makes it the one between brokers.
-pub(crate) struct ListenerKeys {
-    pub(crate) all: &'static str,
-    pub(crate) inter_broker: &'static str,
-}
-
-pub(crate) fn listener_keys(cx: &Context<'_>, node: &Node) -> ListenerKeys {
-    match Form::of(cx, node) {
-        Form::CpAnsible => ListenerKeys {
-            all: "kafka_broker_custom_listeners",
-            inter_broker: "kafka_broker_inter_broker_listener_name",
-        },
-        _ => ListenerKeys { all: "the listeners", inter_broker: "inter.broker.listener.name" },
-    }
-}
-
 /// What gives the StatefulSet of a node its name, and so its claims.
 pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
     match Form::of(cx, node) {

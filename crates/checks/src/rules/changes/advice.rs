@@ -29,8 +29,7 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
 
 /// Only the plan knows the order of the restarts, and what to wait for.
 pub(super) fn roll_out() -> Advice {
-    "Roll that out as `kraftlint changes` says; if this finding is left then, accept it with --add-ignore."
-        .into()
+    "Accept this finding with --add-ignore if it is left, and follow the plan of `kraftlint changes`.".into()
 }
 
 /// Stop all nodes, and start them with the change.

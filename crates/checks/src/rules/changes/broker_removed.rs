@@ -12,8 +12,6 @@ struct Removal<'m> {
     finding: Finding,
     /// Empty if they are copies of one node, whose ids are unknown.
     brokers: Vec<&'m Node>,
-    /// The step that removes them; none if they stay as controllers.
-    apply: Option<Apply>,
 }
 
 /// What the same change does to other brokers.
@@ -68,7 +66,7 @@ fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {
         .label("had the role broker")
         .node(new)
         .key(roles.key());
-    Some(Removal { finding, brokers: vec![old], apply: None })
+    Some(Removal { finding, brokers: vec![old] })
 }
 
 /// One node stands for all copies of its workload.
@@ -77,11 +75,7 @@ fn fewer_copies<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<R
     if is >= was {
         return None;
     }
-    Some(Removal {
-        finding: at_replicas(cx, new, was, is)?,
-        brokers: Vec::new(),
-        apply: Some(Apply::WithoutRestart),
-    })
+    Some(Removal { finding: at_replicas(cx, new, was, is)?, brokers: Vec::new() })
 }
 
 /// `old` is no longer in the files: its workload has shrunk, or is gone, too.
@@ -104,7 +98,7 @@ fn gone<'m>(
     }
 
     let finding = at_replicas(cx, kept_pod, cx.before.model.replicas(old)?, cx.model.replicas(kept_pod)?)?;
-    Some(Removal { finding, brokers: pods, apply: Some(Apply::WithoutRestart) })
+    Some(Removal { finding, brokers: pods })
 }
 
 /// Nothing of `old` is left to point at, so the finding is at a node that stays.
@@ -114,7 +108,7 @@ fn deleted<'m>(old: &'m Node, survivor: &Node) -> Removal<'m> {
         Finding::new(Code::KL958, survivor.anchor, message).label(format!("{old} was in this cluster"));
     // In the later revision, its ref would mean another node.
     finding.program = Some(old.name.clone());
-    Removal { finding, brokers: vec![old], apply: Some(Apply::RemoveNode) }
+    Removal { finding, brokers: vec![old] }
 }
 
 /// The finding about a workload that goes from `was` replicas to `is`.
@@ -141,9 +135,10 @@ fn with_help(
     survivor: &Node,
     others: &Others<'_>,
 ) -> Finding {
-    let Removal { finding, brokers, apply } = removal;
+    let Removal { finding, brokers } = removal;
+    let loses_role = others.lose_role.contains(&old);
     // Applying takes the role from all of them at once.
-    let plan = format!("without {}", names(if apply.is_none() { &others.lose_role } else { &brokers }));
+    let plan = format!("without {}", names(if loses_role { &others.lose_role } else { &brokers }));
 
     let mut steps = Vec::new();
     if !survivor.serves_clients() {
@@ -152,18 +147,15 @@ fn with_help(
         steps.push("Add the new brokers in a change of their own, and wait until they run.".into());
     }
     steps.push(tools_before(cx, old).run(Task::Reassign { plan }));
-    steps.push(apply.map_or_else(roll_out, |step| Advice::Apply(survivor.at, step)));
+    steps.push(roll_out());
     if old.is_kraft() {
         steps.push(unregister(&tools_after(cx, survivor), &brokers));
     }
 
-    let workload = finding.nodes.first().and_then(|node| cx.model.node(*node));
-    let deleted = match apply {
-        Some(Apply::RemoveNode) => old_disks::deleted_with_workload(&cx.before.model, old),
-        Some(Apply::WithoutRestart) => {
-            workload.and_then(|new| old_disks::deleted_with_replicas(cx.model, new))
-        }
-        _ => None,
+    let deleted = match finding.nodes.first().and_then(|node| cx.model.node(*node)) {
+        _ if loses_role => None,
+        Some(shrunk) => old_disks::deleted_with_replicas(cx.model, shrunk),
+        None => old_disks::deleted_with_workload(&cx.before.model, old),
     };
     finding
         .help("A partition without another replica has no leader then, and the others have one replica less.")

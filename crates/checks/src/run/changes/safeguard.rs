@@ -96,7 +96,7 @@ impl Safeguard<'_, '_> {
             return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
         }
 
-        if matches!(step, Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode) {
+        if matches!(step, Apply::WithoutRestart | Apply::StartNode) {
             return Ok(Vec::new());
         }
         if let Some(first) = save_data(&self.erased) {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::objects::is_operator_chart;
 use super::words;
 use crate::inputs::files::Opener;
 use crate::platform::kubernetes::commands::Call;
@@ -37,6 +38,9 @@ const WATCHING: [&str; 7] = ["date", "echo", "kraftlint", "ls", "printf", "pwd",
 /// The same for the verbs of kubectl, Helm and Compose.
 const WATCHING_VERBS: [&str; 10] =
     ["describe", "diff", "get", "lint", "list", "logs", "ps", "status", "version", "wait"];
+
+/// The options of Helm for the values and the version of a chart.
+const OF_VALUES: [&str; 6] = ["--set", "--set-json", "--set-string", "--values", "--version", "-f"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Effect {
@@ -106,14 +110,22 @@ pub(super) fn add(
 
 /// The plan compares each `docker run` of a script, but not what else the script does to the disks.
 fn words_about_volumes(script: &Script) -> Vec<Text> {
-    let counts =
-        |command: &&Command| command.program() == "rm" || command.has_word("volume") || command.has_word("prune");
-    script.commands.iter().filter(counts).flat_map(|command| &command.words).map(|word| word.text.clone()).collect()
+    let counts = |command: &&Command| {
+        command.program() == "rm" || command.has_word("volume") || command.has_word("prune")
+    };
+    script
+        .commands
+        .iter()
+        .filter(counts)
+        .flat_map(|command| &command.words)
+        .map(|word| word.text.clone())
+        .collect()
 }
 
 impl<'s> Search<'s> {
     fn new(reader: &'s Reader<'s>, model: &Model, deployed: &HashSet<FileId>) -> Search<'s> {
-        let with_nodes: HashSet<_> = model.nodes.iter().filter_map(|node| Some(node.process?.deployment)).collect();
+        let with_nodes: HashSet<_> =
+            model.nodes.iter().filter_map(|node| Some(node.process?.deployment)).collect();
         let launches = &Inferred::of(model).launches;
 
         let mut starts = HashMap::default();
@@ -161,8 +173,10 @@ impl<'s> Search<'s> {
     fn called_by(&self, routine: &Routine, by_name: &HashMap<String, Span>) -> Vec<Span> {
         let mut names = Vec::from_iter(routine.needs.iter().map(String::as_str));
         for command in routine.commands() {
-            let runs_others =
-                matches!(command.program(), "." | "bash" | "exec" | "just" | "make" | "sh" | "source" | "sudo" | "task");
+            let runs_others = matches!(
+                command.program(),
+                "." | "bash" | "exec" | "just" | "make" | "sh" | "source" | "sudo" | "task"
+            );
             let is_variable = command.texts().next().is_some_and(|first| first.has_hole());
             names.extend(command.texts().take(if runs_others || is_variable { usize::MAX } else { 1 }));
         }
@@ -207,7 +221,8 @@ impl<'s> Search<'s> {
         }
         let Some(program) = deploying_program(command) else { return Effect::Unknown };
 
-        let mut arguments = Vec::from_iter(command.texts().skip(1).filter_map(|word| word.rsplit('=').next()));
+        let mut arguments =
+            Vec::from_iter(command.texts().skip(1).filter_map(|word| word.rsplit('=').next()));
         if let Some(Input::File(file)) = &command.input {
             arguments.push(file.as_str());
         }
@@ -220,7 +235,8 @@ impl<'s> Search<'s> {
         }
 
         let is_open = !names_other_file && arguments.iter().any(|word| word.has_hole());
-        let may_be_kafka = is_open || arguments.iter().any(|word| names_server(word) || word.contains("strimzi"));
+        let may_be_kafka =
+            is_open || arguments.iter().any(|word| names_server(word) || is_operator_chart(word));
         match program {
             "compose" if !self.has_compose => Effect::Unknown,
             "helmfile" if !self.deployed.is_empty() => Effect::DeploysKafka,
@@ -240,7 +256,9 @@ impl<'s> Search<'s> {
             if effect == Effect::Harmless {
                 places.extend(command.words.iter().map(|word| word.span));
             } else if charts.iter().any(|chart| command.span.contains(*chart)) {
-                places.extend(known_values(command));
+                places.extend(known_options(command, &OF_VALUES));
+            } else if command.texts().any(is_operator_chart) {
+                places.extend(known_options(command, &["--version"]));
             }
         }
         // A word may come from a variable that other commands use, too.
@@ -291,9 +309,9 @@ fn deploying_program(command: &Command) -> Option<&'static str> {
     }
     // `sudo docker compose`, or `docker-compose`
     let first_words = Vec::from_iter(command.texts().take(3).filter_map(|word| word.rsplit('/').next()));
-    let (program, verbs) = DEPLOYING.iter().find(|(program, _)| {
-        first_words.iter().any(|word| word.trim_start_matches("docker-") == *program)
-    })?;
+    let (program, verbs) = DEPLOYING
+        .iter()
+        .find(|(program, _)| first_words.iter().any(|word| word.trim_start_matches("docker-") == *program))?;
     (verbs.is_empty() || verbs.iter().any(|verb| command.has_word(verb))).then_some(*program)
 }
 
@@ -308,13 +326,11 @@ fn is_watching(command: &Command) -> bool {
     }
 }
 
-/// The options of Helm for the values and the version of a chart.
-fn known_values(command: &Command) -> Vec<Span> {
-    const OPTIONS: [&str; 6] = ["--set", "--set-json", "--set-string", "--values", "--version", "-f"];
-
+/// The places of these options and their values, as far as the values are known.
+fn known_options(command: &Command, options: &[&str]) -> Vec<Span> {
     let mut places = Vec::new();
     for (option, value) in command.words.iter().zip(command.words.iter().skip(1)) {
-        if OPTIONS.contains(&option.text.as_str()) && value.text.known().is_some() {
+        if options.contains(&option.text.as_str()) && value.text.known().is_some() {
             places.extend([option.span, value.span]);
         }
     }

@@ -12,7 +12,8 @@ use super::files::Opener;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::signs::OPERATOR_KINDS;
-use model::inputs::{Part, Parts};
+use model::Platform;
+use model::inputs::{Part, Parts, Takes};
 
 pub(super) fn find(
     opener: &Opener<'_>,
@@ -25,7 +26,24 @@ pub(super) fn find(
     let mut by_path: BTreeMap<String, Parts> = BTreeMap::new();
     objects::add(opener, model, all, &mut deployed, &mut by_path);
     commands::add(opener, model, candidates, &deployed, &mut by_path);
+    add_services_without_image(model, &mut by_path);
     by_path.into_iter().map(|(path, parts)| (path, Part::shared(parts))).collect()
+}
+
+/// Compose refuses a project if any service lacks an image. No rule says so if another file may give it one.
+fn add_services_without_image(model: &Model, found: &mut BTreeMap<String, Parts>) {
+    for (at, project) in model.deployments.entries() {
+        if !matches!(project.platform, Platform::Compose) || model.nodes_of(at).next().is_none() {
+            continue;
+        }
+        for service in project.processes.iter().filter(|one| one.image.is_none() && one.build.is_none()) {
+            let part = Part::value(service.name.clone(), Takes::NoRestart);
+            found
+                .entry(project.folder.clone())
+                .or_default()
+                .insert(format!("the service {}", service.name), part);
+        }
+    }
 }
 
 /// The files that define a node, a topic or a user, whether they were read or not.
@@ -44,7 +62,8 @@ fn files_of_kafka(sources: &Sources, model: &Model, objects: &Objects) -> HashSe
         files.push(release.place.file);
     }
     for object in &objects.all {
-        if OPERATOR_KINDS.contains(&object.kind.as_str()) || object.is("KafkaTopic") || object.is("KafkaUser") {
+        if OPERATOR_KINDS.contains(&object.kind.as_str()) || object.is("KafkaTopic") || object.is("KafkaUser")
+        {
             files.push(object.file());
         }
     }

@@ -115,7 +115,8 @@ impl<'s> Search<'s> {
     /// Whatever applies one of the `files`, and whatever applies that in turn.
     fn deployers(&self, files: &mut HashSet<FileId>) -> Vec<&'s Object> {
         let includers = self.includers();
-        let mut open = Vec::from_iter(self.objects.all.iter().filter(|object| self.may_install(object, files)));
+        let mut open =
+            Vec::from_iter(self.objects.all.iter().filter(|object| self.may_install(object, files)));
         for file in distinct(files.iter().copied()) {
             open.extend(self.appliers(file, &includers));
         }
@@ -197,7 +198,8 @@ impl<'s> Search<'s> {
         for object in deployers.iter().copied().chain(self.objects.all.iter().filter(is_claim)) {
             names.extend(object.root.walk().map(|(_, value)| value.as_str()));
         }
-        let is_named = |name: &str| !name.is_empty() && (names.contains(name) || self.unrelated.is_named(name));
+        let is_named =
+            |name: &str| !name.is_empty() && (names.contains(name) || self.unrelated.is_named(name));
 
         let counts = |object: &&Object| match object.kind.as_str() {
             "PersistentVolume" => {
@@ -205,7 +207,8 @@ impl<'s> Search<'s> {
                 object.root.says_kafka() || ties.iter().any(|key| is_named(object.root.str(key)))
             }
             "StorageClass" => {
-                is_named(object.name()) || object.root.walk().any(|(key, _)| key.ends_with("is-default-class"))
+                is_named(object.name())
+                    || object.root.walk().any(|(key, _)| key.ends_with("is-default-class"))
             }
             kind => (kind == "Namespace" || SOURCES.contains(&kind)) && is_named(object.name()),
         };
@@ -228,7 +231,10 @@ impl<'s> Search<'s> {
         let appliers = Applied::of(self.model).files.get(self.reader.sources.name(object.file()));
         let paths = distinct(appliers.into_iter().flatten().map(|by| by.path.as_str()));
         let paths = paths.into_iter().map(|path| Text::decoded(path, object.title().span())).collect();
-        parts.insert("(who applies it)".to_owned(), Part { content: Content::Values(paths), takes: Takes::NoRestart });
+        parts.insert(
+            "(who applies it)".to_owned(),
+            Part { content: Content::Values(paths), takes: Takes::NoRestart },
+        );
         parts
     }
 
@@ -268,5 +274,9 @@ fn charts(object: &Object) -> impl Iterator<Item = &str> {
 
 /// Uninstalling an operator may delete its kinds, and with them every cluster.
 fn installs_operator(object: &Object) -> bool {
-    charts(object).any(|chart| chart.contains("strimzi-kafka") || chart.contains("confluent-for-kubernetes"))
+    charts(object).any(is_operator_chart)
+}
+
+pub(super) fn is_operator_chart(name: &str) -> bool {
+    name.contains("strimzi-kafka") || name.contains("confluent-for-kubernetes")
 }

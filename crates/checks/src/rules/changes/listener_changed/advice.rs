@@ -1,16 +1,14 @@
 //! How a cluster gets another listener between its nodes.
 
-use crate::base::changes::view::Pair;
 use crate::base::lookups::calls::{Call, Side};
-use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::prelude::*;
-use crate::base::wording::generated::{ListenerKeys, Part, input_of, listener_keys};
-use crate::rules::changes::advice::{NEW_CLUSTER, full_stop, roll_out, tools_before};
+use crate::base::wording::generated::{Part, input_of};
+use crate::rules::changes::advice::{NEW_CLUSTER, full_stop};
 use crate::rules::changes::rollout::peer::Obstacle;
 use crate::rules::changes::rollout::refusals::Refusal;
 
-const ADD_TO_CONTROLLERS: &str = "In the old files, add the new listener to the controllers, with a name and \
-                                  a port of its own, at the end of controller.listener.names.";
+const THREE_RESTARTS: &str = "three rolling restarts: add the new listener, switch to it, and remove the old \
+    one. `kraftlint explain KL961` has the steps.";
 
 /// A full stop, or else a way on which old and new nodes accept each other.
 pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
@@ -63,48 +61,17 @@ pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Adv
         return full_stop.then(format!("If you cannot afford the downtime, leave {input} unchanged."));
     }
 
-    let mut steps: Vec<Advice> = match side {
-        Side::Brokers => {
-            let ListenerKeys { all, inter_broker } = listener_keys(cx, new);
-            let add = format!(
-                "Add the new listener or mechanism to {all}, beside the old one. A listener needs a name \
-                 and a port of its own."
-            );
-            vec![add.into(), format!("Switch {inter_broker} or the mechanism to it.").into()]
-        }
-        Side::Controllers => {
-            vec![
-                ADD_TO_CONTROLLERS.into(),
-                "Make it the first name, and put its port into the voters.".into(),
-            ]
-        }
-    };
-    steps.push("Remove the old one.".into());
-    full_stop
-        .then("Or avoid the downtime, with a rolling restart after each step:")
-        .then(Advice::Steps(steps))
+    full_stop.then(format!("Or avoid the downtime with {THREE_RESTARTS}"))
 }
 
 /// The voters of a dynamic quorum only learn a new address from each other, so they must keep running.
-pub(super) fn move_voters(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Advice {
+pub(super) fn move_voters(cx: &OneChange<'_>, new: &Node) -> Advice {
     if let Some(input) = input_of(cx, new, Part::ControllerListener) {
         return format!("Leave {input} unchanged. If the cluster needs another one, {NEW_CLUSTER}").into();
     }
 
-    let mut steps = Vec::new();
-    if !may_record_second_listener(new) {
-        steps.push("Upgrade to Kafka 4.3 or later: 3.9 does not record a second listener.".into());
-    }
-
-    let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --status"));
-    steps.extend([
-        Advice::from(ADD_TO_CONTROLLERS).then(roll_out()),
-        describe.then("Only go on if it shows the new listener for each voter."),
-        format!("Make it the first name, put its port into {SERVERS}, and apply that in the same way.")
-            .into(),
-        "Remove the old one in the same way.".into(),
-    ]);
-    Advice::Steps(steps)
+    let upgrade = if may_record_second_listener(new) { "" } else { "Kafka 4.3 or later, and " };
+    format!("Keep the old listener for now. Changing it takes {upgrade}{THREE_RESTARTS}").into()
 }
 
 pub(super) fn may_record_second_listener(node: &Node) -> bool {

@@ -133,7 +133,7 @@ fn moved_voter<'m>(cx: &OneChange<'m>, pair: Pair<'m>, can_connect: bool) -> Opt
     let finding = Finding::at(Code::KL961, new.own_listener()?.entry, message)
         .label(format!("was {was}"))
         .help("The voters no longer find each other, and stopping all of them does not help.")
-        .advise(advice::move_voters(cx, pair))
+        .advise(advice::move_voters(cx, pair.new))
         .key(SERVERS);
     Some(Found { was, finding })
 }

@@ -1,9 +1,21 @@
-//! A chart that is not rendered may still get another name or namespace from those who install it.
+//! A chart that is not rendered may still get other values, another name or another namespace from those who install it.
 
 use super::super::charts::Charts;
 use super::super::installs::Install;
 use crate::shared::prelude::*;
 use model::applied::{Applied, ReleaseName};
+use reading::source::role_of;
+
+/// A plan compares commands and deployers by itself, but not a helmfile, a task or Terraform.
+fn files_with_values(sources: &Sources, install: &Install) -> impl Iterator<Item = String> {
+    let is_compared = |file: &&FileId| {
+        let is_script = role_of(sources.name(**file)) == Some(Role::Script);
+        **file == install.place.file
+            && (install.deployer.is_some() || is_script || !install.has_inline_values)
+    };
+    let files = Vec::from_iter(install.files.iter().filter(|file| !is_compared(file)));
+    files.into_iter().map(|file| sources.name(*file).to_owned())
+}
 
 /// Records its releases, and a doubt if one of the earlier ones is replaced.
 pub(crate) fn add(reader: &Reader<'_>, charts: &Charts, installs: Vec<Install>, model: &mut Model) {
@@ -16,6 +28,10 @@ pub(crate) fn add(reader: &Reader<'_>, charts: &Charts, installs: Vec<Install>, 
     for install in installs {
         let folder = install.chart_folders().into_iter().find(|folder| charts.is_for_kafka(folder));
         if let Some(folder) = folder.filter(|folder| !of_bitnami.contains(folder.as_str())) {
+            let values =
+                files_with_values(&reader.sources, &install).filter(|file| !path::is_below(file, &folder));
+            now.unread_values.entry(path::child(&folder, "Chart.yaml")).or_default().extend(values);
+
             let name = ReleaseName { name: install.name, namespace: install.namespace };
             now.unread_releases.entry(path::child(&folder, "Chart.yaml")).or_default().push(name);
         }
