@@ -64,7 +64,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);
-    let unparsed = Unparsed::among(&found);
+    let unparsed = Unparsed::among(&found, cx.sources);
     unparsed.silence(&mut found, &cx, &loaded.clusters);
     weigh::findings(&mut found, &cx, &loaded.clusters);
     let refusals = Refusals::among(&found);
@@ -162,7 +162,7 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
         gap.severity = Severity::Error;
     }
 
-    let unparsed = Unparsed::among(&found).names(cx.sources);
+    let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
 
     // A rule of the user's own was switched off before.
     found.retain(|finding| finding.policy.is_some() || cx.settings_for(finding).wants(finding.code));

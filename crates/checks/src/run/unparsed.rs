@@ -14,8 +14,12 @@ const ABSENT: [Code; 3] = [Code::KL118, Code::KL140, Code::KL801];
 pub(super) struct Unparsed(HashMap<FileId, Span>);
 
 impl Unparsed {
-    pub(super) fn among(found: &[Finding]) -> Unparsed {
-        let errors = found.iter().filter(|one| one.code == Code::KL002 && one.severity == Severity::Error);
+    pub(super) fn among(found: &[Finding], sources: &Sources) -> Unparsed {
+        // Otherwise a warning is about the file of another program.
+        let is_for_nodes = |one: &Finding| {
+            one.severity == Severity::Error || sources.name(one.primary.span.file).ends_with("Chart.yaml")
+        };
+        let errors = found.iter().filter(|one| one.code == Code::KL002 && is_for_nodes(one));
         Unparsed(errors.rev().map(|one| (one.primary.span.file, one.primary.span)).collect())
     }
 
@@ -64,12 +68,16 @@ impl Unparsed {
                 return true;
             }
 
-            let cluster = finding.cluster.and_then(|at| clusters.get(at));
-            let is_affected = cluster.is_some_and(|own| !own.complete || self.gap(cx, own).is_err());
+            let Some(cluster) = finding.cluster.and_then(|at| clusters.get(at)) else { return false };
+            if !ABSENT.contains(&finding.code) && !finding.counts_brokers {
+                return false;
+            }
+
+            // The roles of a playbook may be anywhere.
             let mut folders = path::folders_above(cx.sources.name(finding.primary.span.file));
-            (ABSENT.contains(&finding.code) || finding.counts_brokers)
-                && is_affected
-                && folders.any(|folder| setups.contains(folder))
+            let is_near = folders.any(|folder| setups.contains(folder))
+                || cx.nodes(cluster).any(|node| node.host.is_some());
+            is_near && (!cluster.complete || self.gap(cx, cluster).is_err())
         };
         found.retain(|finding| finding.code == Code::KL002 || !rests_on_one(finding));
     }
