@@ -26,7 +26,6 @@ struct Change {
     before: Vec<Splice>,
     after: Vec<Splice>,
     real: Real,
-    first: String,
     last: String,
     #[serde(default)]
     run: Run,
@@ -237,7 +236,7 @@ fn without_places(command: &str) -> String {
 
 fn page(c: &mut Complaints) {
     let mut table = String::from(
-        "| platform | changes | refused | agreed at first try | uncertain | wrong | steps followed | claims kept |\n\
+        "| platform | changes | refused | agreed | uncertain | wrong | steps followed | claims kept |\n\
          |---|---|---|---|---|---|---|---|\n",
     );
     for platform in PLATFORMS {
@@ -247,7 +246,7 @@ fn page(c: &mut Complaints) {
 
         let refused = changes.iter().filter(|one| matches!(one.real, Real::Refused(_))).count();
         let [agreed, uncertain, wrong] = ["agrees", "uncertain", "wrong"]
-            .map(|grade| changes.iter().filter(|one| one.first == grade).count());
+            .map(|grade| changes.iter().filter(|one| one.last == grade).count());
         write!(table, "| {platform} | {all} | {refused} | {agreed} | {uncertain} | {wrong} |").unwrap();
 
         let claims: usize = changes.iter().map(|one| one.run.claims).sum();

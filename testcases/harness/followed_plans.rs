@@ -26,7 +26,6 @@ struct Drawn {
 
 #[derive(Deserialize)]
 struct Run {
-    verdict: String,
     steps: Vec<Step>,
     fault: String,
 }
@@ -136,8 +135,6 @@ fn plan(change: &Drawn) -> Plan {
 struct Counts {
     drawn: usize,
     approved: usize,
-    passed: usize,
-    still_approved: usize,
 }
 
 fn page(complaints: &mut Complaints) {
@@ -145,22 +142,18 @@ fn page(complaints: &mut Complaints) {
     for change in recording() {
         let counts = releases.entry(change.release).or_default();
         counts.drawn += 1;
-        counts.still_approved += usize::from(APPROVED.contains(&change.verdict.as_str()));
-        if let Some(first) = change.runs.first().filter(|run| APPROVED.contains(&run.verdict.as_str())) {
-            counts.approved += 1;
-            counts.passed += usize::from(first.objections(&first.steps).is_empty());
-        }
+        counts.approved += usize::from(APPROVED.contains(&change.verdict.as_str()));
     }
 
-    let total: usize = releases.values().map(|counts| counts.still_approved).sum();
+    let total: usize = releases.values().map(|counts| counts.approved).sum();
     complaints.check(total >= FEWEST_APPROVED, || format!("only {total} recorded plans are approved"));
 
     let mut table = String::from(
-        "| earlier release | drawn | approved at first | passed at first try | approved now, and pass |\n\
-         |---|---|---|---|---|\n",
+        "| earlier release | drawn | approved, and passed |\n\
+         |---|---|---|\n",
     );
-    for (release, Counts { drawn, approved, passed, still_approved }) in &releases {
-        writeln!(table, "| {release} | {drawn} | {approved} | {passed} | {still_approved} |").unwrap();
+    for (release, Counts { drawn, approved }) in &releases {
+        writeln!(table, "| {release} | {drawn} | {approved} |").unwrap();
     }
     docs::generated("docs/src/parity.md", "plans", &table, complaints);
 }

@@ -46,7 +46,7 @@ struct Edit {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("line_edits::parity page", page)];
+    let mut trials = vec![trial("line_edits::first grades", page)];
     for row in ROWS {
         let is_skipped = row.renders() && render::is_skipped();
         trials.extend(row.trials().into_iter().map(|one| one.with_ignored_flag(is_skipped)));
@@ -120,5 +120,5 @@ fn page(c: &mut Complaints) {
             ["quiet", "wrong"].map(|grade| grades.iter().filter(|first| first.as_str() == grade).count());
         writeln!(table, "| {} | {same} | {different} | {refused} | {quiet} | {wrong} |", row.title).unwrap();
     }
-    docs::generated("docs/src/parity.md", "lines", &table, c);
+    docs::generated("oracle/platforms/README.md", "lines", &table, c);
 }

@@ -3,7 +3,6 @@
 //! `docs/src/parity.md` has the number of cases.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::sync::{LazyLock, OnceLock};
 
 use super::recorded::{self, refused, releases};
@@ -86,7 +85,7 @@ fn about_named(case: &Value, versions: VersionSet, keys: &Value, complaints: &mu
         .check(about || undecided, || format!("{case}\n  {}: no error about any of {keys:?}", newest.name()));
 }
 
-/// One line of the page: the results for all patches of a minor release.
+/// The results for one release.
 #[derive(Default, Clone, Copy)]
 struct Count {
     taken: usize,
@@ -100,14 +99,15 @@ fn page(complaints: &mut Complaints) {
     for (case, report) in CASES.iter() {
         count(case, report.get_or_init(|| lint(case, VersionSet::all())), &mut counts);
     }
-    let mut table =
-        "| release | accepted | rejected | undecided | kraftlint disagrees |\n|---|---|---|---|---|\n"
-            .to_owned();
-    for (index, count) in &counts {
-        let release = VersionSet::from_bits(1 << index).describe();
-        let Count { taken, refused, open, different } = count;
-        writeln!(table, "| {release} | {taken} | {refused} | {open} | {different} |").unwrap();
-    }
+    let sum = |part: fn(&Count) -> usize| counts.values().map(part).sum::<usize>();
+    let table = format!(
+        "| releases | accepted | rejected | undecided | kraftlint disagrees |\n|---|---|---|---|---|\n| {} | {} | {} | {} | {} |\n",
+        counts.len(),
+        sum(|one| one.taken),
+        sum(|one| one.refused),
+        sum(|one| one.open),
+        sum(|one| one.different),
+    );
     docs::generated("docs/src/parity.md", "releases", &table, complaints);
 }
 
