@@ -106,7 +106,7 @@ pub use node::{
 };
 pub use paths::{Absent, Paths};
 pub use place::index::Places;
-pub use place::{Resolved, Through, is_local};
+pub use place::{Resolved, Through, is_local, project_of};
 pub use probe::{Action, Probe};
 pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};

@@ -5,6 +5,7 @@
 //! twice.
 
 use std::borrow::Cow;
+use std::net::Ipv4Addr;
 
 use crate::kafka::version::VersionSet;
 use reading::text::{HOLE, Slice};
@@ -89,6 +90,27 @@ pub fn stays_on_machine(host: &str) -> bool {
 /// Is this a name by which containers call the machine that they run on?
 pub fn is_docker_host(host: &str) -> bool {
     matches!(host, "host.docker.internal" | "gateway.docker.internal" | "host.containers.internal")
+}
+
+/// Is it one of the first addresses that Docker gives to containers on a network without a subnet? The very
+/// first one is the machine's.
+pub fn is_given_by_docker(ip: Ipv4Addr) -> bool {
+    matches!(ip.octets(), [172, 17..32, 0, 2..=255])
+}
+
+/// Is the address in a subnet such as `10.5.0.0/16`? `None` if that is not a valid one.
+pub fn is_in_subnet(ip: Ipv4Addr, subnet: &str) -> Option<bool> {
+    let (start, bits) = subnet.trim().split_once('/')?;
+    if start.contains(':') {
+        return Some(false);
+    }
+    let common = (start.parse::<Ipv4Addr>().ok()?.to_bits() ^ ip.to_bits()).leading_zeros();
+    Some(common >= bits.parse().ok().filter(|bits| *bits <= Ipv4Addr::BITS)?)
+}
+
+/// A name without dots: a container's, or one on the machine's own network.
+pub fn is_plain(host: &str) -> bool {
+    !host.contains(['.', ':'])
 }
 
 /// `host` in lower case, which is how most are written.

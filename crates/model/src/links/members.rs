@@ -6,7 +6,7 @@ use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
 use crate::quorum::may_be_controller;
-use crate::{Cluster, DeploymentRef, Model, Node, Resolved, machine};
+use crate::{Cluster, Model, Node, Resolved, machine, project_of};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter::Voter;
@@ -39,11 +39,11 @@ impl<'m> Members<'m> {
             by_id.entry(node.id()).or_default().push(*node);
         }
 
-        let first = nodes.first().and_then(|node| deployment(node));
+        let first = nodes.first().and_then(|node| project_of(node));
         let mut members = Members {
             model,
             cluster,
-            is_one_deployment: nodes.iter().all(|node| deployment(node) == first),
+            is_one_deployment: nodes.iter().all(|node| project_of(node) == first),
             has_unseen_machines: false,
             nodes,
             controllers,
@@ -95,13 +95,13 @@ impl<'m> Members<'m> {
 
     fn is_other_machine(&self, node: &Node, host: &str) -> bool {
         let Resolved::Outside(host) = self.model.resolve(node, host) else { return false };
-        if !is_plain(&host) {
+        if !address::is_plain(&host) {
             return !self.model.claims(node, &host);
         }
 
         // A plain name may be a missing service, unless a node of another project has it.
         let mut owners = self.model.claimed(&host).iter().filter_map(|at| self.model.node(*at));
-        owners.any(|owner| deployment(owner) != deployment(node))
+        owners.any(|owner| project_of(owner) != project_of(node))
             && !self.model.is_of_other_setup(node, &host)
     }
 
@@ -197,10 +197,6 @@ impl<'m> Members<'m> {
     }
 }
 
-pub(super) fn deployment(node: &Node) -> Option<DeploymentRef> {
-    node.process.map(|at| at.deployment)
-}
-
 /// The ports that a broker advertises with this host.
 pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
     let all = node.advertised_listeners().into_iter().map(|advertised| advertised.listener);
@@ -232,11 +228,6 @@ fn named_listeners(node: &Node) -> Vec<Listener<'_>> {
 
 fn names_host(listener: &Listener<'_>) -> bool {
     listener.host().is_some_and(|host| !address::is_wildcard(host) && !address::is_loopback(host))
-}
-
-/// A name without dots: a container's, or one on the machine's own network.
-pub(super) fn is_plain(host: &str) -> bool {
-    !host.contains(['.', ':'])
 }
 
 /// Are these two addresses of the same kind, but not the same? A name may stand for any IP address.

@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use super::members::{Members, advertised_ports, exclude_each_other, first_label, is_plain};
+use super::members::{Members, advertised_ports, exclude_each_other, first_label};
 use super::{Barrier, Gap, Way};
 use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
 use knowledge::kafka::address;
@@ -43,7 +43,7 @@ pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, port: u16) -
     if process.is_called(first_label(host)) {
         return if is_shared { Arrival::Container } else { Arrival::Unknown };
     }
-    if !is_plain(host) {
+    if !address::is_plain(host) {
         return Arrival::Machine;
     }
 
@@ -63,20 +63,11 @@ fn is_machine_for_clients(model: &Model, node: &Node, host: &str) -> bool {
     advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
 }
 
-/// May Docker give this address to a container? The first address of each network is the machine's.
+/// May Docker give this address to a container?
 fn is_of_docker(ip: Ipv4Addr, deployment: &Deployment) -> bool {
     let mut subnets = deployment.networks.iter().flat_map(|network| &network.subnets);
-    match ip.octets() {
-        [172, 17..32, 0, 1] => false,
-        [172, 17..32, 0, _] => true,
-        _ => subnets.any(|subnet| contains(subnet.as_str(), ip) != Some(false)),
-    }
-}
-
-fn contains(subnet: &str, ip: Ipv4Addr) -> Option<bool> {
-    let (start, bits) = subnet.split_once('/')?;
-    let common = (start.parse::<Ipv4Addr>().ok()?.to_bits() ^ ip.to_bits()).leading_zeros();
-    Some(common >= bits.parse().ok()?)
+    address::is_given_by_docker(ip)
+        || subnets.any(|subnet| address::is_in_subnet(ip, subnet.as_str()) != Some(false))
 }
 
 /// Follows `port` at `host` into the container. `inside` goes on from there, with the entry and the port of the container.
@@ -121,7 +112,7 @@ fn is_open_at(entry: &Port, host: Option<&str>) -> bool {
 }
 
 /// Does a proxy in its project, or a tunnel on its machine, have the port?
-fn is_forwarded(model: &Model, node: &Node, port: u16) -> bool {
+pub fn is_forwarded(model: &Model, node: &Node, port: u16) -> bool {
     let Some((at, deployment)) = node.process.zip(model.deployment_of(node.process)) else { return false };
     if model.is_in_doubt(node, Aspect::Ports, port.to_string().as_str()) {
         return true;

@@ -1,10 +1,10 @@
 //! Follows one connection from its address to a listener.
 
-use super::members::{Members, deployment, differ, exclude_each_other};
+use super::members::{Members, differ, exclude_each_other};
 use super::published::{self, Arrival};
 use super::{Asked, Barrier, Gap, Source, Way};
 use crate::connections::{Route, Wanted};
-use crate::{Model, Node, Resolved, Stack, Through, firewall};
+use crate::{Model, Node, Resolved, Stack, Through, firewall, project_of};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use reading::container::Port;
@@ -223,7 +223,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         if from == to {
             return !members.has_unseen_machines;
         }
-        deployment(from) == deployment(to) || published::are_one_project(model, from, to)
+        project_of(from) == project_of(to) || published::are_one_project(model, from, to)
     }
 }
 

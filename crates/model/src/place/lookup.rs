@@ -73,3 +73,8 @@ impl Model {
         self.node(self.places.deployments.get(at.deployment)?.nodes.get(at.process).copied()??)
     }
 }
+
+/// The deployment that runs a node, if it is in a container.
+pub fn project_of(node: &Node) -> Option<DeploymentRef> {
+    node.process.map(|at| at.deployment)
+}

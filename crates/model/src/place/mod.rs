@@ -8,5 +8,6 @@ mod names;
 mod networks;
 mod ports;
 
+pub use lookup::project_of;
 pub use names::Resolved;
 pub use ports::{Through, is_local};

@@ -1,6 +1,7 @@
 //! Whether the nodes of a cluster are in one project, where names without dots are enough.
 
 use crate::base::prelude::*;
+use model::project_of;
 
 /// The projects that the nodes of one kind belong to.
 pub(crate) struct Projects<'m> {
@@ -29,13 +30,4 @@ impl<'m> Projects<'m> {
 /// Is the whole cluster in one project, so that a name without dots must be defined there?
 pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     cluster.complete && Projects::new(cx, cluster, |_| true).two.is_none()
-}
-
-pub(crate) fn project_of(node: &Node) -> Option<DeploymentRef> {
-    node.process.map(|at| at.deployment)
-}
-
-/// A name without dots: a container's, or one on the host's own network.
-pub(crate) fn is_plain(host: &str) -> bool {
-    !host.contains('.') && !host.contains(':')
 }

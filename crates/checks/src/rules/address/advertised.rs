@@ -5,13 +5,12 @@
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
 use crate::base::faults::misspelt_host;
-use crate::base::lookups::projects::{Projects, in_one_project, is_plain};
+use crate::base::lookups::projects::{Projects, in_one_project};
 use crate::base::prelude::*;
 use crate::base::wording::container::Wording;
-use knowledge::neighbour::proxy::may_be_proxy;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
-use model::links::Barrier;
+use model::links::{Barrier, is_forwarded};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -287,7 +286,7 @@ impl<'m> Look<'_, 'm> {
                 return None;
             }
             Through::To(p, target) => (self.led_astray(node, port, target), Some(p)),
-            Through::No if self.is_behind_proxy(node, port) => return None,
+            Through::No if is_forwarded(self.cx.model, node, port) => return None,
             Through::No => {
                 let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
                 match elsewhere {
@@ -319,7 +318,9 @@ impl<'m> Look<'_, 'm> {
             }
             Through::Direct | Through::Unknown => return None,
         };
-        if is_forwarded(self.cx, node, (host, port), published) {
+        let mut ports =
+            published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
+        if host.contains(".ngrok.") || ports.any(|port| is_forwarded(self.cx.model, node, port)) {
             return None;
         }
 
@@ -416,15 +417,6 @@ impl<'m> Look<'_, 'm> {
             && self.callers.on_host(port).is_none()
     }
 
-    /// Does a proxy in the same project publish this port?
-    fn is_behind_proxy(&self, node: &Node, port: u16) -> bool {
-        let deployment = node.process.and_then(|at| self.cx.model.deployment_of(at));
-        deployment.into_iter().flat_map(|deployment| &deployment.processes).any(|process| {
-            process.instance.ports.iter().any(|p| p.publishes(port))
-                && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
-        })
-    }
-
     /// Does an application on the host ask this port?
     fn is_missed_on_host(&self, node: &Node, port: u16) -> bool {
         !self.cx.has_application()
@@ -488,7 +480,7 @@ impl<'m> Look<'_, 'm> {
                 && !self.cx.model.is_in_workflow(node)
                 && !self.cx.model.is_in_doubt(node, Aspect::Names, host)
         };
-        let host = listener.host().filter(|host| is_plain(host) && (is_named || is_only(host)))?;
+        let host = listener.host().filter(|host| address::is_plain(host) && (is_named || is_only(host)))?;
         let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
         let message = format!(
             "{} advertises {host} on its listener {}, a name that only containers know",
@@ -581,7 +573,7 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Finding> {
         let deployment = node.process?.deployment;
         if node.stack != Stack::Container
-            || !is_plain(host)
+            || !address::is_plain(host)
             || !self.in_one_project
             || !self.cx.model.is_nobodys(deployment, host)
             || advertised.setting.origin == Origin::Image
@@ -634,14 +626,6 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
         .related_value(advertised.listener.entry, "the address that other brokers connect to")
         .help("Other brokers cannot fetch from this one. Use the same address in both places.")
         .key("ports")
-}
-
-/// Does a tunnel, or a proxy on the host, lead from the advertised address to the listener?
-fn is_forwarded(cx: &Context<'_>, node: &Node, (host, port): (&str, u16), published: Option<&Port>) -> bool {
-    let mut ports =
-        published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
-    host.contains(".ngrok.")
-        || ports.any(|port| cx.model.is_in_doubt(node, Aspect::Ports, &*port.to_string()))
 }
 
 /// KL226: outside containers, the very address that the broker listens on, but with a port that it does not open.

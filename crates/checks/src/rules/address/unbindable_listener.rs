@@ -153,7 +153,9 @@ fn is_outside(network: &Network, address: Ipv4Addr) -> bool {
     }
     match network.subnets.as_slice() {
         [] => !is_dynamic(address),
-        subnets => subnets.iter().all(|s| s.known().and_then(|s| covers(s, address)) == Some(false)),
+        subnets => {
+            subnets.iter().all(|s| s.known().and_then(|s| address::is_in_subnet(address, s)) == Some(false))
+        }
     }
 }
 
@@ -162,16 +164,4 @@ fn is_outside(network: &Network, address: Ipv4Addr) -> bool {
 fn is_dynamic(address: Ipv4Addr) -> bool {
     let [a, b, ..] = address.octets();
     a == 172 && (16..32).contains(&b)
-}
-
-/// Is the address in a subnet such as `10.5.0.0/16`?
-fn covers(subnet: &str, address: Ipv4Addr) -> Option<bool> {
-    let (base, length) = subnet.trim().split_once('/')?;
-    if base.contains(':') {
-        return Some(false);
-    }
-    let (base, length): (Ipv4Addr, u32) = (base.parse().ok()?, length.parse().ok()?);
-    let shift = 32u32.checked_sub(length)?;
-    let network = |address: Ipv4Addr| address.to_bits().checked_shr(shift).unwrap_or(0);
-    Some(network(base) == network(address))
 }

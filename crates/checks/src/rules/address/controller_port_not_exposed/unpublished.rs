@@ -1,7 +1,7 @@
 //! A controller in a container whose port is not published where the nodes look for it.
 
 use crate::base::finding::advice::PortToOpen;
-use crate::base::lookups::projects::project_of;
+use crate::base::lookups::projects::in_one_project;
 use crate::base::lookups::voter_lists::is_on_loopback;
 use crate::base::prelude::*;
 use crate::rules::address::only_exposed;
@@ -33,8 +33,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
         None => host_port,
     };
     let (process, host) = (cx.process_of(node)?, link.asked.address.host);
-    let is_one_project =
-        cx.cluster.complete && cx.some_peers(node).all(|peer| project_of(peer) == project_of(node));
+    let is_one_project = in_one_project(cx, cx.cluster);
     let has_one_host = cx.links.listed_on(node).len() > 1
         && cx.links.listed_on(node).iter().all(|other| other.asked.host() == Some(host.as_str()));
     let is_beside_peers = host.known().is_some() && (is_one_project || has_one_host);

@@ -42,12 +42,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// An address that Docker gives to any container, in the order in which they start.
 fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owners<'_>) -> Option<Finding> {
     let address: Ipv4Addr = voter.host()?.parse().ok()?;
-    let [first, second, third, last] = address.octets();
     let owner = owners.of(voter)?;
     let (at, process) = (owner.process?, cx.model.process(owner.process?)?);
     let deployment = cx.model.deployment_of(at)?;
     // Docker's own range. A machine may have such an address, too, but then the port is published.
-    let is_dockers = first == 172 && (17..32).contains(&second) && third == 0 && last != 1;
+    let is_dockers = address::is_given_by_docker(address);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
     let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
