@@ -4,9 +4,6 @@ use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 use reading::source::Sources;
 
-/// How many placeholders count for each name of a file.
-const PLACEHOLDERS_PER_FILE: usize = 64;
-
 pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
     if found.is_empty() {
         return;
@@ -14,7 +11,7 @@ pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
     let mut replaced: HashMap<&str, Vec<String>> = HashMap::default();
     for (file, word) in model.scripts.iter().flat_map(|script| script.actions.replacements()) {
         let own = replaced.entry(path::file_name(file.as_str())).or_default();
-        own.extend(Some(word).filter(|word| own.len() < PLACEHOLDERS_PER_FILE && is_placeholder(word)));
+        own.extend(Some(word).filter(|word| is_placeholder(word)));
     }
     let is_filled_in = |finding: &Finding| {
         let span = finding.primary.span;

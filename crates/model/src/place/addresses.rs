@@ -18,9 +18,8 @@ impl Model {
     /// The broker that a container means with a private IP address and a port that its own project publishes. Only if that listener
     /// advertises localhost: another address would show where the broker really is.
     pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
-        const FEW: usize = 16;
         host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
-        self.nodes_of(from.deployment).take(FEW).find(|node| {
+        self.nodes_of(from.deployment).find(|node| {
             let Through::To(published, target) = self.through(node, port) else { return false };
             !is_local(published)
                 && node.advertised_listeners().iter().any(|advertised| {

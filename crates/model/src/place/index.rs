@@ -1,6 +1,7 @@
 //! Nodes and processes by their names and addresses.
 
 use std::borrow::Cow;
+use std::ops::RangeInclusive;
 
 use crate::deployment::Deployment;
 use crate::instance::{Endpoint, Networking};
@@ -14,9 +15,6 @@ use reading::source::path;
 
 /// A deployment, and the process in it that answers to a name, if that is known.
 type Answerer = (DeploymentRef, Option<usize>);
-
-/// Longer port ranges are not checked.
-const LONGEST_RANGE: u16 = 64;
 
 /// A service with a certain name.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,6 +53,7 @@ pub(super) struct Names {
     pub(super) joined_unknown: bool,
     /// The ports of the host that its services publish, sorted.
     pub(super) published: Vec<u16>,
+    pub(super) published_ranges: Vec<RangeInclusive<u16>>,
     /// There may be more published ports.
     pub(super) published_incomplete: bool,
     /// The names in the `extra_hosts` of all services.
@@ -117,10 +116,8 @@ impl Places {
                 names.published_incomplete |= process.instance.ports_incomplete;
                 for port in &process.instance.ports {
                     match port.published {
-                        Some(range) if range.end - range.start <= LONGEST_RANGE => {
-                            names.published.extend(range.start..=range.end)
-                        }
-                        Some(_) => names.published_incomplete = true,
+                        Some(range) if range.start == range.end => names.published.push(range.start),
+                        Some(range) => names.published_ranges.push(range.start..=range.end),
                         None => names.published_incomplete |= port.published_unknown,
                     }
                 }

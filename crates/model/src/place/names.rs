@@ -117,28 +117,24 @@ impl Model {
     /// Does the voter `host` only name containers of other setups? A list with several containers of the node's own project cannot mean those
     /// of a project that has one of these names, too.
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
-        const FEW: usize = 16;
         if host.contains('.') {
             return false;
         }
         let Some(own) = node.process else { return false };
         let Some((_, voters)) = node.voters() else { return false };
 
-        let here = || {
-            voters
-                .iter()
-                .take(FEW)
-                .filter_map(|voter| voter.host())
-                .filter(|name| self.process_at(own.deployment, name).is_some())
-        };
-        let has_same_name =
-            |at: ProcessRef| here().any(|name| self.process_at(at.deployment, name).is_some());
         let claimed = self.claimed(host);
-        here().nth(1).is_some()
-            && !claimed.is_empty()
+        if claimed.is_empty() {
+            return false;
+        }
+
+        let mut here = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
+        here.retain(|name| self.process_at(own.deployment, name).is_some());
+        let has_same_name =
+            |at: ProcessRef| here.iter().any(|name| self.process_at(at.deployment, name).is_some());
+        here.len() > 1
             && claimed
                 .iter()
-                .take(FEW)
                 .all(|other| self.node(*other).and_then(|other| other.process).is_some_and(has_same_name))
     }
 

@@ -60,10 +60,11 @@ impl Model {
 
     /// Can any service of the project publish `port` of the host?
     pub fn may_publish(&self, deployment: DeploymentRef, port: u16) -> bool {
-        self.places
-            .deployments
-            .get(deployment)
-            .is_none_or(|p| p.published_incomplete || p.published.binary_search(&port).is_ok())
+        self.places.deployments.get(deployment).is_none_or(|p| {
+            p.published_incomplete
+                || p.published.binary_search(&port).is_ok()
+                || p.published_ranges.iter().any(|range| range.contains(&port))
+        })
     }
 
     /// Do the ports that a service publishes lead to its container? Not if its networks give it an address that

@@ -77,13 +77,11 @@ pub fn volume_at<'m>(model: &'m Model, node: &Node, path: &str) -> Option<Volume
     provider(&volumes(model, node), path, |volume| volume.target).copied()
 }
 
-/// Does another node of the deployment mount the volume that provides `path`? Only a few are asked.
+/// Does another node of the deployment mount the volume that provides `path`?
 pub fn is_shared(model: &Model, node: &Node, path: &str) -> bool {
-    const FEW: usize = 16;
-
     let source = volume_at(model, node, path).and_then(|volume| volume.source);
     let (Some(source), Some(own)) = (source, node.process) else { return false };
 
-    let others = model.nodes_of(own.deployment).filter(|other| *other != node).take(FEW);
+    let others = model.nodes_of(own.deployment).filter(|other| *other != node);
     others.flat_map(|other| volumes(model, other)).any(|volume| volume.source == Some(source))
 }

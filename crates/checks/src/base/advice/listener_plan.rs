@@ -5,9 +5,6 @@ use crate::base::advice::protocols::{self, MAP};
 use crate::base::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 
-/// How many other nodes are asked for their ports.
-const MOST_NODES: usize = 64;
-
 /// One entry of `listeners` or `advertised.listeners`.
 #[derive(Clone)]
 pub(crate) struct Entry {
@@ -77,22 +74,29 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
 
     /// The first port from `first` on that neither the node nor another one in its network stack uses.
     fn free_port(&self, first: u16) -> u16 {
-        (first..u16::MAX).find(|port| !self.is_taken(*port)).unwrap_or(first)
+        let taken = self.taken_ports();
+        (first..u16::MAX).find(|port| !taken.contains(port)).unwrap_or(first)
     }
 
-    fn is_taken(&self, port: u16) -> bool {
-        let (model, node) = (self.cx.model, self.node);
-        let is_own_voter = own_voter_port(self.cx, node) == Some(port);
-        let uses = |other: &Node| {
-            other.listeners().is_some_and(|(_, all)| all.iter().any(|l| l.port() == Some(port)))
-                || !is_own_voter && own_voter_port(self.cx, other) == Some(port)
-        };
-        let is_for_jmx =
-            |name: &&str| node.variable(name).is_some_and(|(_, value)| value.number() == Some(port));
-        let mut near = self.cx.nodes_near(node.anchor.file).take(MOST_NODES);
-        self.opened.iter().any(|entry| entry.port == port)
-            || ["JMX_PORT", "KAFKA_JMX_PORT"].iter().any(is_for_jmx)
-            || near.any(|other| other != node && model.same_stack(node, other) == Some(true) && uses(other))
+    fn taken_ports(&self) -> HashSet<u16> {
+        let (cx, node) = (self.cx, self.node);
+        let mut taken = HashSet::from_iter(self.opened.iter().map(|entry| entry.port));
+        for name in ["JMX_PORT", "KAFKA_JMX_PORT"] {
+            taken.extend(node.variable(name).and_then(|(_, value)| value.number::<u16>()));
+        }
+        if node.stack == Stack::SomeHost || (node.stack == Stack::Container && cx.model.alone_in_stack(node))
+        {
+            return taken;
+        }
+
+        let as_voter = own_voter_port(cx, node);
+        for other in cx.nodes_near(node.anchor.file) {
+            if other != node && cx.model.same_stack(node, other) == Some(true) {
+                taken.extend(model::machine::ports(other));
+                taken.extend(own_voter_port(cx, other).filter(|port| Some(*port) != as_voter));
+            }
+        }
+        taken
     }
 
     /// Opens the controller listener `name`, if possible at the `wanted` port. Returns its port.
@@ -115,7 +119,8 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         if let Some(known) = self.opened.iter().find(|entry| entry.name == name) {
             return known.port;
         }
-        let port = wanted.filter(|port| !self.is_taken(*port)).unwrap_or_else(|| self.free_port(9093));
+        let port =
+            wanted.filter(|port| !self.taken_ports().contains(port)).unwrap_or_else(|| self.free_port(9093));
         self.opened.push(Entry::new(name, "", port));
         port
     }

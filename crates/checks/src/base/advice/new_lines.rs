@@ -8,12 +8,6 @@ use reading::source::File;
 
 const QUOTES: [char; 2] = ['"', '\''];
 
-/// How many nodes of a deployment are asked whether they share a line.
-const MOST_NODES: usize = 64;
-
-/// How many lines above and below an entry count as its block.
-const MOST_LINES: usize = 200;
-
 /// An entry that the user has written. New ones look the same, and go before it.
 pub(crate) struct Sample<'s> {
     pub(crate) notation: Notation,
@@ -91,7 +85,7 @@ impl<'s> Sample<'s> {
                 .strip_prefix(name)
                 .is_some_and(|rest| rest.starts_with([':', '=']))
         };
-        above.take(MOST_LINES).chain(below.take(MOST_LINES)).any(|line| sets(&line))
+        above.chain(below).any(|line| sets(&line))
     }
 
     /// Adds these names and values: each on a line of its own, unless all entries are on one line.
@@ -155,7 +149,7 @@ pub(crate) fn sharing<'m>(
     node: &Node,
     setting: &Setting,
 ) -> impl Iterator<Item = &'m Node> {
-    let all = node.process.into_iter().flat_map(|at| cx.model.nodes_of(at.deployment)).take(MOST_NODES);
+    let all = node.process.into_iter().flat_map(|at| cx.model.nodes_of(at.deployment));
     let shares = |other: &Node| {
         other.settings.get(setting.key()).is_some_and(|s| s.name.span() == setting.name.span())
     };

@@ -185,6 +185,7 @@ pub(crate) struct OneCluster<'m> {
     pub(crate) links: Links<'m>,
     connections: Vec<Connection<'m>>,
     calls: [Vec<Call<'m>>; 2],
+    has_application: OnceCell<bool>,
     /// For `lookups::object_storage`, which many rules ask.
     pub(crate) replaces_replicas: OnceCell<bool>,
 }
@@ -201,6 +202,7 @@ impl<'m> OneCluster<'m> {
             links: Links::of(context.model, cluster),
             connections,
             calls: [Side::Controllers, Side::Brokers].map(|side| calls::calls(context.nodes(cluster), side)),
+            has_application: OnceCell::new(),
             replaces_replicas: OnceCell::new(),
         }
     }
@@ -252,11 +254,12 @@ impl<'m> OneCluster<'m> {
 
     /// Does a container with the user's own program connect to it? Its variables may override the files of that program.
     pub(crate) fn has_application(&self) -> bool {
-        const FEW: usize = 32;
-        let programs = self.connections.iter().take(FEW).filter(|c| c.call().is_none());
-        programs
-            .filter_map(|c| c.client?.process)
-            .any(|at| self.model.neighbour_of(at).is_none_or(|known| !known.is_complete))
+        *self.has_application.get_or_init(|| {
+            let programs = self.connections.iter().filter(|c| c.call().is_none());
+            programs
+                .filter_map(|c| c.client?.process)
+                .any(|at| self.model.neighbour_of(at).is_none_or(|known| !known.is_complete))
+        })
     }
 
     /// How its nodes connect to the controllers or to the brokers, as far as that is known.

@@ -53,10 +53,8 @@ impl<'m> Brokers<'m> {
 
 /// Does its project have another broker, which lacks its quorum and so is in no cluster yet?
 fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
-    const MOST_NODES: usize = 64;
     let Some(at) = cx.members().find_map(|node| node.process) else { return false };
-    let mut others =
-        cx.model.nodes_of(at.deployment).take(MOST_NODES).filter(|node| cx.cluster_of(node) != Some(cx.at));
+    let mut others = cx.model.nodes_of(at.deployment).filter(|node| cx.cluster_of(node) != Some(cx.at));
     others.any(|node| {
         node.is_broker()
             && node.voters().is_none()

@@ -1,9 +1,7 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
 use crate::base::prelude::*;
-
-/// How many brokers each one is compared with, so that the time stays in proportion to their number.
-const FEW: usize = 16;
+use model::project_of;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {
@@ -32,14 +30,30 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // One finding for each group of brokers, however many of their addresses are the same.
     let mut groups = Groups::default();
     for ((_, host, port), all) in &endpoints {
-        let some = all.get(..all.len().min(FEW)).unwrap_or_default();
-        let is_rival = |a: &&Advertiser<'_>| some.iter().any(|b| are_rivals(cx, a, b, host, *port));
-        let rivals: Vec<&Advertiser<'_>> = all.iter().filter(is_rival).collect();
+        let mut rivals = Vec::new();
+        for near in comparable(cx, all, host, *port) {
+            rivals.extend(near.iter().filter(|a| near.iter().any(|b| are_rivals(cx, a, b, host, *port))));
+        }
         groups.add(Vec::from_iter(rivals.iter().map(|a| a.node.at)), rivals);
     }
     for shared in groups.into_values() {
         out.extend(finding(cx, &shared));
     }
+}
+
+/// The groups in which there may be rivals. If all listen on one port, only a project can share `localhost`.
+fn comparable<'a, 'm>(
+    cx: &Context<'_>,
+    all: &'a [Advertiser<'m>],
+    host: &str,
+    port: u16,
+) -> Vec<&'a [Advertiser<'m>]> {
+    let has_one_port = all.is_sorted_by(|a, b| a.advertised.opened.port() == b.advertised.opened.port());
+    if !has_one_port || !address::is_loopback(host) {
+        return vec![all];
+    }
+    let projects = all.chunk_by(|a, b| a.node.process.is_some() && project_of(a.node) == project_of(b.node));
+    projects.filter(|project| project.iter().any(|one| leads_to(cx, one, host, port))).collect()
 }
 
 /// Do both brokers run at the same time, so that one of them cannot be reached?
@@ -61,9 +75,8 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
         return own_ports;
     }
     // On different hosts, localhost is a different address. On the same one, somebody must be able to use it.
-    let deployment = |x: &Advertiser<'_>| x.node.process.map(|at| at.deployment);
     let is_used = leads_to(cx, a, host, port) || leads_to(cx, b, host, port);
-    deployment(a).is_some() && deployment(a) == deployment(b) && is_used
+    a.node.process.is_some() && project_of(a.node) == project_of(b.node) && is_used
 }
 
 /// Is this the broker that answers at the address?

@@ -145,24 +145,20 @@ fn listens<'m>(ports: &mut Ports<'m>, node: &'m Node, who: Who<'m>) {
 /// Do they run at the same time? `None` when that depends on a profile that only one of them needs.
 fn together(a: Who<'_>, b: Who<'_>) -> Option<bool> {
     let (Some(x), Some(y)) = (a.process, b.process) else { return Some(true) };
-    let names = |s: &Process| -> Vec<String> {
-        s.workload().profiles.iter().map(|p| p.as_str().to_owned()).collect()
-    };
-    let (x, y) = (names(x), names(y));
+    let (x, y) = (&x.workload().profiles, &y.workload().profiles);
     match (x.is_empty(), y.is_empty()) {
         (true, true) => Some(true),
-        (false, false) => Some(x.iter().any(|p| y.contains(p))),
+        (false, false) => Some(x.iter().any(|p| y.iter().any(|q| p.as_str() == q.as_str()))),
         _ => None,
     }
 }
 
 fn tell(cx: &Context<'_>, ports: &Ports<'_>, out: &mut Sink, cluster: Option<ClusterRef>) {
     for ((port, _), claims) in ports {
-        // Claims that clash with an earlier one. Comparing with the first few only keeps this linear.
-        const FEW: usize = 16;
+        // Claims that clash with an earlier one.
         let mut hits: Vec<(&Claim<'_>, &Claim<'_>)> = Vec::new();
         for (i, claim) in claims.iter().enumerate() {
-            let earlier = claims.iter().take(i.min(FEW));
+            let earlier = claims.iter().take(i);
             let met = earlier.clone().find(|e| rivals(e, claim) && together(e.who, claim.who) == Some(true));
             let met = met.or_else(|| {
                 earlier.clone().find(|e| rivals(e, claim) && together(e.who, claim.who).is_none())

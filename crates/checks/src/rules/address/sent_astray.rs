@@ -4,9 +4,6 @@ use super::for_others;
 use crate::base::prelude::*;
 use model::connections::{Onward, Place, default_host};
 
-/// How many programs each advertised address is checked for.
-const FEW: usize = 32;
-
 const ONLY_FIRST: &str = "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener.";
 
 /// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
@@ -20,10 +17,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         let mut by_listener: HashMap<&str, Vec<&Connection<'_>>> = HashMap::default();
         for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on)) {
             if let Some(answer) = connection.answer() {
-                let callers = by_listener.entry(answer.listener.name).or_default();
-                if callers.len() < FEW {
-                    callers.push(connection);
-                }
+                by_listener.entry(answer.listener.name).or_default().push(connection);
             }
         }
         Callers { by_listener, all: cx.connections() }
@@ -31,7 +25,7 @@ impl<'c, 'm> Callers<'c, 'm> {
 
     /// An application outside of containers that asks this port of its own machine.
     pub(super) fn on_host(&self, port: u16) -> Option<&'c Connection<'m>> {
-        self.all.iter().take(FEW).find(|caller| {
+        self.all.iter().find(|caller| {
             let asked = address::host_port(caller.asked);
             caller.client.is_some_and(|client| client.process.is_none() && client.kind.scope().is_none())
                 && asked.is_some_and(|a| address::is_loopback(a.host.as_str()) && a.port() == Some(port))

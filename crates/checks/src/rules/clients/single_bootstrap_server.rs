@@ -1,9 +1,12 @@
 //! KL834: a client that only knows one broker of a cluster that would survive without it.
 
+use std::borrow::Cow;
+use std::cell::LazyCell;
+
 use crate::base::prelude::*;
 
-/// How many other nodes are asked whether they have the same address.
-const FEW: usize = 16;
+/// The nodes by host and port. The name of a container counts for any port, so it has none.
+type Owners<'m> = HashMap<(Cow<'m, str>, Option<u16>), Vec<&'m Node>>;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_optional = |node: &Node| cx.process_of(node).is_some_and(|s| !s.workload().profiles.is_empty());
@@ -11,6 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if brokers < 2 {
         return;
     }
+    let owners = LazyCell::new(|| owners(cx));
     let is_one_list = |a: &Connection<'_>, b: &Connection<'_>| a.caller == b.caller && a.key == b.key;
     for list in cx.connections().chunk_by(is_one_list) {
         let [only] = list else { continue };
@@ -20,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
 
-        if !is_its_alone(cx, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
+        if !is_its_alone(cx, &owners, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
             continue;
         }
         let (name, broker) = (only.caller, answer.node.title());
@@ -44,19 +48,25 @@ fn keeps_running(client: &Client) -> bool {
 }
 
 /// Does the address lead to one broker only? Several may share an alias or a load balancer, and a Service has all pods behind it.
-fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
+fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &Connection<'_>) -> bool {
     let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.asked)) else {
         return false;
     };
     let host = address::lower(address.host.as_str());
-    let is_called = |node: &Node| cx.process_of(node).is_some_and(|s| s.is_called(&host));
-    let answers_too = |node: &Node| {
-        is_called(node)
-            || node.advertised_listeners().iter().any(|a| {
-                a.listener.host().is_some_and(|own| own.eq_ignore_ascii_case(&host))
-                    && a.listener.port() == address.port()
-            })
-    };
+    let there = [None, address.port()].into_iter().filter_map(|port| owners.get(&(host.clone(), port)));
     !cx.model.platform(answer.node.process).has_flat_network()
-        && !cx.members().take(FEW).any(|node| node != answer.node && answers_too(node))
+        && there.flatten().all(|node| *node == answer.node)
+}
+
+fn owners<'m>(cx: &OneCluster<'m>) -> Owners<'m> {
+    let mut owners = Owners::default();
+    for node in cx.members() {
+        for name in cx.process_of(node).into_iter().flat_map(Process::names) {
+            owners.entry((address::lower(name), None)).or_default().push(node);
+        }
+        for AdvertisedListener { listener, .. } in node.advertised_listeners() {
+            owners.entry((address::lower(listener.host.as_str()), listener.port())).or_default().push(node);
+        }
+    }
+    owners
 }

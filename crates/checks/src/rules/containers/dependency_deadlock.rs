@@ -11,12 +11,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn judge(cx: &OneCluster<'_>) -> Option<Finding> {
     let list = cx.listed().first()?;
     let ids: Vec<i32> = list.voters().filter_map(|v| v.id).collect();
-    let mut starts = Starts { cx, known: HashMap::default() };
     // The voters that wait, each with what it waits for.
     let mut waiting: Vec<(ProcessRef, Wait<'_>)> = Vec::new();
     for node in cx.members().filter(|n| n.is_controller() && n.id().is_some_and(|id| ids.contains(&id))) {
         let Some(at) = node.process else { continue };
-        if let Some(wait) = starts.waits(at, 0) {
+        if let Some(wait) = waits(cx, at) {
             waiting.push((at, wait));
         }
     }
@@ -66,41 +65,28 @@ struct Wait<'m> {
     test: &'m Words,
 }
 
-struct Starts<'c, 'm> {
-    cx: &'c OneCluster<'m>,
-    known: HashMap<ProcessRef, Option<Wait<'m>>>,
-}
+/// The node that `at` waits for, directly or through other services.
+fn waits<'m>(cx: &OneCluster<'m>, at: ProcessRef) -> Option<Wait<'m>> {
+    let required = |process: &'m Process| process.depends_on.iter().filter(|one| one.required);
+    let mut seen = HashSet::from_iter([at]);
 
-impl<'m> Starts<'_, 'm> {
-    /// The node that `at` waits for, directly or through other services.
-    fn waits(&mut self, at: ProcessRef, depth: usize) -> Option<Wait<'m>> {
-        const DEEP: usize = 64;
-        if let Some(known) = self.known.get(&at) {
-            return *known;
+    for asked in required(cx.model.process(at)?) {
+        let mut open = vec![asked];
+        while let Some(next) = open.pop() {
+            let Some(to) = cx.model.process_named(at.deployment, next.service.as_str()) else { continue };
+            let on = cx.model.process(to)?;
+            if next.condition.as_ref().is_some_and(|c| c.known() == Some("service_healthy"))
+                && let Some(test) = on.health_words().filter(|t| needs_quorum(t))
+                && cx.model.node_of(to).and_then(|n| cx.cluster_of(n)) == Some(cx.at)
+            {
+                return Some(Wait { asked, on, test });
+            }
+            if seen.insert(to) {
+                open.extend(required(on).rev());
+            }
         }
-        if depth > DEEP {
-            return None;
-        }
-        // Compose rejects services that depend on each other in a circle. This ends the search there.
-        self.known.insert(at, None);
-        let process = self.cx.model.process(at)?;
-        let found = process.depends_on.iter().filter(|d| d.required).find_map(|d| self.behind(at, d, depth));
-        self.known.insert(at, found);
-        found
     }
-
-    fn behind(&mut self, at: ProcessRef, asked: &'m Dependency, depth: usize) -> Option<Wait<'m>> {
-        let to = self.cx.model.process_named(at.deployment, asked.service.as_str())?;
-        let on = self.cx.model.process(to)?;
-        let healthy = asked.condition.as_ref().is_some_and(|c| c.known() == Some("service_healthy"));
-        if healthy
-            && let Some(test) = on.health_words().filter(|t| needs_quorum(t))
-            && self.cx.model.node_of(to).and_then(|n| self.cx.cluster_of(n)) == Some(self.cx.at)
-        {
-            return Some(Wait { asked, on, test });
-        }
-        self.waits(to, depth + 1).map(|wait| Wait { asked, ..wait })
-    }
+    None
 }
 
 /// Does the result of the check depend on an answer from Kafka? An open port does not need a quorum.

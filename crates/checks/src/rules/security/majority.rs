@@ -1,20 +1,15 @@
 //! Sorts nodes into kinds, to tell the usual ones from those that differ.
 
-use reading::sort::Order as _;
+use reading::sort::{Groups, Order as _};
 
 /// The most common kind first: one item with each key. Nearly always, all nodes are alike.
-pub(super) fn by_count<T, K: PartialEq>(items: impl Iterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
-    // If very many differ, a few are enough to show that.
-    const FEW: usize = 16;
-    let mut out: Vec<(K, T, usize)> = Vec::new();
-    for item in items {
-        let own = key(&item);
-        if let Some((.., count)) = out.iter_mut().find(|(k, ..)| *k == own) {
-            *count += 1;
-        } else if out.len() < FEW {
-            out.push((own, item, 1));
-        }
+pub(super) fn by_count<T, K: Ord>(items: impl Iterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
+    let mut groups = Groups::default();
+    for (position, item) in items.enumerate() {
+        groups.add(key(&item), (position, item));
     }
-    out.order_by_key(|(.., count)| std::cmp::Reverse(*count));
-    out.into_iter().map(|(_, item, _)| item).collect()
+
+    let mut kinds = Vec::from_iter(groups.into_values());
+    kinds.order_by_key(|kind| (std::cmp::Reverse(kind.len()), kind.first().map(|(position, _)| *position)));
+    kinds.into_iter().filter_map(|kind| kind.into_iter().next()).map(|(_, item)| item).collect()
 }

@@ -10,9 +10,6 @@ use crate::base::prelude::*;
 use model::DocumentKind;
 use reading::source::File;
 
-/// How many lines of a template may make one setting.
-const MOST_LINES: usize = 64;
-
 /// No key is longer than this.
 const LONGEST_KEY: usize = 200;
 
@@ -129,7 +126,7 @@ fn last_line(template: &File, first: &Entry, second: &Entry) -> Option<usize> {
     }
 
     let mut open_blocks = 0;
-    for number in own..own + MOST_LINES {
+    for number in own..template.lines().len() {
         let line = Line::of(template, number)?;
         let text = line.text.get((first as usize).saturating_sub(line.start)..)?;
         for tag in text.split("{%").skip(1) {
@@ -157,7 +154,7 @@ struct Cause {
 impl Cause {
     fn after(template: &File, number: usize) -> Option<Cause> {
         let line = Line::of(template, number)?;
-        let mut below = (number + 1..number + MOST_LINES).map_while(|number| Line::of(template, number));
+        let mut below = (number + 1..).map_while(|number| Line::of(template, number));
         let next = below.find(|line| !line.text.is_empty())?;
 
         let ends_with_block = line.text.ends_with("%}") || line.text.ends_with("#}");

@@ -6,9 +6,6 @@ use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use model::links::runs;
 
-/// How many listeners of a cluster are compared.
-const FEW: usize = 8;
-
 /// A listener of one broker.
 type Offer<'m> = (&'m Node, AdvertisedListener<'m>);
 
@@ -29,17 +26,20 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let together = brokers().filter(|node| {
         node.id().is_none_or(|id| ids.insert(id)) && (*node == first || cx.model.together(first, node))
     });
-    let offers: Vec<Offer<'_>> = together
-        .flat_map(|node| node.advertised_listeners().into_iter().map(move |own| (node, own)))
-        .collect();
-    let names = first.advertised_listeners().into_iter().map(|own| own.listener.name);
-    for name in names.filter(|name| between.iter().all(|listener| listener.name() != *name)).take(FEW) {
-        let same: Vec<&Offer<'_>> = offers.iter().filter(|(_, own)| own.listener.name == name).collect();
+    let mut offers = Groups::default();
+    for node in together {
+        for own in node.advertised_listeners() {
+            offers.add(own.listener.name, (node, own));
+        }
+    }
+
+    let between: HashSet<&str> = between.iter().map(|listener| listener.name()).collect();
+    for (name, same) in offers.into_iter().filter(|(name, _)| !between.contains(name)) {
         out.extend(judge(cx, name, &same).map(|finding| finding.key(name.to_owned())));
     }
 }
 
-fn judge(cx: &Context<'_>, name: &str, offers: &[&Offer<'_>]) -> Option<Finding> {
+fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> {
     const SAME: &str = "A client connects to every broker in the same way, so it cannot use the partitions that this one leads.";
     if let Some(odd) = odd(offers, protocol) {
         let message = format!(
@@ -86,7 +86,7 @@ struct Odd<'m> {
     lacking: String,
 }
 
-fn odd<'m>(offers: &[&Offer<'m>], aspect: impl Fn(&Offer<'m>) -> Option<Aspect<'m>>) -> Option<Odd<'m>> {
+fn odd<'m>(offers: &[Offer<'m>], aspect: impl Fn(&Offer<'m>) -> Option<Aspect<'m>>) -> Option<Odd<'m>> {
     let mut all: Vec<(&Node, Aspect<'_>)> =
         offers.iter().map(|offer| Some((offer.0, aspect(offer)?))).collect::<Option<_>>()?;
     let [a, b, c, ..] = all.as_slice() else { return None };

@@ -3,11 +3,8 @@
 use crate::base::prelude::*;
 use model::connections::Route;
 
-/// How many connections of a cluster are looked at.
-const FEW: usize = 32;
-
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let connections = cx.connections().iter().take(FEW);
+    let connections = cx.connections().iter();
     let mut open = connections
         .filter(|c| matches!(c.route, Route::Unknown) && (is_script(cx, c) || !cx.has_application()));
     out.extend(open.find_map(|connection| judge(cx, connection)));

@@ -5,9 +5,6 @@ use std::cell::LazyCell;
 use crate::base::prelude::*;
 use knowledge::spelling::is_near;
 
-/// How many scripts of a folder are compared.
-const MOST: usize = 64;
-
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let by_folder = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<&str>> = HashMap::default();
@@ -42,7 +39,7 @@ fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&st
             return None;
         }
         let (folder, name) = (path::parent(&file), path::file_name(&file));
-        let similar = by_folder.get(folder)?.iter().take(MOST).find(|other| is_near(name, other))?;
+        let similar = by_folder.get(folder)?.iter().find(|other| is_near(name, other))?;
         let message = format!("{process} runs {word}, but the mounted folder has no such script");
         let finding = Finding::at(Code::KL617, word.slice(), message).label("no such file").help(format!(
             "The command fails: `No such file or directory`. The folder has {similar}; write that name."

@@ -4,9 +4,6 @@ use crate::base::prelude::*;
 use model::inferred::{Inferred, SetAside};
 use model::quorum;
 
-/// How many of the nodes near a file are asked for their cluster.
-const MOST_ASKED: usize = 64;
-
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let set_aside = &Inferred::of(cx.model).set_aside;
     if set_aside.is_empty() {
@@ -18,8 +15,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && quorum::addresses(node).is_some()
     };
 
+    let mut by_setup = HashMap::default();
     for file in set_aside {
-        if cx.nodes_near(file.place.file).take(MOST_ASKED).any(lacks_voter) {
+        let setup = cx.model.setup(cx.sources.name(file.place.file));
+        if *by_setup.entry(setup).or_insert_with(|| cx.nodes_near(file.place.file).any(lacks_voter)) {
             out.push(finding(
                 file,
                 format!("not checked, although a voter has no node: this file is {}", file.what),

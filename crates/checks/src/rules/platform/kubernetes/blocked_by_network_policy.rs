@@ -5,8 +5,8 @@ use crate::base::prelude::*;
 use model::connections::Place;
 use model::{Labels, NetworkPolicy, NodeRef, Resources};
 
-/// Further nodes are not looked at as callers.
-const MAX_CALLERS: usize = 16;
+/// How many blocked connections to one node are reported for each direction.
+const MOST_SHOWN: usize = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Direction {
@@ -156,24 +156,23 @@ impl<'m> Isolation<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let callers = cx.members().take(MAX_CALLERS);
-    let outgoing: HashMap<NodeRef, Isolation<'_>> =
-        callers.filter_map(|node| Some((node.at, Isolation::of(cx, node, Direction::Egress)?))).collect();
+    let outgoing: HashMap<NodeRef, Isolation<'_>> = cx
+        .members()
+        .filter_map(|node| Some((node.at, Isolation::of(cx, node, Direction::Egress)?)))
+        .collect();
 
     for node in cx.members() {
         if let Some(incoming) = Isolation::of(cx, node, Direction::Ingress) {
-            for caller in nodes(cx, node) {
-                out.extend(incoming.blocks(caller.end, &caller, node));
-            }
+            let blocked = |caller: &Caller<'_>| incoming.blocks(caller.end, caller, node);
+            out.extend(nodes(cx, node).iter().filter_map(blocked).take(MOST_SHOWN));
             blocked_clients(cx, node, &incoming, out);
         }
         if outgoing.is_empty() || node.stack != Stack::Container {
             continue;
         }
-        for caller in nodes(cx, node) {
-            let Some(isolation) = caller.node.and_then(|at| outgoing.get(&at)) else { continue };
-            out.extend(isolation.blocks(End::of(cx, node), &caller, node));
-        }
+        let blocked =
+            |caller: &Caller<'_>| outgoing.get(&caller.node?)?.blocks(End::of(cx, node), caller, node);
+        out.extend(nodes(cx, node).iter().filter_map(blocked).take(MOST_SHOWN));
     }
 }
 
@@ -238,7 +237,7 @@ fn labels<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Labels> {
 /// The other nodes, and the other pods of this one. A pod always reaches itself.
 fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
     let has_copies = cx.model.copies(node).is_some_and(|copies| copies > 1);
-    let others = cx.members().take(MAX_CALLERS).filter(|other| {
+    let others = cx.members().filter(|other| {
         if *other == node {
             has_copies
         } else {

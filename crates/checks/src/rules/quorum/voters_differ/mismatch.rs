@@ -5,9 +5,6 @@ use crate::base::lookups::voter_lists::{Listed, is_on_loopback, leads_to};
 use crate::base::prelude::*;
 use model::quorum::is_meant_as_controller;
 
-/// If more nodes than this claim a host, that proves nothing.
-const MOST_CLAIMS: usize = 64;
-
 pub(super) struct Mismatch<'m> {
     pub(super) list: &'m Listed<'m>,
     pub(super) reference: &'m Listed<'m>,
@@ -140,9 +137,7 @@ fn may_be_alias(cx: &Context<'_>, from: &Node, difference: &Difference<'_>) -> b
         Resolved::Node(node) => may_be_voter(node),
         Resolved::Outside(host) => {
             let claims = cx.model.claimed(&host);
-            claims.is_empty()
-                || claims.len() > MOST_CLAIMS
-                || claims.iter().any(|at| cx.model.node(*at).is_none_or(may_be_voter))
+            claims.is_empty() || claims.iter().any(|at| cx.model.node(*at).is_none_or(may_be_voter))
         }
         Resolved::OtherService | Resolved::Unknown => true,
     }

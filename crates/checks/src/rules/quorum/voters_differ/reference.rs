@@ -6,7 +6,7 @@ use super::difference::agree;
 use crate::base::lookups::voter_lists::{Listed, leads_to};
 use crate::base::prelude::*;
 
-/// How many spellings are compared in pairs. Real clusters have far fewer.
+/// How many spellings are compared with all others. One without unknown parts is enough to find a difference.
 const MOST_SPELLINGS: usize = 64;
 
 /// One text of the voter list. Nearly always, all nodes have the same.
@@ -62,14 +62,7 @@ fn spellings<'m>(lists: &[&'m Listed<'m>]) -> Vec<Spelling<'m>> {
 
 /// A list with unknown parts can agree with two that differ, so the first list alone does not decide.
 fn all_agree(spellings: &[Spelling<'_>]) -> bool {
-    let [first, _, ..] = spellings else { return true };
-    let (paired, rest) = spellings.split_at(spellings.len().min(MOST_SPELLINGS));
-
-    paired.iter().all(|spelling| agrees_with_all(spelling, paired)) && agrees_with_all(first, rest)
-}
-
-fn agrees_with_all(spelling: &Spelling<'_>, others: &[Spelling<'_>]) -> bool {
-    others.iter().all(|other| agree(spelling.list, other.list))
+    spellings.iter().take(MOST_SPELLINGS).all(|one| spellings.iter().all(|other| agree(one.list, other.list)))
 }
 
 fn agreeing_nodes_by_text<'m>(spellings: &[Spelling<'m>]) -> HashMap<&'m str, usize> {
