@@ -32,6 +32,7 @@ pub fn is_slip(a: &str, b: &str) -> bool {
     let letters = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
     let is_series = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
     a.len().abs_diff(b.len()) < 2
+        && is_near(a, b)
         && strsim::osa_distance(a, b) == 1
         && letters(a) != letters(b)
         && !is_series()

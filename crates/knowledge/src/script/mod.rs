@@ -66,9 +66,6 @@ use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, is_makefile, path};
 use reading::text::{Base, Encoding, Slice, Text};
 
-/// How many calls of `kafka-storage random-uuid` are looked at.
-const MOST_DRAWS: usize = 64;
-
 /// A word of a command, with quotes and variables resolved.
 #[derive(Debug, Clone)]
 pub struct Word {
@@ -149,6 +146,13 @@ impl Output {
     fn file(self, writes: &[Text]) -> Option<&Text> {
         if let Output::File(at) = self { writes.get(at) } else { None }
     }
+}
+
+/// Do the `draws`, which are sorted by place, make more than one id at this `place`?
+fn is_drawn_again(place: Span, draws: &[&Command]) -> bool {
+    let first = draws.partition_point(|draw| (draw.span.file, draw.span.start) < (place.file, place.start));
+    let mut own = draws.iter().skip(first).take_while(|draw| place.contains(draw.span));
+    own.next().is_some_and(|draw| draw.is_repeated || own.next().is_some())
 }
 
 /// The commands up to the one whose output the last of `commands` reads.
@@ -430,22 +434,33 @@ impl Script {
     pub fn formats(&self) -> Vec<Format> {
         let looks_for_meta = self.mentions("meta.properties");
         let draws = |c: &&Command| c.has_word("random-uuid");
-        let draws: Vec<&Command> = self.commands.iter().filter(draws).take(MOST_DRAWS).collect();
+        let mut draws: Vec<&Command> = self.commands.iter().filter(draws).collect();
+        draws.order_by_key(|draw| (draw.span.file, draw.span.start));
+        // Each call gets a copy of the list, so one unknown folder stands for more than these.
         const MOST_REMOVED: usize = 16;
         let mut removed: Vec<Text> = Vec::new();
         let mut may_have_left = false;
         let last = self.commands.last().map(|command| command.span);
         let found = self.commands.iter().filter_map(|command| {
             may_have_left |= command.is_conditional && ends_well(command);
-            removed.extend(harm::removed_folders(command).into_iter().take(MOST_REMOVED - removed.len()));
+            removed.extend(harm::removed_folders(command));
+            if removed.len() > MOST_REMOVED {
+                removed = vec![Text::hole(command.span)];
+            }
             let format = kafka_tools::format(command)?;
             let always_runs = !command.is_conditional && !may_have_left;
             let is_final = command.is_needed && always_runs && removed.is_empty();
             let is_optional = !always_runs || (!command.is_needed && last != Some(command.span));
-            let is_its = |draw: &&&Command| matches!(format.cluster_id, Some(ClusterId::Random(id)) if id.contains(draw.span));
-            let mut own = draws.iter().filter(is_its);
-            let draws_again = own.next().is_some_and(|draw| draw.is_repeated) || own.next().is_some();
-            Some(Format { looks_for_meta, removed: removed.clone(), is_final, is_optional, draws_again, ..format })
+            let draws_again =
+                matches!(format.cluster_id, Some(ClusterId::Random(id)) if is_drawn_again(id, &draws));
+            Some(Format {
+                looks_for_meta,
+                removed: removed.clone(),
+                is_final,
+                is_optional,
+                draws_again,
+                ..format
+            })
         });
         let mut found: Vec<Format> = found.collect();
         // One id for several commands is that of a whole cluster.

@@ -10,7 +10,7 @@ use reading::source::Span;
 use reading::text::{Holes as _, Text};
 use std::collections::BTreeSet;
 
-/// How many copies of a file are followed.
+/// With more copies than this, all of a file is unknown.
 const MOST_COPIES: usize = 64;
 
 /// The edits that may have changed a file.
@@ -50,7 +50,10 @@ impl<'e> PossibleEdits<'e> {
                 reach => reach,
             };
             if is_own(&edit.file) || is_derived && (name.ends_with(".properties") || edit.program() == "ln") {
-                if !is_own(&edit.file) && copies.len() < MOST_COPIES {
+                if copies.len() > MOST_COPIES {
+                    return PossibleEdits(vec![(edit, &Reach::All)]);
+                }
+                if !is_own(&edit.file) {
                     copies.push(name);
                 }
                 if returns {

@@ -4,16 +4,13 @@ use crate::shared::addresses::host_and_port;
 use crate::shared::prelude::*;
 use model::{Resolved, Through};
 
-/// How many nodes of a project are asked for a port.
-const MOST_NODES: usize = 16;
-
 /// Does a broker's listener answer there, as seen from the service?
 pub(super) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     match model.resolve_from(Some(at), host) {
         Resolved::Node(node) => opens(node, port),
         Resolved::Outside(host) => {
-            let mut claimed = model.claimed(&host).iter().take(16).filter_map(|n| model.node(*n));
+            let mut claimed = model.claimed(&host).iter().filter_map(|n| model.node(*n));
             claimed.any(|node| match model.through(node, port) {
                 Through::To(_, target) => opens(node, target),
                 Through::Direct => opens(node, port),
@@ -22,7 +19,6 @@ pub(super) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> 
         }
         Resolved::Unknown if address::is_docker_host(host) => model
             .nodes_of(at.deployment)
-            .take(MOST_NODES)
             .any(|node| matches!(model.through(node, port), Through::To(_, target) if opens(node, target))),
         Resolved::Own | Resolved::OtherService | Resolved::Unknown => false,
     }
@@ -63,7 +59,7 @@ pub(super) fn asks_host_port(model: &Model, at: ProcessRef, address: &Text) -> b
 /// Is one half of the address that of a broker in the project, and the other half wrong?
 pub(super) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
-    let has_port = || model.nodes_of(at.deployment).take(MOST_NODES).any(|node| opens(node, port));
+    let has_port = || model.nodes_of(at.deployment).any(|node| opens(node, port));
     let is_like_service = |host: &str| {
         host.contains("kafka")
             && !host.contains('.')
@@ -84,8 +80,7 @@ pub(super) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool
         Resolved::Outside(_) => {
             // A container that a script starts may lack the network of the broker.
             let is_next_door = || {
-                let mut nodes =
-                    model.claimed(host).iter().take(MOST_NODES).filter_map(|node| model.node(*node));
+                let mut nodes = model.claimed(host).iter().filter_map(|node| model.node(*node));
                 model.platform(at).starts_one_by_one() && nodes.any(|node| opens(node, port))
             };
             model.out_of_reach(at, host).is_some()

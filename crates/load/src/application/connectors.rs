@@ -6,20 +6,16 @@ use std::cell::LazyCell;
 use super::clients;
 use crate::shared::framework;
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::search::Search;
 use knowledge::kafka::provider;
 use knowledge::neighbour::{KSQLDB, connect};
 use knowledge::script::{Edit, Envelope};
 use model::folders::home;
 use model::{Connector, ScriptFile};
+use reading::budget::{Budget, Limit, beyond};
 use reading::json_object::Object;
 use reading::yaml;
-
-/// Larger files are data.
-const LARGEST: usize = 64 * 1024;
-
-/// How many files are read for a worker, and how many connectors in a file.
-const MOST_CONNECTORS: usize = 500;
 
 /// The connectors in each application with a worker, and a client for each file in which they name brokers.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<Connector>) {
@@ -49,12 +45,18 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     let files = files
         .iter()
         .filter_map(|name| Some((name, *path::upwards(name).find_map(|folder| homes.get(folder))?)));
-    for (name, worker) in files.take(MOST_CONNECTORS * homes.len()) {
-        let Ok(file) = reader.open(name) else { continue };
-        if reader.sources.file(file).bytes().len() > LARGEST || !reader.mentions(file, &["connector.class"]) {
+    for (name, worker) in files {
+        // Most JSON is data, which need not stay in memory.
+        if !reader.files.read(name).is_ok_and(|bytes| has_any(&bytes, &["connector.class"])) {
             continue;
         }
+        let Ok(file) = reader.open(name) else { continue };
         let (code, is_json) = (reader.code(file), name.ends_with(".json"));
+        if let Err(limit) = afford(&code) {
+            let what = "the connectors in this file were not checked";
+            reader.log.left_out.push(beyond(limit, Span::new(file, 0..0), what));
+            continue;
+        }
         let sending = editing
             .iter()
             .filter(|(script, edits)| !edits.is_empty() && may_send(reader, model, script, file));
@@ -93,6 +95,12 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         clients.push(Client { process: Some(worker), ..clients::of_file(reader, file, bootstrap) });
     }
     (clients, all)
+}
+
+/// The search for the braces around each connector may go through the whole file.
+fn afford(code: &Text) -> Result<(), Limit> {
+    let (budget, text) = (Budget::default(), code.as_str());
+    budget.part(|| budget.spend(text.matches("connector.class").count().saturating_mul(text.len()))).map(drop)
 }
 
 /// In a JSON file, findings and baselines know a key by its whole path, such as `config.bootstrap.servers`.
@@ -143,7 +151,7 @@ fn connectors(code: &Text, is_json: bool, edits: &[&Edit], worker: Option<Proces
         }
         Some(Connector { class, settings, worker, providers, envelope })
     };
-    values(code, "connector.class").take(MOST_CONNECTORS).filter_map(connector).collect()
+    values(code, "connector.class").filter_map(connector).collect()
 }
 
 /// The commands of a script that change a text on its way.

@@ -7,12 +7,6 @@ use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use reading::source::Kind;
 
-/// Larger files are data, not settings.
-const LARGEST: usize = 256 * 1024;
-
-/// How many files of a mounted folder are read.
-const FILES_PER_FOLDER: usize = 16;
-
 /// Files that programs read their settings from.
 const SETTINGS: [&str; 14] = [
     "yml",
@@ -69,7 +63,7 @@ pub(super) fn in_files(
                             || file.ends_with(".sql")
                             || is_named(process, &path::child(target, path::file_name(file))))
                 };
-                for file in below.filter(counts).take(FILES_PER_FOLDER) {
+                for file in below.filter(counts) {
                     out.extend(in_file(reader, file, &mount.target));
                 }
             }
@@ -175,8 +169,7 @@ fn is_of_server(content: &str) -> bool {
 
 /// The addresses in a file. `localhost` only counts if the file is also about Kafka.
 fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Text)> {
-    let code =
-        reader.code_at(name).filter(|code| code.as_str().len() <= LARGEST && !is_of_server(code.as_str()));
+    let code = reader.code_at(name).filter(|code| !is_of_server(code.as_str()));
     let Some(code) = code else { return Vec::new() };
     let lower = code.as_str().to_ascii_lowercase();
     let is_for_kafka = ["kafka", "bootstrap.servers"].iter().any(|word| lower.contains(word));

@@ -35,9 +35,6 @@ const FILES: [&str; 14] = [
 /// The files that node-config reads on top of `default.*`, without their extension.
 const OVER_DEFAULT: [&str; 3] = ["custom-environment-variables", "development", "local"];
 
-/// Larger files are data, not settings.
-const LARGEST: usize = 64 * 1024;
-
 /// A client for each of these files that names a broker.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     if !model.nodes.iter().any(|node| node.is_broker() && node.process.is_some()) {
@@ -49,8 +46,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 
 fn client(reader: &mut Reader<'_>, model: &Model, name: &str) -> Option<Client> {
     let file = reader.open(name).ok().filter(|file| reader.mentions(*file, &["localhost:", "127.0.0.1:"]))?;
-    let content = Some(reader.sources.file(file).content())
-        .filter(|c| matches!(c, Content::Text(text) if text.len() <= LARGEST))?;
+    let content = Some(reader.sources.file(file).content()).filter(|c| matches!(c, Content::Text(_)))?;
     let mut entries = if path::file_name(name).starts_with(".env") {
         in_dotenv(file, content)
     } else {

@@ -68,14 +68,9 @@ impl<'m> Index<'m> {
     }
 
     fn programs_of(&self, file: FileId) -> Vec<&'m Neighbour> {
-        /// More files than this are not the profiles of one application.
-        const MOST_PROFILES: usize = 32;
-
         let Some(&program) = self.programs.get(&file) else { return Vec::new() };
         match self.profiles.get(program.folder.as_str()) {
-            Some(all) if program.program.parser == Parser::Framework && all.len() <= MOST_PROFILES => {
-                all.clone()
-            }
+            Some(all) if program.program.parser == Parser::Framework => all.clone(),
             _ => vec![program],
         }
     }

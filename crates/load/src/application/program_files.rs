@@ -10,19 +10,13 @@ use knowledge::kafka::voter;
 use knowledge::neighbour as programs;
 use reading::source::Content;
 
-/// Larger files are data.
-const LARGEST: usize = 128 * 1024;
-
-/// How many files are read that may be for anything.
-const MOST_FILES: usize = 200;
-
 /// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
 pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {
     let is_it = |name: &str| {
         [".conf", ".config", ".cfg", ".jaas"].iter().any(|end| name.ends_with(end))
             && ["jaas", "nginx", "haproxy"].iter().any(|part| name.contains(part))
     };
-    for name in reader.files.listed(&is_it).into_iter().take(MOST_FILES) {
+    for name in reader.files.listed(&is_it) {
         // Whatever needs an unreadable file reports it.
         let _ = reader.open(&name);
     }
@@ -38,7 +32,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
     known.extend(model.neighbours.iter().flat_map(|n| n.settings.iter()).map(|s| s.value.file()));
     let plain = reader.files.listed(&|name| !is_yaml(name));
     let listed = reader.files.listed(&|name| name.ends_with(".yml") || name.ends_with(".yaml"));
-    for name in plain.into_iter().take(MOST_FILES).chain(listed) {
+    for name in plain.into_iter().chain(listed) {
         let Ok(file) = reader.open(&name) else { continue };
         let is_candidate = !known.contains(&file) && may_be_one(reader, &name, file);
         let Some(found) = is_candidate.then(|| read(reader, &name)).flatten() else { continue };
@@ -61,7 +55,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
 
 fn may_be_one(reader: &Reader<'_>, name: &str, file: FileId) -> bool {
     let Content::Text(text) = reader.sources.file(file).content() else { return false };
-    if text.len() > LARGEST || !reader.mentions(file, &["kafka"]) {
+    if !reader.mentions(file, &["kafka"]) {
         return false;
     }
     if !is_yaml(name) {

@@ -247,7 +247,12 @@ fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
     files.extend(
         deployment.files.iter().copied().filter(|f| *f != process.file && !deployment.is_kubernetes()),
     );
-    files.truncate(4);
+
+    // A project may include thousands of files. Of the later ones, only those with its variables are listed.
+    let later = files.split_off(files.len().min(4));
+    let has_variable =
+        |file: &FileId| process.environment.iter().any(|variable| variable.name.file() == *file);
+    files.extend(later.into_iter().filter(has_variable));
     files
 }
 

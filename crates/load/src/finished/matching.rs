@@ -8,9 +8,6 @@ use crate::shared::prelude::*;
 use knowledge::kafka::voter;
 use model::{Platform, quorum};
 
-/// A name or an id that more nodes have tells nothing.
-const MOST_ALIKE: usize = 64;
-
 /// For each of the `saved` nodes, the one of `nodes` that it is. No node is given twice.
 pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Option<NodeRef>> {
     let index = Index::new(model, nodes);
@@ -159,9 +156,6 @@ impl<'m> Index<'m> {
 }
 
 fn only(nodes: &[&Node], fits: impl Fn(&Node) -> bool) -> Option<NodeRef> {
-    if nodes.len() > MOST_ALIKE {
-        return None;
-    }
     let mut fitting = nodes.iter().filter(|node| fits(node));
     let first = fitting.next()?;
     fitting.next().is_none().then_some(first.at)

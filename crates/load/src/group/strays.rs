@@ -10,7 +10,7 @@ use crate::shared::prelude::*;
 use model::quorum::{self, Address};
 use model::{Cluster, Naming};
 
-/// More clusters than this in one place are a collection of examples. The limit also bounds the nodes that are compared.
+/// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
 const MAX_COMPARED: usize = 16;
 
 /// Moves the nodes of incomplete clusters to the cluster that they were meant for.
@@ -51,7 +51,7 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
     let mut controllers = nodes(model, cluster).filter(|node| node.is_controller());
     let may_be_copy =
         controllers.next().is_some_and(|only| !only.is_broker()) && controllers.next().is_none();
-    (1..=MAX_COMPARED).contains(&cluster.nodes.len()) && (!stands_alone(model, cluster) || may_be_copy)
+    !cluster.nodes.is_empty() && (!stands_alone(model, cluster) || may_be_copy)
 }
 
 /// A voter with the address of a broker makes that broker look complete.

@@ -10,9 +10,6 @@ use reading::compose::Problem;
 use reading::container::Gap;
 use reading::text::HOLE;
 
-/// A script with more nodes is not followed.
-const MAX_NODES: usize = 32;
-
 /// A property file as Kafka gets it.
 struct Config {
     path: String,
@@ -193,7 +190,7 @@ fn configs(
             }
             let (path, file) = (disk.path(name), disk.read(name, original)?);
             // A second start with the same file may be another node, or a restart.
-            if configs.len() >= MAX_NODES || configs.iter().any(|other| other.path == path) {
+            if configs.iter().any(|other| other.path == path) {
                 return None;
             }
             configs.push(Config {
@@ -218,13 +215,12 @@ fn configs(
 
     let starts_any = !configs.is_empty();
     for (path, format, formatted_dirs) in formatted {
-        let is_full = starts_any || configs.len() == MAX_NODES;
         match configs.iter_mut().find(|config| config.path == path) {
             Some(config) => {
                 config.formats.push(format);
                 config.formatted_dirs = formatted_dirs;
             }
-            None if is_full => return None,
+            None if starts_any => return None,
             None => {
                 let file = disk.read(format.config.as_ref()?.as_str(), original)?;
                 configs.push(Config { path, file, start: None, formats: vec![format], formatted_dirs });

@@ -205,9 +205,6 @@ fn add_program(
     Vec::new()
 }
 
-/// Each takes a search through all files.
-const MOST_VARIABLES: usize = 32;
-
 /// Where a script or a deployment may fill in the placeholders of the property files that are `read`.
 fn filled_in(
     reader: &mut Reader<'_>,
@@ -235,9 +232,12 @@ fn filled_in(
 
     // An env file or a script that has the variable is there to fill it in.
     let variables = variables_in(&open);
-    let mut setters =
-        search.files(&Vec::from_iter(variables.iter().map(String::as_str).take(MOST_VARIABLES)));
-    setters.retain(|file| signs::is_env_file(file) || role_of(file) == Some(Role::Script));
+    let is_setter = |file: &FileId| {
+        let (name, is_gap) = (reader.sources.name(*file), |c: char| !c.is_alphanumeric() && c != '_');
+        (signs::is_env_file(name) || role_of(name) == Some(Role::Script))
+            && reader.code(*file).as_str().split(is_gap).any(|word| variables.contains(word))
+    };
+    let setters = reader.sources.ids().filter(is_setter).map(|file| reader.sources.name(file));
     setups.reach(fillers.chain(setters))
 }
 

@@ -14,7 +14,7 @@ use reading::yaml::{NodeId, Plain};
 /// Mappings at the top of a file that are not jobs.
 const KEYWORDS: [&str; 6] = ["cache", "default", "image", "include", "variables", "workflow"];
 
-/// How many steps of `extends` and `!reference` are followed.
+/// How deep `extends` and `!reference` are followed. GitLab itself allows fewer levels.
 const MOST: usize = 32;
 
 /// The names of jobs, and their services. Of jobs that start Kafka in the same way, only the first one counts.
@@ -73,12 +73,12 @@ struct Pipeline<'t> {
 impl<'t> Pipeline<'t> {
     /// A job and the jobs that it `extends`, highest precedence first.
     fn extended(&self, job: NodeId) -> Vec<NodeId> {
-        let (mut found, mut next) = (Vec::new(), vec![job]);
-        while found.len() < MOST
-            && let Some(job) = next.pop()
-        {
-            found.push(job);
-            next.extend(self.parents(job).into_iter().flatten());
+        let (mut found, mut next) = (Vec::new(), vec![(job, 0)]);
+        while let Some((job, depth)) = next.pop() {
+            if depth < MOST && !found.contains(&job) {
+                found.push(job);
+                next.extend(self.parents(job).into_iter().flatten().map(|parent| (parent, depth + 1)));
+            }
         }
         found
     }

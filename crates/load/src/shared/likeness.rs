@@ -5,9 +5,6 @@ use std::borrow::Cow;
 use super::prelude::*;
 use model::quorum;
 
-/// How many hosts and ports of a node are compared.
-const MOST_COMPARED: usize = 16;
-
 /// What leads a node to the others: its controllers, or ZooKeeper.
 pub(crate) fn coordinator(node: &Node) -> Option<&str> {
     quorum::list(node).map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
@@ -46,11 +43,12 @@ pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
 /// The ports that it opens, if they are written down.
 pub(crate) fn ports(node: &Node) -> Option<Vec<u16>> {
     let (_, listeners) = node.listeners()?;
-    listeners.iter().take(MOST_COMPARED).map(|listener| listener.port()).collect()
+    listeners.iter().map(|listener| listener.port()).collect()
 }
 
 pub(crate) fn have_own_ports(a: &Node, b: &Node) -> bool {
-    ports(a).zip(ports(b)).is_some_and(|(ours, theirs)| !ours.iter().any(|port| theirs.contains(port)))
+    let Some((ours, theirs)) = ports(a).zip(ports(b)) else { return false };
+    HashSet::from_iter(ours).is_disjoint(&HashSet::from_iter(theirs))
 }
 
 pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
@@ -58,7 +56,7 @@ pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
 }
 
 pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
-    let ours = Vec::from_iter(hosts(a).take(MOST_COMPARED));
+    let ours = HashSet::from_iter(hosts(a));
     !ours.is_empty() && hosts(b).next().is_some() && !hosts(b).any(|host| ours.contains(&host))
 }
 

@@ -8,9 +8,6 @@ use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Files, Kind, Sources, path};
 use crate::words::{ends_with_any, starts_with_any};
 
-/// How much of these files is read in total.
-const MOST_BYTES: usize = 8 * 1024 * 1024;
-
 /// One command: its compose files and its env files, all of which exist.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Command {
@@ -67,15 +64,12 @@ pub(super) fn find(
     for id in sources.ids() {
         add(sources.name(id), sources.file(id).bytes());
     }
-    let mut left = MOST_BYTES;
     for name in files.listed(&may_hold_commands) {
         if known.contains_key(name.as_str()) {
             continue;
         }
         let Ok(bytes) = files.read(&name) else { continue };
         add(&name, &bytes);
-        let Some(rest) = left.checked_sub(bytes.len()) else { break };
-        left = rest;
     }
     found
 }

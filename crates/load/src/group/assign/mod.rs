@@ -535,12 +535,6 @@ impl<'m> Near<'m> {
         nodes: &[NodeRef],
         servers: impl Iterator<Item = &'t Text>,
     ) -> Option<ClusterRef> {
-        // A folder with more nodes than this contains several setups.
-        const MAX_NODES_OF_SETUP: usize = 16;
-        if nodes.len() > MAX_NODES_OF_SETUP {
-            return None;
-        }
-
         let (host, port) = servers.flat_map(grouping::servers).next()?;
         let (host, port) = (host?, port?);
         if !address::is_loopback(&host) {

@@ -48,10 +48,8 @@ impl<'m> Unproven<'m> {
         profile: Option<&str>,
         servers: impl Iterator<Item = &'t Text>,
     ) -> bool {
-        // The nodes of a large cluster are laid out alike.
-        const SAMPLED_NODES: usize = 16;
         let model = self.model;
-        let nodes = || cluster.nodes.iter().take(SAMPLED_NODES).filter_map(|at| model.node(*at));
+        let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
         // Brokers on machines of their own are not just for developers, so a wrong name is a fault there.
         let is_named = |host: &str| {
             !address::is_loopback(host)

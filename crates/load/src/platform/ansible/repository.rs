@@ -363,7 +363,8 @@ impl<'r, 'a> Repository<'r, 'a> {
             return *known;
         }
         self.leads_to.insert((goal, name.to_owned()), false);
-        let found = depth < MAX_DEPTH && look(self);
+        // What is deeper may lead there. Following the playbook then names the limit.
+        let found = depth >= MAX_DEPTH || look(self);
         self.leads_to.insert((goal, name.to_owned()), found);
         found
     }

@@ -11,9 +11,6 @@ use crate::shared::value::Value;
 use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
 use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
 
-/// Further namespaces that overlays give a folder are not looked at.
-const MAX_NAMESPACES: usize = 16;
-
 type Label = (String, String);
 
 /// The Services of a group.
@@ -151,12 +148,7 @@ impl<'m> Services<'m> {
     fn names(&self, object: &'m Object, name: &str, place: &Text) -> Vec<Endpoint> {
         let own =
             Some(self.group.namespace_of(object)).filter(|space| !space.is_empty()).unwrap_or("default");
-        let others = self
-            .group
-            .overlays
-            .iter()
-            .filter_map(|overlay| overlay.namespace.as_deref())
-            .take(MAX_NAMESPACES);
+        let others = self.group.overlays.iter().filter_map(|overlay| overlay.namespace.as_deref());
         let spaces = [own].into_iter().chain(others.filter(|space| *space != own));
         let longer = spaces
             .flat_map(|space| ["", ".svc", ".svc.cluster.local"].map(|end| format!("{name}.{space}{end}")));

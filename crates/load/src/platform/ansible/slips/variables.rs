@@ -12,9 +12,6 @@ use knowledge::spelling;
 use model::slip::{Mistake, NameKind, Slip};
 use reading::jinja::{Missing, Value};
 
-/// How many unused variables are compared with all used ones.
-const MOST_UNUSED: usize = 256;
-
 /// Where a variable is first set, and for which host.
 struct Definition {
     host: usize,
@@ -96,7 +93,11 @@ pub(super) fn misspelt(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<
     used.retain(|name| (name.contains('_') || defined.contains_key(name)) && !is_set_by_ansible(name));
 
     let mut found = BTreeMap::new();
-    for (name, own) in defined.iter().filter(|(name, _)| !used.contains(*name)).take(MOST_UNUSED) {
+    for (name, own) in defined.iter().filter(|(name, _)| !used.contains(*name)) {
+        // Their lengths rule out most names at once.
+        if !run.budget.spend(used.len() / 8) {
+            break;
+        }
         let is_meant = |other: &str| spelling::is_slip(name, other) && !has(run, own.host, other);
         if let Some(meant) = used.iter().find(|other| is_meant(other)) {
             found.insert(*name, Slip::misspelt(NameKind::Variable, own.place, name, meant));

@@ -9,15 +9,12 @@ use super::super::charts::deploy_kafka;
 use crate::shared::prelude::*;
 use model::applied::{Applied, Applier};
 
-/// How deep deployers may apply each other.
-const MAX_DEPTH: usize = 8;
-
 /// Also adds a doubt for each file of Kafka about which that is not clear.
 pub(crate) fn find(reader: &Reader<'_>, now: &mut Applied) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let mut change = Change::new(reader, Applied::of(earlier.model), now);
 
-    for _ in 0..MAX_DEPTH {
+    loop {
         let count = change.dropped.len();
         for file in now.files.keys() {
             change.judge(file);
