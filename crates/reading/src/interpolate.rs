@@ -460,13 +460,15 @@ mod tests {
     }
 
     #[test]
-    fn hostile_input_takes_linear_time() {
-        let n = 200_000;
+    fn long_hostile_input_ends_like_short_input() {
         for part in ["${A:-", "${A:-{}", "${", "${A:-x}", "{}$}", "${A:-${!", "$", "${A"] {
-            let mut input = part.repeat(n / part.len());
-            run(&input, &[], Unset::Hole);
-            input.push('}');
-            run(&input, &[], Unset::Empty);
+            for (end, unset) in [("", Unset::Hole), ("}", Unset::Empty)] {
+                let [short, long] = [200, 40_000].map(|count| run(&(part.repeat(count) + end), &[], unset));
+                assert_eq!(long.is_refused(), short.is_refused(), "{part}{end}");
+                let variables = 40_000 * part.matches('$').count();
+                assert!(long.problems.len() <= variables, "{part}{end} was read more than once");
+            }
         }
+        assert_eq!(run(&"${A:-x}".repeat(40_000), &[], Unset::Empty).text.as_str(), "x".repeat(40_000));
     }
 }

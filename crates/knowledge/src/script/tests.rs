@@ -241,7 +241,7 @@ fn a_compose_command() {
 }
 
 #[test]
-fn hostile_input_takes_linear_time() {
+fn hostile_input_gives_a_result_of_linear_size() {
     let n = 100_000;
     for part in [
         "$(",
@@ -285,15 +285,14 @@ fn hostile_input_takes_linear_time() {
         "é",
         "if a; then A=b; fi\n",
     ] {
-        let input = part.repeat(n / part.len());
-        let found = script(&input);
-        let _ = (
-            found.formats(),
-            found.docker_runs(),
-            found.created_topics(),
-            found.server_starts(),
-            found.edits(),
-        );
+        let found = script(&format!("kafka-storage.sh format -t a -c b\n{}", part.repeat(n / part.len())));
+
+        // Each level of nesting may have the words once more.
+        let words: usize = found.commands.iter().map(|command| command.words.len()).sum();
+        assert!(found.commands.len() <= 2 * n && words <= 4 * n, "{part:?} gives {words} words");
+        assert_eq!(found.formats().len(), 1, "{part:?}");
+        assert!(found.created_topics().is_empty() && found.server_starts().is_empty(), "{part:?}");
+        assert!(found.docker_runs().len() + found.edits().len() <= found.commands.len(), "{part:?}");
     }
 }
 
