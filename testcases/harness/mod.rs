@@ -26,6 +26,7 @@ mod images;
 mod imports;
 mod invariants;
 mod kafka_steps;
+mod last_node;
 mod launch;
 mod layers;
 mod layouts;
@@ -120,6 +121,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(order::trials(&subjects));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
+    trials.extend(last_node::trials());
     trials.extend(layouts::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
