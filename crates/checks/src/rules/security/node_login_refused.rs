@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             cx.calls(side).iter().filter(|c| c.protocol.starts_with("SASL_")).collect();
         let servers = calls.iter().filter(|c| c.is_answered());
         let servers = by_count(servers, |c| {
-            let logins = c.node.settings.iter().filter(|s| s.key().contains("sasl."));
+            let logins = c.node.settings.iter().filter(|s| decides_who_gets_in(s));
             logins.map(|s| (s.key(), s.value.as_str())).collect::<Vec<_>>()
         });
         let found = servers.iter().find_map(|server| {
@@ -24,6 +24,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         out.push(found);
     }
+}
+
+/// Only the module of PLAIN lists users. The others have the node's own login, which may differ on each.
+fn decides_who_gets_in(setting: &Setting) -> bool {
+    let key = setting.key();
+    key.contains("sasl.")
+        && (!key.ends_with("sasl.jaas.config") || setting.value.as_str().contains("PlainLoginModule"))
 }
 
 fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
