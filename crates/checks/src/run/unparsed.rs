@@ -51,15 +51,21 @@ impl Unparsed {
         files.find_map(|file| self.0.get(file).copied())
     }
 
+    /// Is one of the files beside a node of the cluster, or for another host? Any role of a playbook may be.
+    fn may_have_rest_of(&self, cx: &Context<'_>, cluster: &Cluster) -> bool {
+        let is_near = |file: &str, node: &Node| {
+            let is_alike = path::file_name(file) == path::file_name(cx.sources.name(node.anchor.file))
+                && path::parent(path::parent(file)) == path::parent(&node.folder);
+            node.host.is_some() || is_beside(file, node) || is_alike
+        };
+        self.0.keys().any(|file| cx.nodes(cluster).any(|node| is_near(cx.sources.name(*file), node)))
+    }
+
     /// Drops the findings that rest on such a file, or on the lack of a node that it may have.
     pub(super) fn silence(&self, found: &mut Sink, cx: &Context<'_>, clusters: &Clusters) {
         if self.0.is_empty() {
             return;
         }
-        // Each host may have a folder of its own.
-        let setups: HashSet<&str> =
-            self.0.keys().map(|file| path::parent(path::parent(cx.sources.name(*file)))).collect();
-
         let rests_on_one = |finding: &Finding| {
             let mut nodes = finding.at_fault().filter_map(|at| cx.model.node(at));
             if self.0.contains_key(&finding.primary.span.file)
@@ -73,11 +79,7 @@ impl Unparsed {
                 return false;
             }
 
-            // The roles of a playbook may be anywhere.
-            let mut folders = path::folders_above(cx.sources.name(finding.primary.span.file));
-            let is_near = folders.any(|folder| setups.contains(folder))
-                || cx.nodes(cluster).any(|node| node.host.is_some());
-            is_near && (!cluster.complete || self.gap(cx, cluster).is_err())
+            self.gap(cx, cluster).is_err() || (!cluster.complete && self.may_have_rest_of(cx, cluster))
         };
         found.retain(|finding| finding.code == Code::KL002 || !rests_on_one(finding));
     }
