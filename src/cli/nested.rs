@@ -114,7 +114,7 @@ impl Search<'_> {
             }
             if engine::is_in_data_folder(name, &self.roots) {
                 self.test_data.push(name.clone());
-            } else if !engine::is_vendored(self.below_root(name)) {
+            } else if reading::by_name::why_foreign(self.below_root(name)).is_none() {
                 taken.insert(path::parent(name));
                 level.push(name.clone());
             }

@@ -36,7 +36,7 @@ pub mod connections {
 
 /// Recognises, from the paths, copies of one host's files for other hosts.
 pub mod copies {
-    pub use engine::cluster::copies::{MACHINES, for_two_hosts, names_host, patterns};
+    pub use reading::by_name::{MACHINES, for_two_hosts, names_host, patterns};
 }
 
 /// The values that programs really run with, and how they differ between two models.
@@ -51,7 +51,7 @@ pub mod file_note {
 
 /// The usual layout of folders: which files belong together.
 pub mod folders {
-    pub use engine::cluster::folders::{home, is_for_tests, is_test};
+    pub use reading::by_name::{home, is_for_tests, is_test};
 }
 
 /// Where a node keeps its data: its directories, the mounts over them, and the disks behind those.

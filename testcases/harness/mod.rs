@@ -57,6 +57,7 @@ mod run;
 pub(crate) mod sample;
 mod saved_twins;
 mod schemas;
+mod script_names;
 mod secrets;
 mod seeded_faults;
 mod servers;
@@ -116,6 +117,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     trials.extend(circles::trials());
+    trials.extend(script_names::trials());
     trials.extend(layers::trials());
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));

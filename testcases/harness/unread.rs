@@ -110,6 +110,8 @@ fn source_files(c: &mut Complaints) {
         &Some(1),
         &json(&run::run(&folder, &["--format", "json"])).0["summary"]["clients"].as_u64(),
     );
+    run::write(&folder, "app/shop.py", CODE.replace("')", "', max_request_size=9000000)"));
+    c.has(&run::run(&folder, &["."]).out, &["KL401"]);
     run::write(&folder, "app/shop.py", &(CODE.to_owned() + &"pass\n".repeat(30_000)));
     is_named(&folder, "app/shop.py", &["--fail-on", "error"], 0, c);
 }

@@ -19,6 +19,7 @@ pub use model::{
     StrimziListener as OperatedListener, StrimziMirror as OperatedMirror, StrimziWorker as OperatedWorker,
     TopicOrUser as Managed, VolumeClaim as Claim, *,
 };
+pub use reading::by_name::names_host;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded {

@@ -44,7 +44,6 @@ mod state;
 
 mod stages;
 
-pub use discover::is_vendored;
 pub use options::{Local, Options};
 pub use stages::load;
 pub use test_data::is_in_data_folder;

@@ -1,6 +1,5 @@
 //! What is at the paths that deployments refer to. If files are missing, is there a sign that they are missing on purpose?
 
-use crate::shared::code_files;
 use crate::shared::prelude::*;
 use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
@@ -128,7 +127,7 @@ fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
         let mut named = files.listed(&|name| name == path::file_name(source));
         // Each program has one.
         named.retain(|file| path::file_name(file) != "entrypoint.sh");
-        named.retain(|file| code_files::is_own(file, path::common(file, source)));
+        named.retain(|file| by_name::is_own(file, path::common(file, source)));
         <[String; 1]>::try_from(named).ok().map(|[other]| other)
     };
     missing.into_iter().filter_map(|source| Some((source, elsewhere(source)?))).collect()
@@ -255,10 +254,9 @@ impl Looker<'_> {
 
     /// A file next to it with a similar name that is meant to be copied.
     fn sample(&self, file: &str) -> Option<String> {
-        const WORDS: [&str; 7] = ["example", "sample", "template", "dist", "default", "tmpl", "tpl"];
         let (folder, name) = (path::parent(file), path::file_name(file));
         let (stem, end) = name.rsplit_once('.').unwrap_or((name, ""));
-        let names = WORDS.iter().flat_map(|word| {
+        let names = by_name::SAMPLE.iter().chain(&["default"]).flat_map(|word| {
             [
                 format!("{name}.{word}"),
                 format!("{word}.{}", name.trim_start_matches('.')),

@@ -12,7 +12,7 @@ use crate::{
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
 use model::{Loaded, Places};
-use reading::source::Files;
+use reading::source::{Files, Filtered};
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
@@ -31,8 +31,9 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 
 fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
-    let mut reader = Reader::new(files, *options, Names::new(&normalised));
-    let mut found = discover::files(&mut reader, roots);
+    let deployed = Filtered::new(files, |file| discover::why_foreign(file, &normalised).is_none());
+    let mut reader = Reader::new(&deployed, *options, Names::new(&normalised));
+    let mut found = discover::files(&mut reader, files, &normalised);
     let mut saved_nodes = Homes::take(&mut reader, &mut found, view);
     // Samples and backups go first, so that no stage takes them for evidence.
     let mut selected = select::files(&mut reader, &mut found);
@@ -70,7 +71,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
     model.places = Places::new(&model.deployments, &model.nodes, &model.neighbours);
     setup_scripts::firewalls::read(&mut reader, &mut model, &other_files);
-    setup_scripts::other_files::find(&reader, &mut model);
+    setup_scripts::other_files::find(&mut reader, &mut model);
 
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, &containers.unknown);
@@ -87,7 +88,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
     release::share(&mut model.nodes, &clusters);
-    setup_scripts::formats::share(&reader, &mut model, &clusters);
+    setup_scripts::formats::share(&mut reader, &mut model, &clusters);
 
     // Doubts come last, so that they decide nothing else.
     doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);

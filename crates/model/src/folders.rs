@@ -3,6 +3,7 @@
 use crate::node::Node;
 use crate::table::NodeRef;
 use crate::tables::Model;
+use reading::by_name;
 use reading::hash::HashMap;
 use reading::source::path;
 
@@ -47,55 +48,6 @@ impl Model {
 
 /// [`Model::setup`] for those who do not have all nodes yet.
 pub fn setup(file: &str, has_nodes: impl Fn(&str) -> bool) -> &str {
-    let is_setup = |folder: &&str| has_nodes(folder) && !matches!(path::file_name(folder), "scripts" | "bin");
+    let is_setup = |folder: &&str| has_nodes(folder) && !by_name::is_for_scripts(folder);
     path::folders_above(file).find(is_setup).unwrap_or("")
-}
-
-/// Does a folder on this path hold tests?
-pub fn is_for_tests(path: &str) -> bool {
-    const NAMES: [&str; 9] =
-        ["test", "tests", "__tests__", "testing", "testdata", "testFixtures", "fixtures", "it", "e2e"];
-    const ENDS: [&str; 6] = ["-tests", "_tests", "Tests", "integration-test", "integrationTest", "intTest"];
-    path.split('/').any(|name| NAMES.contains(&name) || ENDS.iter().any(|end| name.ends_with(end)))
-}
-
-/// Is this the name of a file for tests, such as `compose.e2e.yml` or `OrdersTest.java`?
-pub fn is_test(name: &str) -> bool {
-    name.contains("Test")
-        || name.split(['.', '-', '_']).any(|word| is_for_tests(word) || matches!(word, "spec" | "conftest"))
-}
-
-/// The folder of the application that the files in `folder` belong to, skipping folders that only describe
-/// their contents.
-pub fn home(folder: &str) -> &str {
-    const KINDS: [&str; 23] = [
-        "src",
-        "main",
-        "test",
-        "tests",
-        "resources",
-        "config",
-        "configs",
-        "configuration",
-        "conf",
-        "etc",
-        "docker",
-        "compose",
-        "docker-compose",
-        "deploy",
-        "deployment",
-        "deployments",
-        "infra",
-        "infrastructure",
-        "local",
-        "env",
-        "kafka",
-        "kraft",
-        "client",
-    ];
-    let mut folder = folder;
-    while KINDS.contains(&path::file_name(folder)) {
-        folder = path::parent(folder);
-    }
-    folder
 }

@@ -10,7 +10,6 @@ pub mod change;
 mod client;
 pub mod connections;
 mod connector;
-pub mod copies;
 pub mod deletions;
 pub mod deployer;
 mod deployment;
@@ -75,7 +74,6 @@ pub use client::{
     Client, ClientKind, Output, Runner, Tool, Topic, TopicFile, producer_settings, unread_config_file,
 };
 pub use connector::Connector;
-pub use copies::names_host;
 pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};
 pub use doubt::{Aspect, Doubt};
 pub use entry::Entry;

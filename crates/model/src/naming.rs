@@ -3,8 +3,8 @@
 
 use std::net::Ipv4Addr;
 
-use crate::copies::MACHINES;
 use crate::node::Node;
+use reading::by_name;
 use reading::source::Sources;
 
 /// A path, split into what the nodes of a setup share and what tells them apart.
@@ -42,11 +42,8 @@ impl Naming {
         for word in name.split(['-', '_', '.', ':']) {
             let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
             let number = word.strip_prefix(letters).filter(|number| !number.is_empty());
-            // What comes before the word for a node: the `east` of `eastkafka1`.
-            let front =
-                MACHINES.iter().chain(&["kafka", "kraft"]).find_map(|known| letters.strip_suffix(known));
-            let is_node = front.is_some() || number.is_some() && matches!(letters, "b" | "c" | "k" | "n");
-            if is_node {
+            let front = by_name::before_node(letters, number.is_some());
+            if front.is_some() {
                 self.stem.extend(front);
                 self.marks.extend(number.map(str::to_owned));
                 self.role = ["broker", "controller"].into_iter().find(|role| *role == letters).or(self.role);
@@ -55,7 +52,7 @@ impl Naming {
             } else {
                 self.stem.push_str(word);
             }
-            follows_node = is_node && number.is_none();
+            follows_node = front.is_some() && number.is_none();
         }
     }
 

@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::copies::for_two_hosts;
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
 use crate::storage::disks::Disk;
 use crate::table::{NodeRef, Table};
 use crate::tables::Model;
 use knowledge::kafka::address;
+use reading::by_name::for_two_hosts;
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;

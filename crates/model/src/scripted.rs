@@ -9,8 +9,19 @@ use reading::source::Span;
 pub struct Scripted {
     /// If no format command names the node: the only one that may be for it.
     pub format: Option<Format>,
-    /// Where a script draws its cluster id, if it draws another one for the next node.
-    pub drawn_id: Option<Span>,
+    /// Its cluster id, if a script draws another one for the next node.
+    pub drawn_id: Option<DrawnId>,
     /// The firewalls of its machine.
     pub firewalls: Vec<Firewall>,
+}
+
+/// A cluster id that is new for each node.
+#[derive(Debug, Clone)]
+pub struct DrawnId {
+    /// Where it is drawn.
+    pub place: Span,
+    /// A word in the script's path which suggests that not every host runs it.
+    pub narrowed_by: Option<String>,
+    /// The command has `--standalone`, which is meant for one node.
+    pub is_standalone: bool,
 }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::source::path;
+use crate::by_name;
 
 /// How a format marks its comments.
 struct Syntax {
@@ -47,15 +47,15 @@ pub const ANY_FORMAT: &str = ".conf";
 
 impl Syntax {
     fn of(name: &str) -> &'static Syntax {
-        match path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension) {
-            "js" | "mjs" | "cjs" | "ts" | "go" | "mod" | "java" | "kt" | "kts" | "gradle" | "scala"
-            | "groovy" | "c" | "cc" | "cpp" | "cs" | "rs" | "json" | "jaas" => &C,
+        match by_name::extension(name) {
+            "mod" | "json" | "jaas" => &C,
             "php" | "hcl" | "tf" | "alloy" => &PHP,
-            "py" | "rb" => &PYTHON,
+            "py" | "rb" | "ex" | "exs" => &PYTHON,
             "sql" | "ksql" => &SQL,
             "xml" => &XML,
             "properties" => &PROPERTIES,
             "conf" | "config" | "cfg" | "ini" | "service" | "container" => &CONFIG,
+            _ if by_name::is_source(name) => &C,
             _ => &SHELL,
         }
     }

@@ -11,6 +11,7 @@
 //! start with the package `kraftlint`.
 
 pub mod budget;
+pub mod by_name;
 pub mod comments;
 pub mod compose;
 pub mod container;

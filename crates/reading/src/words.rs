@@ -28,6 +28,38 @@ pub fn contains_any(text: &str, words: &[&str]) -> bool {
     })
 }
 
+/// Which groups of three bytes a text has. One pass over it then rules out most words without a search.
+#[derive(Debug)]
+pub struct Triples(Box<[bool; SLOTS]>);
+
+const SLOTS: usize = 1 << 12;
+
+impl Triples {
+    /// Those of `text`.
+    pub fn of(text: &[u8]) -> Triples {
+        let mut seen = Box::new([false; SLOTS]);
+        for slot in slots(text) {
+            if let Some(is_seen) = seen.get_mut(slot) {
+                *is_seen = true;
+            }
+        }
+        Triples(seen)
+    }
+
+    /// False if the text cannot contain `word`.
+    pub fn allow(&self, word: &str) -> bool {
+        slots(word.as_bytes()).skip(2).all(|slot| self.0.get(slot) == Some(&true))
+    }
+}
+
+/// A hash of each byte and the two before it; earlier ones are shifted out.
+fn slots(text: &[u8]) -> impl Iterator<Item = usize> {
+    text.iter().scan(0, |slot, byte| {
+        *slot = ((*slot << 4) ^ usize::from(*byte)) % SLOTS;
+        Some(*slot)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -38,6 +70,7 @@ mod tests {
             let words = [a.as_str(), b.as_str()];
             assert_eq!(starts_with_any(&text, &words), words.iter().any(|word| text.starts_with(word)));
             assert_eq!(ends_with_any(&text, &words), words.iter().any(|word| text.ends_with(word)));
+            assert!(Triples::of([&*a, &*b, &*text].concat().as_bytes()).allow(&b));
             assert_eq!(contains_any(&text, &words), words.iter().any(|word| text.contains(word)));
         }
     }

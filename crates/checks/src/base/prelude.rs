@@ -22,6 +22,7 @@ pub(crate) use model::{
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,
     image_facts,
 };
+pub(crate) use reading::by_name;
 pub(crate) use reading::container::{Mount, MountSource, Port, Variable, Words};
 pub(crate) use reading::hash::{HashMap, HashSet};
 pub(crate) use reading::sort::{Groups, Order as _, distinct};

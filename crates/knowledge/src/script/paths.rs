@@ -1,5 +1,6 @@
 //! Compares the paths in a script. Where it begins, and what `$KAFKA_HOME` is, may be unknown.
 
+use reading::by_name;
 use reading::source::path;
 use reading::text::{HOLE, Text};
 
@@ -19,9 +20,7 @@ pub(super) fn is_vague(path: &str) -> bool {
 /// Is this the name of a backup, whatever its unknown parts are? `server.properties.$(date +%s)`, `/var/backups/$NOW`
 pub(super) fn is_backup(path: &str) -> bool {
     let ending = path::file_name(path).split_once(".properties").map(|(_, ending)| ending);
-    let mut words = path.split(|c: char| !c.is_ascii_alphabetic());
-    ending.is_some_and(|ending| ending.starts_with(['.', '-', '_', '~']))
-        || words.any(|word| matches!(word, "backup" | "backups" | "bak" | "bkp" | "orig"))
+    ending.is_some_and(|ending| ending.starts_with(['.', '-', '_', '~'])) || by_name::is_retired(path)
 }
 
 /// May a file with the unknown parts of `written` be the one at `path`?

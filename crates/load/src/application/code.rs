@@ -8,22 +8,17 @@ use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::clients;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
-use crate::shared::code_files::{is_code, is_own};
+use crate::shared::code_search::{is_about_kafka, speaks_of_kafka};
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
 use knowledge::neighbour::SPRING;
-use model::folders::is_test;
 use model::{Form, Unread};
-use reading::comments;
 use reading::compose::Build;
 use reading::source::Kind;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const SMALL_PROGRAM: usize = 64;
-
-/// How many source files are searched for that in one run.
-const MOST_SEARCHED: usize = 20_000;
 
 /// Larger files are generated.
 pub(super) const LARGEST: usize = 128 * 1024;
@@ -44,7 +39,9 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         if process.has_unknown_word() {
             continue;
         }
-        if is_chosen_by_argument(deployment, process) && !process.words().any(|word| is_code(word.as_str())) {
+        if is_chosen_by_argument(deployment, process)
+            && !process.words().any(|word| by_name::is_code(word.as_str()))
+        {
             continue;
         }
         let built = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
@@ -61,10 +58,10 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         if folders.is_empty() {
             continue;
         }
-        let listed = listed.get_or_insert_with(|| reader.files.listed(&is_code));
+        let listed = listed.get_or_insert_with(|| reader.files.listed(&by_name::is_code));
         let mut inside: Vec<&String> = folders
             .iter()
-            .flat_map(|folder| path::all_below(listed, folder).filter(|file| is_own(file, folder)))
+            .flat_map(|folder| path::all_below(listed, folder).filter(|file| by_name::is_own(file, folder)))
             .collect();
         inside.order();
         inside.dedup();
@@ -121,10 +118,10 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
         .filter_map(|s| s.build.as_ref()?.folder.as_deref());
     let inside: HashSet<&str> =
         contexts.chain(processes().flat_map(|s| &s.mounts).filter_map(source)).collect();
-    let mut files = reader.files.listed(&is_code);
+    let mut files = reader.files.listed(&by_name::is_code);
     files.retain(|file| {
         !path::upwards(file).any(|folder| inside.contains(folder))
-            && is_own(file, reader.names.top(model, file))
+            && by_name::is_own(file, reader.names.top(model, file))
     });
 
     for name in about_kafka(reader, files) {
@@ -186,30 +183,13 @@ fn place_of(code: &Text, word: &str) -> Option<Span> {
 }
 
 /// All `files` of a small program. Of a large one, those that speak of Kafka and are not tests.
-pub(super) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec<F>) -> Vec<F> {
+pub(super) fn about_kafka<F: AsRef<str>>(reader: &Reader<'_>, mut files: Vec<F>) -> Vec<F> {
     let is_large = files.len() > SMALL_PROGRAM;
     files.retain(|file| {
-        !is_large || !is_test(path::file_name(file.as_ref())) && search(reader, file.as_ref())
+        !is_large
+            || !by_name::is_test(path::file_name(file.as_ref())) && is_about_kafka(reader, file.as_ref())
     });
     files
-}
-
-/// Does the file speak of Kafka? Only the answer is kept.
-fn search(reader: &mut Reader<'_>, name: &str) -> bool {
-    if let Some(known) = reader.searched.get(name) {
-        return *known;
-    }
-    let count = reader.searched.len();
-    if count == MOST_SEARCHED {
-        // A finding needs a file to point at, but not its text.
-        let span = Span::new(reader.sources.add(name, Vec::new()), 0..0);
-        reader.log.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
-    }
-    let speaks = |text: &str| speaks_of_kafka(text) && speaks_of_kafka(&comments::blank(name, text));
-    let speaks = count < MOST_SEARCHED
-        && reader.files.read(name).is_ok_and(|bytes| speaks(&String::from_utf8_lossy(&bytes)));
-    reader.searched.insert(name.to_owned(), speaks);
-    speaks
 }
 
 /// Is another service built from the same folder, or does it mount one that this service mounts?
@@ -219,7 +199,7 @@ fn shares_code(deployment: &Deployment, process: &Process) -> bool {
         built.chain(process.mounts.iter().filter_map(source))
     }
     let others = deployment.processes.iter().filter(|other| !std::ptr::eq(*other, process));
-    others.take(SMALL_PROGRAM).flat_map(folders).any(|other| folders(process).any(|own| own == other))
+    others.flat_map(folders).any(|other| folders(process).any(|own| own == other))
 }
 
 /// The address in the code that the container starts, with the name of the file.
@@ -236,10 +216,9 @@ fn in_code(
         words.iter().flat_map(|word| word.split([' ', '/'])).any(|part| part == name)
     };
     let started: Vec<&String> = files.iter().filter(is_started).copied().collect();
-    let mut read = |file: &str| read(reader, file);
     let name = |file: &str, address: &Text| Text::decoded(path::file_name(file), address.span());
     if let [main] = started.as_slice() {
-        let text = read(main)?;
+        let text = read(reader, main)?;
         if let Some(found) = address(main, &text)
             && speaks_of_kafka(text.as_str())
         {
@@ -250,17 +229,14 @@ fn in_code(
             let stem = path::file_name(file).split('.').next().unwrap_or_default();
             file != &main && stem.len() > 2 && imports(text.as_str(), stem)
         };
-        let imported: Vec<(&String, Text)> = files
-            .iter()
-            .filter(imported)
-            .take(SMALL_PROGRAM)
-            .filter_map(|file| Some((*file, read(file)?)))
-            .collect();
+        let imported: Vec<(&String, Text)> =
+            files.iter().filter(imported).filter_map(|file| Some((*file, read(reader, file)?))).collect();
 
         // Programs that have nothing to do with Kafka may share a file of settings with those that do.
         let loads_client =
             |code: &Text| code.as_str().lines().any(|line| loads(line) && speaks_of_kafka(line));
-        let mut others = files.iter().take(SMALL_PROGRAM).filter_map(|file| read(file));
+        let mut others =
+            about_kafka(reader, files.to_vec()).into_iter().filter_map(|file| read(reader, file));
         let uses_kafka = speaks_of_kafka(text.as_str())
             || imported.iter().any(|(_, code)| loads_client(code))
             || (!is_shared && others.any(|code| loads_client(&code)));
@@ -279,7 +255,7 @@ fn in_code(
     }
     let files = about_kafka(reader, files.to_vec());
     let mut found = files.iter().filter_map(|file| {
-        let text = self::read(reader, file)?;
+        let text = read(reader, file)?;
         let found = address(file, &text)?;
         if !speaks_of_kafka(text.as_str()) {
             return None;
@@ -290,24 +266,18 @@ fn in_code(
     found.next().is_none().then_some(first)
 }
 
-pub(super) fn speaks_of_kafka(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    // Two libraries for Go do not have it in their names.
-    ["kafka", "sarama", "franz-go"].iter().any(|word| text.contains(word))
-}
-
 /// NestJS asks `localhost:9092` if nothing names the brokers (`ClientKafka`, `ServerKafka`).
 fn by_default(reader: &mut Reader<'_>, files: &[&String], process: &Process) -> Option<(Text, Text)> {
-    if files.len() > SMALL_PROGRAM || process.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
+    if process.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
         return None;
     }
-    let texts: Vec<(&str, Text)> =
-        files.iter().filter_map(|file| Some((file.as_str(), read(reader, file)?))).collect();
-    if texts.iter().any(|(_, text)| text.as_str().contains("brokers") || text.as_str().contains("client:")) {
+    let (file, place) = about_kafka(reader, files.to_vec())
+        .into_iter()
+        .find_map(|file| Some((file, place_of(&read(reader, file)?, "Transport.KAFKA")?)))?;
+    let mut texts = files.iter().filter_map(|file| read(reader, file));
+    if texts.any(|text| text.as_str().contains("brokers") || text.as_str().contains("client:")) {
         return None;
     }
-    let (file, place) =
-        texts.iter().find_map(|(file, text)| Some((file, place_of(text, "Transport.KAFKA")?)))?;
     Some((Text::decoded(path::file_name(file), place), Text::decoded("localhost:9092", place)))
 }
 
@@ -347,9 +317,4 @@ fn is_replaced(text: &Text, address: &Text, process: &Process) -> bool {
     let mut around =
         before.rsplit('\n').filter(is_filled).take(3).chain(after.lines().filter(is_filled).take(2));
     around.any(|line| process.environment.iter().any(|v| has_word(line, v.name.as_str())))
-}
-
-/// Is the file in Java or Kotlin?
-pub(super) fn is_for_jvm(name: &str) -> bool {
-    name.ends_with(".java") || name.ends_with(".kt")
 }

@@ -49,7 +49,7 @@ pub(super) struct CodeSettings {
 pub(super) fn may_be_in(code: &str) -> bool {
     const PARTS: [&str; 8] = ["tls", "protocol", "sasl", "ssl", "session", "size", "compression", "kafkajs"];
     let lower = code.to_ascii_lowercase();
-    super::code::speaks_of_kafka(&lower) && PARTS.iter().any(|part| lower.contains(part))
+    crate::shared::code_search::speaks_of_kafka(&lower) && PARTS.iter().any(|part| lower.contains(part))
 }
 
 /// The settings in `text`, which has no comments.

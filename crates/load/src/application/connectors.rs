@@ -11,7 +11,6 @@ use crate::shared::search::Search;
 use knowledge::kafka::provider;
 use knowledge::neighbour::{KSQLDB, connect};
 use knowledge::script::{Edit, Envelope};
-use model::folders::home;
 use model::{Connector, ScriptFile};
 use reading::budget::{Budget, Limit, beyond};
 use reading::json_object::Object;
@@ -24,10 +23,10 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     // With several workers, it is unknown which of them runs a connector.
     let mut homes: HashMap<&str, Option<ProcessRef>> = HashMap::default();
     for worker in workers.clone().filter(|worker| worker.process.is_some()) {
-        homes.entry(home(&worker.folder)).and_modify(|only| *only = None).or_insert(worker.process);
+        homes.entry(by_name::home(&worker.folder)).and_modify(|only| *only = None).or_insert(worker.process);
     }
     for worker in workers {
-        homes.entry(home(&worker.folder)).or_insert(None);
+        homes.entry(by_name::home(&worker.folder)).or_insert(None);
     }
     if homes.is_empty() {
         return (clients, all);
@@ -62,7 +61,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
             .filter(|(script, edits)| !edits.is_empty() && may_send(reader, model, script, file));
         let edits: Vec<&Edit> = sending.flat_map(|(_, edits)| edits).collect();
         let worker = match worker {
-            Some(worker) if !is_archived(reader.names.below_root(name)) => worker,
+            Some(worker) if !by_name::is_retired(path::parent(reader.names.below_root(name))) => worker,
             _ => {
                 all.extend(connectors(&code, is_json, &edits, None));
                 continue;
@@ -204,10 +203,4 @@ fn values(code: &Text, end: &'static str) -> impl Iterator<Item = (Text, Text)> 
         let at = text.len() - value.len();
         Some((part(key, before.len()), part(at, at + value.find(['"', '\\', '\n'])?)))
     })
-}
-
-/// Is the file in a folder for what is no longer used?
-fn is_archived(file: &str) -> bool {
-    const WORDS: [&str; 5] = ["archive", "archived", "backup", "deprecated", "old"];
-    path::parent(file).split('/').any(|folder| WORDS.contains(&folder))
 }

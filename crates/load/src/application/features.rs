@@ -1,6 +1,5 @@
 //! The features of Kafka that the code of an application asks for.
 
-use crate::shared::code_files::is_code;
 use crate::shared::prelude::*;
 use model::Feature;
 
@@ -21,10 +20,7 @@ const SIGNS: [(Feature, &str, &str); 11] = [
 
 /// Those in the code that names the brokers.
 pub(super) fn of(reader: &Reader<'_>, client: &Client) -> Vec<(Feature, Span)> {
-    let has_code = |file: &FileId| {
-        let name = reader.sources.name(*file);
-        is_code(name) || name.ends_with(".sql") || name.ends_with(".scala")
-    };
+    let has_code = |file: &FileId| by_name::is_program(reader.sources.name(*file));
     let mut found = Vec::new();
     for file in client.bootstrap.iter().map(|(_, servers)| servers.file()).filter(has_code) {
         let code = reader.code(file);

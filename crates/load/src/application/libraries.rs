@@ -23,9 +23,6 @@ const FILES: [&str; 8] = [
     "build.gradle.kts",
 ];
 
-/// With more files than this, the code is not read.
-const MOST_FILES: usize = 64;
-
 /// What these files, and the code with the brokers' address, say about each client.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
     let builds = builds_by_folder(model);
@@ -158,9 +155,6 @@ fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
     ];
     let mut files = reader.files.listed(&|name| name.ends_with(".py") || name.ends_with(".sh"));
     files.retain(|file| path::is_below(file, folder));
-    if files.len() > MOST_FILES {
-        return true;
-    }
     let texts: Option<Vec<Text>> = files.iter().map(|name| reader.code_at(name)).collect();
     let Some(texts) = texts else { return true };
     let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.as_str().contains(word)));

@@ -5,16 +5,12 @@ use super::code;
 use super::code_settings::{self, CodeSettings};
 use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
-use crate::shared::code_files;
+use crate::shared::code_search;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use knowledge::kafka::listener::PROTOCOLS;
 use model::ClientKind;
 use reading::comments;
 use reading::source::Kind;
-
-/// A program with more files than this may have a login anywhere.
-const MOST_FILES: usize = 200;
 
 /// How the names of variables end that decide a login in many applications, and Kafka's keys for them.
 const VARIABLES: [(&str, &str); 5] = [
@@ -67,8 +63,13 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
     let mut protocols = model.nodes.iter().filter(|node| node.is_broker()).filter_map(Node::protocols);
     let wants_more = protocols.any(|(setting, _)| is_secured(&setting.value.as_str().to_uppercase()));
     let in_containers = wants_more.then(|| ContainerLogins::of(model));
-    let mut look =
-        Look { not_theirs: not_theirs(model), files: None, without_settings: HashSet::default(), reader };
+    let mut look = Look {
+        not_theirs: not_theirs(model),
+        files: None,
+        speaking: HashMap::default(),
+        without_settings: HashSet::default(),
+        reader,
+    };
     let login = |client: &Client| {
         if client.kind != ClientKind::Service {
             return Login::default();
@@ -158,6 +159,8 @@ struct Look<'l, 'r> {
     without_settings: HashSet<FileId>,
     /// Every file with code or settings.
     files: Option<Vec<String>>,
+    /// A file below each folder that speaks of a login, or `None`. Many programs may be in one folder.
+    speaking: HashMap<String, Option<FileId>>,
 }
 
 impl Look<'_, '_> {
@@ -184,9 +187,8 @@ impl Look<'_, '_> {
                 let process = model.process(at)?;
                 let context = process.build.as_ref().and_then(|build| build.folder.as_deref());
                 let folders = context.into_iter().chain(process.mounts.iter().filter_map(code::source));
-                let mut files: Vec<String> =
-                    folders.flat_map(|folder| self.below(folder, usize::MAX)).collect();
-                files.retain(|file| code_files::is_code(file));
+                let mut files: Vec<String> = folders.flat_map(|folder| self.below(folder)).collect();
+                files.retain(|file| by_name::is_code(file));
                 files.order();
                 files.dedup();
                 files
@@ -235,7 +237,7 @@ impl Look<'_, '_> {
                 client.files.iter().copied().filter(is_read).chain(own.iter().copied()).collect();
             let top = self.top(&client.folder);
             let is_application =
-                client.files.iter().all(|file| !code_files::is_code(self.reader.sources.name(*file)));
+                client.files.iter().all(|file| !by_name::is_code(self.reader.sources.name(*file)));
             return is_application && in_containers.cover(&client.folder) || self.speaks_below(&top, &own);
         };
         let Some(process) = model.process(at) else { return true };
@@ -295,41 +297,55 @@ impl Look<'_, '_> {
         match self.reader.files.kind(source) {
             Kind::File => self.speaks_in(source),
             // Data, or nothing at all.
-            Kind::Directory => self.below(source, usize::MAX).iter().any(|file| self.speaks_in(file)),
+            Kind::Directory => self.below(source).iter().any(|file| self.speaks_in(file)),
             _ => true,
         }
     }
 
-    /// True as well if it has too many files, or none that can be read.
+    /// True as well if it has no files.
     fn speaks_below(&mut self, folder: &str, own: &[FileId]) -> bool {
-        let files = self.below(folder, MOST_FILES + 1);
-        let is_own = |look: &mut Self, file: &str| look.reader.open(file).is_ok_and(|id| own.contains(&id));
-        files.is_empty()
-            || files.len() > MOST_FILES
-            || files.iter().any(|file| !is_own(self, file) && self.speaks_in(file))
+        match self.speaking.get(folder) {
+            Some(None) => return false,
+            Some(Some(file)) if !own.contains(file) => return true,
+            _ => {}
+        }
+        let files = self.below(folder);
+        if files.is_empty() {
+            return true;
+        }
+
+        self.speaking.insert(folder.to_owned(), None);
+        for name in &files {
+            if self.speaks_in(name)
+                && let Some(file) = self.reader.sources.find(name)
+            {
+                self.speaking.insert(folder.to_owned(), Some(file));
+                if !own.contains(&file) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
-    fn below(&mut self, folder: &str, most: usize) -> Vec<String> {
+    fn below(&mut self, folder: &str) -> Vec<String> {
         let counts = |name: &str| {
-            code_files::is_code(name)
+            by_name::is_code(name)
                 || is_settings(name)
                 || name.ends_with(".sh")
                 || name.starts_with("Dockerfile")
         };
         let files = self.files.get_or_insert_with(|| self.reader.files.listed(&counts));
-        path::all_below(files, folder)
-            .filter(|file| code_files::is_own(file, folder))
-            .take(most)
-            .cloned()
-            .collect()
+        path::all_below(files, folder).filter(|file| by_name::is_own(file, folder)).cloned().collect()
     }
 
     fn speaks_in(&mut self, name: &str) -> bool {
+        if code_search::with_sign(self.reader, name).is_none() {
+            return false;
+        }
         let Ok(file) = self.reader.open(name) else { return true };
         let speaks = |code: Text| code.as_str().len() > code::LARGEST || speaks(code.as_str());
-        !self.not_theirs.contains(&file)
-            && may_speak(self.reader.sources.file(file).bytes())
-            && speaks(self.reader.code(file))
+        !self.not_theirs.contains(&file) && speaks(self.reader.code(file))
     }
 }
 
@@ -345,18 +361,9 @@ fn variable_speaks(variable: &Variable) -> bool {
         || variable.value.as_ref().is_some_and(|value| speaks_anywhere(value.as_str()) && !is_known)
 }
 
-/// Words that are only used for logins.
-const LOGIN_WORDS: [&str; 3] = ["sasl", "jaas", "java.security"];
-
 fn speaks_anywhere(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
-    LOGIN_WORDS.iter().any(|word| text.contains(word))
-}
-
-/// Rules out most files before their comments are taken out.
-fn may_speak(bytes: &[u8]) -> bool {
-    let text = bytes.to_ascii_lowercase();
-    text.len() > code::LARGEST || has_any(&text, &["kafka"]) || has_any(&text, &LOGIN_WORDS)
+    code_search::OF_LOGINS.iter().any(|word| text.contains(word))
 }
 
 fn speaks(text: &str) -> bool {

@@ -3,15 +3,12 @@
 use super::code;
 use super::mounted_settings::is_settings;
 use super::script_tools::leaves_folder;
+use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::{code_files, dockerfiles};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
 use model::{ForeignSetting, Misnamed};
 use reading::properties::Property;
-
-/// A program with more files than this may read any variable.
-const MOST_FILES: usize = 200;
 
 /// The settings that librdkafka does not know, in a properties file that the code names.
 fn in_settings_files(reader: &Reader<'_>, model: &Model, name: &str, code: &str) -> Vec<ForeignSetting> {
@@ -139,8 +136,8 @@ fn source_files(reader: &Reader<'_>, model: &Model) -> Vec<String> {
     }
     let mut files = reader
         .files
-        .listed(&|name| code_files::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
-    files.retain(|file| code_files::is_own(file, reader.names.top(model, file)));
+        .listed(&|name| by_name::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
+    files.retain(|file| by_name::is_own(file, reader.names.top(model, file)));
     files
 }
 
@@ -172,9 +169,6 @@ fn read_instead(
     process.variable(set.as_str())?;
     let (built, _) = dockerfiles::read(reader, build)?;
     let mut read_instead = None;
-    if path::all_below(files, &folder).nth(MOST_FILES).is_some() {
-        return None;
-    }
     for name in path::all_below(files, &folder) {
         let whole = code::read(reader, name)?;
         let text = whole.as_str();

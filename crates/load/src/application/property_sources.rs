@@ -4,14 +4,11 @@
 use std::cell::LazyCell;
 
 use super::code;
-use crate::shared::code_files;
+use crate::shared::code_search;
 use crate::shared::prelude::*;
 use crate::shared::program::is_for_login;
 use knowledge::neighbour::Parser;
 use reading::comments;
-
-/// How many files with code are searched for an application.
-const FILES_PER_PROGRAM: usize = 200;
 
 /// For each neighbour: is it the file of an application that may get a login from elsewhere?
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {
@@ -22,13 +19,12 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {
     }
     let in_containers = LazyCell::new(|| ContainerLogins::of(model));
     let files = reader.files;
-    let sources = LazyCell::new(|| files.listed(&code_files::is_code));
+    let sources = LazyCell::new(|| files.listed(&by_name::is_code));
     let mut is_in_code = |file: &Neighbour| {
         let Some((top, _)) = file.folder.split_once("src/main/resources") else { return false };
         let main = format!("{top}src/main");
         let mut texts = path::all_below(&sources, &main)
-            .take(FILES_PER_PROGRAM)
-            .filter_map(|name| code::read(reader, name));
+            .filter_map(|name| code_search::with_sign(reader, name).and_then(|_| code::read(reader, name)));
         texts.any(|text| {
             ["security.protocol", "SECURITY_PROTOCOL_CONFIG"].iter().any(|key| text.as_str().contains(key))
         })

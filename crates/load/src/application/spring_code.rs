@@ -182,7 +182,7 @@ fn has_argument(process: &Process, part: &str) -> bool {
 
 /// The code in Java and Kotlin, with the names of the files.
 fn texts(reader: &mut Reader<'_>) -> Vec<(String, Text)> {
-    let files = reader.files.listed(&code::is_for_jvm);
+    let files = reader.files.listed(&by_name::is_for_jvm);
     files.into_iter().filter_map(|name| Some((name.clone(), code::read(reader, &name)?))).collect()
 }
 

@@ -7,7 +7,7 @@ use knowledge::neighbour::SPRING;
 /// For each neighbour: the numbers of replicas in its code, if it is the file of an application that defines topics.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {
     let is_spring = |n: &Neighbour| n.program.name == SPRING && n.process.is_none();
-    let files = model.neighbours.iter().any(is_spring).then(|| reader.files.listed(&code::is_for_jvm));
+    let files = model.neighbours.iter().any(is_spring).then(|| reader.files.listed(&by_name::is_for_jvm));
     let files = code::about_kafka(reader, files.unwrap_or_default());
     let texts = files.iter().filter_map(|name| Some((name, code::read(reader, name)?)));
     let code: Vec<(&String, Text)> = texts.filter(|(_, text)| text.as_str().contains("NewTopic")).collect();

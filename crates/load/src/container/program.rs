@@ -3,7 +3,6 @@
 
 use super::run::{Program, Run, is_assignment};
 use super::view::Container;
-use crate::shared::code::is_for_shell;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
@@ -263,7 +262,7 @@ fn in_sight(reader: &mut Reader<'_>, container: &Container<'_>, command: &Comman
             let bytes = content.bytes();
 
             // A program in another language cannot be read.
-            let is_shell = path.ends_with(".sh") || is_for_shell(bytes);
+            let is_shell = path.ends_with(".sh") || by_name::has_shebang(bytes);
             reader.in_containers.insert(file);
             is_shell.then(|| script::text_of(file, bytes))
         }

@@ -1,16 +1,13 @@
 //! Finds and opens the files below the roots that may define something.
 
 pub(crate) mod deletions;
-mod foreign;
 mod unusual_names;
 
 use crate::shared::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use reading::compose::Problem;
-use reading::source::{Content, ReadError, is_cloud_config, is_user_data, role_of_named};
-
-pub use foreign::is_vendored;
+use reading::source::{Content, Files, ReadError, is_cloud_config, is_user_data, role_of_named};
 
 /// The files below the roots.
 pub(crate) struct Found {
@@ -22,13 +19,17 @@ pub(crate) struct Found {
     pub(crate) named: HashSet<FileId>,
 }
 
-/// Opens the files below `roots`, and those that the options name.
-pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
+/// Opens the files below the normalised `roots`, and those that the options name. Unlike the reader, `all` has foreign files.
+pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) -> Found {
     let mut candidates: Vec<(Candidate, FileId)> = Vec::new();
     let (mut seen, mut named): (HashSet<FileId>, HashSet<FileId>) = Default::default();
     for root in roots {
-        let (found, failed) = reader.files.discover(root);
+        let (found, failed) = all.discover(root);
         for mut candidate in found {
+            if let Some(why) = why_foreign(&candidate.path, roots) {
+                reader.log.note(&candidate.path, false, why);
+                continue;
+            }
             let opened = reader.open(&candidate.path);
             if let Ok(text) = opened.as_ref().map(|file| reader.sources.file(*file).bytes())
                 && (candidate.named || is_user_data(&candidate.path) || is_cloud_config(text))
@@ -48,7 +49,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
                 Err(reason) => unreadable(reader, candidate.path, reason),
             }
         }
-        for (name, reason) in failed {
+        for (name, reason) in failed.into_iter().filter(|(name, _)| why_foreign(name, roots).is_none()) {
             unreadable(reader, name, reason);
         }
     }
@@ -67,19 +68,26 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
     let dockerfiles: Vec<String> =
         candidates.extract_if(.., is_for_image).map(|(candidate, _)| candidate.path).collect();
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
-    foreign::remove(reader, &mut candidates, &named);
     unusual_names::give_roles(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
     Found { files: candidates, dockerfiles, named }
 }
 
+/// Why a file is not the user's. Only its path below the nearest of the normalised `roots` counts, so whoever names it gets it checked.
+pub(crate) fn why_foreign(file: &str, roots: &[String]) -> Option<&'static str> {
+    // Nearly every file is ruled out without a look at the roots.
+    by_name::why_foreign(file)?;
+    let root = roots.iter().filter(|root| path::is_below(file, root)).max_by_key(|root| root.len())?;
+    by_name::why_foreign(file.strip_prefix(root.as_str())?)
+}
+
 /// The files whose names do not show that they matter. Most of them do not, and are neither parsed nor kept.
 fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
-    let roots: HashSet<String> = roots.iter().map(|root| path::normalise(root)).collect();
+    let roots: HashSet<&str> = roots.iter().map(String::as_str).collect();
     let files = reader.files;
 
     let mut found = Vec::new();
-    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::may_be_of_server(name)) {
+    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::is_worth_a_look(name)) {
         if !path::upwards(&path).any(|folder| roots.contains(folder)) {
             continue;
         }
@@ -100,6 +108,9 @@ fn role_by_content(path: &str, content: &Content) -> Option<Role> {
     // A manifest of Kubernetes may be written in JSON, which is YAML, too.
     if path.ends_with(".json") {
         return has_any(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
+    }
+    if by_name::has_shebang(content.bytes()) && by_name::may_be_shell(path) {
+        return Some(Role::Script);
     }
     unusual_names::role(path, content)
 }

@@ -3,7 +3,7 @@
 use crate::shared::owner::Owner;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use crate::shared::{file_names, owner, signs};
+use crate::shared::{owner, signs};
 use knowledge::kafka::placeholder;
 use reading::compose::Problem;
 use reading::properties;
@@ -21,12 +21,10 @@ const OF_NODE: [&str; 7] = [
 ];
 
 /// Is a file of this name worth a look, although discovery has passed it by?
-pub(super) fn may_be_of_server(name: &str) -> bool {
-    let is_plausible = match name.rsplit_once('.') {
-        Some(_) if address::is_ip(name) => true,
-        Some(_) => file_names::has_plain_extension(name) || file_names::split_at_suffix(name).is_some(),
-        None => model::names_host(name),
-    };
+pub(super) fn is_worth_a_look(name: &str) -> bool {
+    let is_plausible = by_name::may_be_shell(name)
+        || by_name::has_plain_extension(name)
+        || by_name::split_at_suffix(name).is_some();
     is_plausible && role_of(name).is_none()
 }
 
@@ -36,12 +34,12 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
     if has_size_limit(path, content) {
         return Some(Role::Properties);
     }
-    if signs::is_template(path) || !(has_any(text, &OF_NODE) || signs::has_id_variable(text)) {
+    if by_name::is_template(path) || !(has_any(text, &OF_NODE) || signs::has_id_variable(text)) {
         return None;
     }
 
     match role_of_named(path, text) {
-        Role::Yaml if file_names::split_at_suffix(path).is_some() => {
+        Role::Yaml if by_name::split_at_suffix(path).is_some() => {
             signs::may_be_compose_with_node(text).then_some(Role::Yaml)
         }
         Role::Properties => role_of_settings(path, &properties::parse_file(FileId(0), content)),
@@ -51,7 +49,7 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
 
 /// Is it the file of a topic or a producer, such as `orders.conf`?
 fn has_size_limit(path: &str, content: &Content) -> bool {
-    let is_in_use = file_names::has_plain_extension(path) && !signs::is_sample(path);
+    let is_in_use = by_name::has_plain_extension(path) && !by_name::is_sample(path);
     if !is_in_use || !has_any(content.bytes(), &["max.message.bytes", "max.request.size"]) {
         return false;
     }
@@ -110,7 +108,7 @@ fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
 
     if lines.iter().any(|line| is_output_of_tool(line.value.as_str())) {
         reader.log.note(path, false, "the output of kafka-configs; --state reads it");
-    } else if signs::is_template(path) || file_names::copy(path).is_some_and(|copy| copy.is_backup) {
+    } else if by_name::is_template(path) || by_name::copy(path).is_some_and(|copy| copy.is_backup) {
         reader.log.note(path, false, "a copy or template of a Kafka server's settings, by its name");
     } else {
         let why = "this file has the settings of a Kafka server, but also placeholders or other text; to check it too, \

@@ -7,44 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use model::finished::{Digests, FOLDER, Finished};
 
-/// The extensions of files that are only there to deploy something.
-const OF_DEPLOYERS: [&str; 18] = [
-    "bicep",
-    "cue",
-    "env",
-    "epp",
-    "erb",
-    "gotmpl",
-    "hcl",
-    "j2",
-    "jsonnet",
-    "libsonnet",
-    "nix",
-    "pp",
-    "sls",
-    "tf",
-    "tftpl",
-    "tfvars",
-    "tmpl",
-    "tpl",
-];
-
-/// Files with these extensions only count with one of the `PATH_SIGNS` or `TEXT_SIGNS`.
-const GENERAL: [&str; 10] = ["", "bash", "conf", "ini", "json", "properties", "service", "sh", "yaml", "yml"];
-const PATH_SIGNS: [&str; 12] = [
-    "defaults/",
-    "hiera",
-    "hosts",
-    "inventor",
-    "kafka",
-    "kustomization",
-    "overlays/",
-    "pulumi",
-    "roles/",
-    "templates/",
-    "values",
-    "vars",
-];
+/// A file of a general format counts if it has one of these.
 const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
 
 impl Homes {
@@ -84,7 +47,7 @@ impl Homes {
         for file in reader.files.listed(&|_| true).iter().filter(|file| home_of_saved(file).is_none()) {
             let Some((home, _)) = self.above(path::parent(file)) else { continue };
             let name = below(home, file);
-            let is_only_client = of_clients.contains(file.as_str()) && !name.ends_with(".sh");
+            let is_only_client = of_clients.contains(file.as_str()) && !reader.is_script(file);
             let is_source = certain.contains(file.as_str())
                 || !is_only_client && may_deploy(reader, file, &name.to_lowercase());
 
@@ -101,14 +64,14 @@ impl Homes {
 
 /// `name` is the path of the file in its home, in lower case.
 fn may_deploy(reader: &Reader<'_>, file: &str, name: &str) -> bool {
-    let extension = path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension);
-    if OF_DEPLOYERS.contains(&extension) || path::file_name(name).starts_with(".env") {
+    let has_variables = name.ends_with(".env") || path::file_name(name).starts_with(".env");
+    if by_name::is_for_provisioning(file) || by_name::is_template(name) || has_variables {
         return true;
     }
-    if !GENERAL.contains(&extension) || name.starts_with('.') || name.contains("kraftlint") {
+    if !by_name::has_general_format(name) || name.starts_with('.') || name.contains("kraftlint") {
         return false;
     }
-    has_any(name.as_bytes(), &PATH_SIGNS)
+    by_name::is_among_deployers(name)
         || reader.files.read(file).is_ok_and(|text| has_any(&text.to_ascii_lowercase(), &TEXT_SIGNS))
 }
 

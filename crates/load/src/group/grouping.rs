@@ -105,11 +105,8 @@ fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &Selected) {
 /// `host2/step-2`. All other nodes come first.
 fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterator<Item = Vec<NodeRef>> {
     let nodes = &model.nodes;
-    let is_stage = |name: &str| {
-        let mut rests = ["step", "phase", "stage"].into_iter().filter_map(|word| name.strip_prefix(word));
-        rests.any(|rest| rest.trim_start_matches(['-', '_']).starts_with(|c: char| c.is_ascii_digit()))
-    };
-    let folder = |n: NodeRef| path::upwards(&nodes.get(n)?.folder).find(|f| is_stage(path::file_name(f)));
+    let folder =
+        |n: NodeRef| path::upwards(&nodes.get(n)?.folder).find(|f| by_name::is_step(path::file_name(f)));
     let mut copies: HashMap<&str, HashSet<&str>> = HashMap::default();
     for folder in free.iter().filter_map(|n| folder(*n)) {
         copies.entry(path::file_name(folder)).or_default().insert(folder);

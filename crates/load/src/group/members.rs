@@ -7,7 +7,7 @@ use super::side_by_side;
 use super::view::{Entry, Id, QuorumView, Token, Words};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{Table, copies, quorum};
+use model::{Table, quorum};
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]
@@ -172,7 +172,7 @@ impl Copies {
             found.controllers += usize::from(quorum::is_meant_as_controller(node));
 
             if quorum::spans_hosts(node) {
-                for pattern in copies::patterns(&node.name) {
+                for pattern in by_name::patterns(&node.name) {
                     found.near.entry(pattern).or_default().insert(id);
                 }
             }
@@ -200,7 +200,7 @@ impl Copies {
 
         let has_host = |p: String| self.near.get(&p).is_some_and(|ids| ids.len() > 1);
         quorum::spans_hosts(a)
-            && (copies::for_two_hosts(&a.name, &b.name) || copies::patterns(&a.name).any(has_host))
+            && (by_name::for_two_hosts(&a.name, &b.name) || by_name::patterns(&a.name).any(has_host))
     }
 }
 

@@ -18,7 +18,7 @@ pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'
     let mut by_name = Groups::default();
     for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
         if all.entries(node.at).iter().any(|entry| entry.outside.is_some()) {
-            by_name.add(node.name.replace(|c: char| c.is_ascii_digit(), ""), node);
+            by_name.add(by_name::series(&node.name), node);
         }
     }
 

@@ -4,9 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::shared::likeness;
 use crate::shared::prelude::*;
-use crate::shared::{file_names, likeness};
-use model::{Cluster, Naming, Platform, copies, quorum};
+use model::{Cluster, Naming, Platform, quorum};
 
 /// Nodes with the same place are side by side.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ enum Distance {
 
 fn places(node: &Node, sources: &Sources) -> Vec<Place> {
     let file = sources.name(node.anchor.file);
-    let variant = file_names::variant(file);
+    let variant = by_name::variant(file);
     let place = |distance, path| Place {
         distance,
         path,
@@ -39,7 +39,7 @@ fn places(node: &Node, sources: &Sources) -> Vec<Place> {
 
     let mut places =
         vec![place(Distance::OneFile, file.to_owned()), place(Distance::OneFolder, node.folder.clone())];
-    let patterns = Vec::from_iter(copies::patterns(&path::child(&node.folder, "*")));
+    let patterns = Vec::from_iter(by_name::patterns(&path::child(&node.folder, "*")));
     for (level, pattern) in patterns.into_iter().rev().enumerate() {
         places.push(place(Distance::Folders(level), pattern));
     }
@@ -176,10 +176,10 @@ fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
 /// Several nodes in a file or folder are a cluster already, unless the folder is that of a machine.
 fn is_one_host(node: &Node, distance: Distance) -> bool {
     let Distance::Folders(level) = distance else { return false };
-    path::upwards(&node.folder).nth(level).is_some_and(|folder| model::names_host(path::file_name(folder)))
+    path::upwards(&node.folder).nth(level).is_some_and(|folder| by_name::names_host(path::file_name(folder)))
 }
 
 pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
-    file_names::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
+    by_name::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
         || Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
 }

@@ -7,11 +7,11 @@
 use std::borrow::Cow;
 
 use super::migrations::{self, migrates};
+use crate::shared::likeness;
 use crate::shared::prelude::*;
-use crate::shared::{likeness, signs};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
-use model::{DeploymentRef, Resolved, Stack, Table, copies, quorum};
+use model::{DeploymentRef, Resolved, Stack, Table, quorum};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -210,8 +210,8 @@ impl<'m> Viewer<'m> {
             if ids.len() > 1 {
                 let ids = self.numbers.of(Common::Ids(ids));
                 let unit = node.process.map(|at| Common::IdsIn(ids, at.deployment));
-                let stage = path::parent(&node.name).split('/').find(|folder| signs::is_stage(folder));
-                let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p, stage));
+                let stage = path::parent(&node.name).split('/').find(|folder| by_name::is_stage(folder));
+                let near = by_name::patterns(&node.name).map(|p| Common::IdsNear(ids, p, stage));
                 view.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
             }
         } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {

@@ -41,8 +41,7 @@ pub(crate) fn find(
         let folder = path::parent(&candidate.path).to_owned();
         found.extend(scripts.into_iter().map(|script| (folder.clone(), script)));
     }
-    let is_for_windows = |name: &str| [".ps1", ".bat", ".cmd"].iter().any(|end| name.ends_with(end));
-    for name in reader.files.listed(&is_for_windows) {
+    for name in reader.files.listed(&by_name::is_for_windows) {
         let Some(all) = reader.text(&name) else { continue };
         let lines = all.slice().split(b'\n').filter(|line| line.as_str().contains(TOOL));
         let folder = path::parent(&name).to_owned();

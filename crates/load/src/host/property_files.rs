@@ -15,11 +15,10 @@ use crate::shared::program::{self, Inside};
 use crate::shared::rendered::ClientFile;
 use crate::shared::search::Search;
 use crate::shared::setups::{Reach, Setups};
-use crate::shared::{signs, standalone};
+use crate::shared::standalone;
 use knowledge::kafka::mention;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::{Parser, SPRING, connect};
-use model::folders::is_for_tests;
 use model::{Connector, Document, DocumentKind, given};
 use reading::jinja::ANY_LINES;
 use reading::properties;
@@ -73,8 +72,9 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                     let versions = reader.options_in(file).versions();
                     // A build or a test fills in the placeholders of its resources.
                     let place = reader.names.below_root(&name);
-                    let is_alone =
-                        !filled_in.covers(&name) && !place.contains("/resources/") && !is_for_tests(place);
+                    let is_alone = !filled_in.covers(&name)
+                        && !place.contains("/resources/")
+                        && !by_name::is_for_tests(place);
                     let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
                     if on_hosts.may_have(reader.names.below_root(&name)) {
                         let why = "a container may get it from its host, and add settings from variables";
@@ -234,7 +234,7 @@ fn filled_in(
     let variables = variables_in(&open);
     let is_setter = |file: &FileId| {
         let (name, is_gap) = (reader.sources.name(*file), |c: char| !c.is_alphanumeric() && c != '_');
-        (signs::is_env_file(name) || role_of(name) == Some(Role::Script))
+        (by_name::is_env_file(name) || reader.is_script(name))
             && reader.code(*file).as_str().split(is_gap).any(|word| variables.contains(word))
     };
     let setters = reader.sources.ids().filter(is_setter).map(|file| reader.sources.name(file));

@@ -70,7 +70,7 @@ pub(crate) fn scripts(
         model.scripts.push(script_files::read(reader, model, &projects, *unit, true));
     }
     let is_outside =
-        |file: &FileId| reader.sources.name(*file).ends_with(".sh") && model.scripts.get(*file).is_none();
+        |file: &FileId| by_name::is_shell(reader.sources.file(*file)) && model.scripts.get(*file).is_none();
     for file in distinct(reader.in_containers.iter().copied().filter(is_outside)) {
         model.scripts.push(script_files::read(reader, model, &projects, file, false));
     }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use crate::shared::standalone;
 use crate::shared::starts::{change, reads_variables};
-use crate::shared::{signs, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::script::{Edit, PossibleEdits, ServerStart};
 use model::{JaasFile, Table, forget_answers};
@@ -158,7 +158,7 @@ fn jaas_file(
 /// An env file, or a unit that is not here, may name the only JAAS file for a server in the folder of a node.
 fn use_jaas_files_beside(reader: &mut Reader<'_>, model: &mut Model) {
     let mut by_folder: HashMap<String, Vec<String>> = HashMap::default();
-    for name in reader.files.listed(&|name| name.contains("jaas") && !signs::is_sample(name)) {
+    for name in reader.files.listed(&|name| name.contains("jaas") && !by_name::is_sample(name)) {
         if reader.files.read(&name).is_ok_and(|text| has_any(&text, &["KafkaServer"])) {
             by_folder.entry(path::parent(&name).to_owned()).or_default().push(name);
         }

@@ -56,7 +56,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         if !has_all_keys || edited.covers(&candidate.path) || is_shadowed {
             node.incomplete = Some(gap(node.anchor, "it is a template that another program fills in"));
         }
-        let is_for_one_host = model::names_host(path::file_name(name).split('.').next().unwrap_or_default());
+        let is_for_one_host =
+            by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());
         if node.id().is_some() && !is_for_one_host && !is_shadowed && !renumbered.covers(&candidate.path) {
             node.quorum_of_group = group_templates::quorum_of_group(reader, &node, text.as_str());
         }

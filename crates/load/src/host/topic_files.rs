@@ -93,8 +93,8 @@ fn find(model: &Model, topic: &Topic, namesakes: &Namesakes) -> Option<String> {
     }
 
     // The script may run in another folder, or on a host that gets a copy of the file.
-    let is_for_scripts = matches!(path::file_name(&topic.folder), "scripts" | "bin");
-    let home = if is_for_scripts { path::parent(&topic.folder) } else { &topic.folder };
+    let home =
+        if by_name::is_for_scripts(&topic.folder) { path::parent(&topic.folder) } else { &topic.folder };
     let mut near = all.iter().filter(|file| path::folders_above(file).any(|folder| folder == home));
     let only = near.next()?;
     if near.next().is_some() {

@@ -3,9 +3,9 @@
 
 use super::servers::{self, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::discover::Found;
+use crate::shared::likeness;
 use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
-use crate::shared::{file_names, likeness};
 use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
@@ -178,8 +178,8 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
     outside.retain(|other| other.runs() && !matches!(other.suspicion, Some(Suspicion::Folder(_))));
 
     // `host2 - Copy` may have been made for the third host.
-    let may_be_for_voter = !file_names::is_of_backup(path::file_name(folder))
-        && !missing_voters(&copy.node, &outside).is_empty();
+    let may_be_for_voter =
+        !by_name::is_of_backup(path::file_name(folder)) && !missing_voters(&copy.node, &outside).is_empty();
     if may_be_for_voter || missing_voters(&copy.node, &inside).is_empty() {
         return None;
     }

@@ -46,6 +46,9 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     variants::decide(&mut servers);
 
     let mut removed = copies::without_nodes(reader, found, &servers);
+    removed.extend(samples::of_clients(reader, found, &servers));
+    reader.log.left_out.append(&mut servers.left_out);
+
     let mut selected = Selected::default();
     for server in servers.all {
         selected.record(&mut reader.log, &server, &server.verdict);

@@ -1,15 +1,46 @@
 //! Kafka's untouched samples, which stay in `config/` beside the file that was edited.
 
-use super::servers::{Server, Servers, Verdict};
+use super::servers::{Server, Servers, Verdict, is_declared};
+use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::image::samples::is_sample;
+use knowledge::image::samples::{is_sample, of_client};
 
 /// The port of a broker without `listeners`.
 const DEFAULT_PORT: u16 = 9092;
 
 pub(super) fn decide(servers: &mut Servers) {
     servers.decide(verdict);
+}
+
+/// The samples for clients that lie beside the file of a server, and that no file near them names.
+pub(super) fn of_clients(reader: &mut Reader<'_>, found: &Found, servers: &Servers) -> Vec<FileId> {
+    let folders: HashSet<&str> = servers.all.iter().map(config_folder).collect();
+    let mut users: HashMap<&str, HashSet<&str>> = HashMap::default();
+
+    let mut samples = Vec::new();
+    for (Candidate { path, .. }, file) in &found.files {
+        let name = path::file_name(path);
+        let Some(lines) = of_client(name) else { continue };
+        if !folders.contains(path::parent(path)) || is_declared(reader, found, path, *file) {
+            continue;
+        }
+        let parsed = reader.parse(*file);
+        let own = parsed.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
+        if distinct(own) != distinct(lines) {
+            continue;
+        }
+
+        let used_in = users.entry(name).or_insert_with(|| {
+            let naming = found.files.iter().filter(|(_, other)| reader.says(*other, &[name]));
+            naming.map(|(other, _)| path::parent(path::parent(&other.path))).collect()
+        });
+        if !path::folders_above(path).any(|folder| used_in.contains(folder)) {
+            reader.log.note(path, false, "one of Kafka's samples, which nothing uses");
+            samples.push(*file);
+        }
+    }
+    samples
 }
 
 fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {

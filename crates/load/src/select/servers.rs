@@ -5,14 +5,16 @@ use std::ops::Range;
 use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use crate::shared::{file_names, likeness, owner, signs, standalone};
+use crate::shared::{likeness, owner, signs, standalone};
 use knowledge::image::variable::without_prefix;
 use model::quorum::{self, Address};
+use reading::budget::{Budget, beyond};
 use reading::compose::{self, Service};
+use reading::container::Gap;
 use reading::source::role_of;
 
-/// A file is compared with no more than this many others.
-pub(super) const MOST_COMPARED: usize = 256;
+/// The steps for comparing two files.
+const COMPARISON: usize = 20;
 
 pub(super) enum Verdict {
     Runs,
@@ -106,6 +108,8 @@ pub(super) fn missing_voters<'n>(node: &'n Node, files: &[&Server]) -> Vec<Addre
 pub(super) struct Servers {
     /// Sorted by path.
     pub(super) all: Vec<Server>,
+    budget: Budget,
+    pub(super) left_out: Vec<Gap>,
 }
 
 impl Servers {
@@ -138,7 +142,7 @@ impl Servers {
                 verdict: Verdict::Runs,
             });
         }
-        Servers { all }
+        Servers { all, budget: Budget::default(), left_out: Vec::new() }
     }
 
     /// The positions of the files in `folder` and below it.
@@ -149,17 +153,27 @@ impl Servers {
         start..self.all.partition_point(|server| server.path < prefix || server.path.starts_with(&prefix))
     }
 
-    /// The first files in `folder` and below it.
+    /// The files in `folder` and below it.
     pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &Server> {
-        self.all.get(self.range(folder)).unwrap_or_default().iter().take(MOST_COMPARED)
+        self.all.get(self.range(folder)).unwrap_or_default().iter().take_while(|_| self.may_compare())
+    }
+
+    /// Pays for one comparison. Only [`Servers::decide`] may ask, because it reports the limit.
+    pub(super) fn may_compare(&self) -> bool {
+        self.budget.spend(COMPARISON)
     }
 
     /// Gives each file in turn its verdict, if `judge` has one. It sees the verdicts on the files before.
     pub(super) fn decide(&mut self, judge: impl Fn(&Servers, &Server) -> Option<Verdict>) {
         for at in 0..self.all.len() {
-            let verdict = self.all.get(at).and_then(|server| judge(self, server));
-            if let Some((verdict, server)) = verdict.zip(self.all.get_mut(at)) {
-                server.verdict = verdict;
+            let outcome = self.budget.part(|| judge(self, self.all.get(at)?));
+            match (outcome, self.all.get_mut(at)) {
+                (Ok((Some(verdict), _)), Some(server)) => server.verdict = verdict,
+                (Err(limit), Some(server)) => {
+                    let what = "this file was not compared with the others, to see whether it runs";
+                    self.left_out.push(beyond(limit, server.node.anchor, what));
+                }
+                _ => {}
             }
         }
     }
@@ -189,7 +203,7 @@ fn near_compose_copies(reader: &Reader<'_>, found: &Found) -> HashSet<String> {
 fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
     if compose::is_default_file(name)
         || !has_any(text, &["_QUORUM_VOTERS"])
-        || file_names::variant(name).is_empty()
+        || by_name::variant(name).is_empty()
     {
         return false;
     }
@@ -207,7 +221,7 @@ fn suspicion(reader: &Reader<'_>, found: &Found, file: &str) -> Option<Suspicion
 }
 
 pub(super) fn suspect_name(found: &Found, file: &str) -> Option<Suspicion> {
-    let copy = file_names::copy(file)?;
+    let copy = by_name::copy(file)?;
     let has_original = found.files.binary_search_by(|(other, _)| other.path.cmp(&copy.original)).is_ok();
     let has_usual_extension = matches!(role_of(file), Some(Role::Properties | Role::Yaml));
 
@@ -221,8 +235,7 @@ pub(super) fn suspect_name(found: &Found, file: &str) -> Option<Suspicion> {
 fn suspect_folder(reader: &Reader<'_>, file: &str) -> Option<Suspicion> {
     let depth = reader.names.below_root(file).matches('/').count();
     let mut folders = path::folders_above(file).take(depth);
-    let is_suspect =
-        |name: &str| file_names::is_of_backup(name) || file_names::original_of_copy(name).is_some();
+    let is_suspect = |name: &str| by_name::is_of_backup(name) || by_name::original_of_copy(name).is_some();
     let folder = folders.find(|folder| is_suspect(path::file_name(folder)))?;
     Some(Suspicion::Folder(folder.to_owned()))
 }

@@ -1,13 +1,15 @@
 //! The files with which scripts and units start or format a node.
 
-use super::servers::{MOST_COMPARED, Servers};
+use std::ops::Range;
+
+use super::servers::Servers;
 use crate::discover::Found;
-use crate::shared::file_names::shared_end;
+use crate::shared::likeness::shared_end;
 use crate::shared::prelude::*;
 use reading::text::HOLE;
 
 /// Gives each server file its users.
-pub(super) fn mark(reader: &Reader<'_>, found: &Found, servers: &mut Servers) {
+pub(super) fn mark(reader: &mut Reader<'_>, found: &Found, servers: &mut Servers) {
     if servers.all.is_empty() {
         return;
     }
@@ -20,8 +22,11 @@ pub(super) fn mark(reader: &Reader<'_>, found: &Found, servers: &mut Servers) {
         let started = script.server_starts().into_iter().filter_map(|start| start.config);
         let formatted = script.formats().into_iter().filter_map(|format| format.config);
 
-        for config in started.chain(formatted) {
-            for at in meant_by(servers, &candidate.path, config.as_str()) {
+        let mut ranges = path::folders_above(&candidate.path).map(|folder| servers.range(folder));
+        let near = ranges.find(|range| !range.is_empty()).unwrap_or_default();
+
+        for config in started.chain(formatted).take_while(|_| reader.log.affords(*file, near.len())) {
+            for at in meant_by(servers, near.clone(), config.as_str()) {
                 if let Some(server) =
                     servers.all.get_mut(at).filter(|server| server.users.last() != Some(file))
                 {
@@ -32,14 +37,12 @@ pub(super) fn mark(reader: &Reader<'_>, found: &Found, servers: &mut Servers) {
     }
 }
 
-/// The files nearest to a script whose paths end most like `config`. There are several if all hosts share the script.
-fn meant_by(servers: &Servers, script: &str, config: &str) -> Vec<usize> {
+/// The files `near` a script whose paths end most like `config`. There are several if all hosts share the script.
+fn meant_by(servers: &Servers, near: Range<usize>, config: &str) -> Vec<usize> {
     // `$1.properties` may be any file.
     if path::file_name(config).starts_with(HOLE) {
         return Vec::new();
     }
-    let mut ranges = path::folders_above(script).map(|folder| servers.range(folder));
-    let near = ranges.find(|range| !range.is_empty()).unwrap_or_default().take(MOST_COMPARED);
 
     let likeness = |at: &usize| servers.all.get(*at).map_or(0, |server| shared_end(config, &server.path));
     let best = near.clone().map(|at| likeness(&at)).max().unwrap_or(0);

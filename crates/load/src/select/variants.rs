@@ -1,39 +1,45 @@
 //! Files in one folder that set up the same node in different ways, such as `server-ssl` and `server-sasl`. Only one of
 //! them runs at a time, so they do not share an id within a cluster.
 
-use super::servers::{MOST_COMPARED, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
+use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters};
+use crate::shared::likeness;
 use crate::shared::prelude::*;
-use crate::shared::{file_names, likeness};
 use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
-    let mut by_id: HashMap<(&str, bool, i32), Vec<usize>> = HashMap::default();
+    let mut by_id: HashMap<_, Vec<usize>> = HashMap::default();
     for (at, server) in servers.all.iter().enumerate() {
-        if let Some(id) = server.node.id()
-            && may_be_variant(server)
-        {
-            by_id.entry((server.folder(), server.is_compose, id)).or_default().push(at);
+        if server.node.id().is_some() && may_be_variant(server) {
+            by_id.entry(place(server)).or_default().push(at);
         }
     }
-
-    let mut verdicts = Vec::new();
-    for twins in by_id.values().filter(|twins| (2..=MOST_COMPARED).contains(&twins.len())) {
-        let mut twins = Vec::from_iter(twins.iter().filter_map(|at| Some((*at, servers.all.get(*at)?))));
-        twins.sort_by_cached_key(|(_, server)| rank(server));
-
-        for (at, server) in &twins {
-            let first = twins.iter().find(|(_, other)| likeness::share_quorum(&server.node, &other.node));
-            if let Some((_, main)) = first.filter(|(first, _)| first != at) {
-                verdicts.extend(verdict(servers, server, main).map(|verdict| (*at, verdict)));
-            }
-        }
+    by_id.retain(|_, twins| twins.len() > 1);
+    for twins in by_id.values_mut() {
+        twins.sort_by_cached_key(|at| servers.all.get(*at).map(rank));
     }
 
-    for (at, verdict) in verdicts {
-        if let Some(server) = servers.all.get_mut(at) {
-            server.verdict = verdict;
+    servers.decide(|servers, server| {
+        let twins = by_id.get(&place(server))?;
+        let is_whole_cluster =
+            quorum::list(&server.node).is_some() && missing_voters(&server.node, &[server]).is_empty();
+        if is_whole_cluster || !may_be_variant(server) {
+            return None;
         }
-    }
+
+        let twins = twins.iter().filter_map(|at| servers.all.get(*at));
+        let main = twins
+            .take_while(|_| servers.may_compare())
+            .find(|other| likeness::share_quorum(&server.node, &other.node))?;
+        if main.file == server.file {
+            return None;
+        }
+        verdict(servers, server, main)
+    });
+}
+
+/// What the variants of one node share.
+fn place(server: &Server) -> (String, bool, Option<i32>) {
+    (server.folder().to_owned(), server.is_compose, server.node.id())
 }
 
 /// A copy that is still here was found to be needed, or the user has named it.
@@ -44,22 +50,20 @@ fn may_be_variant(server: &Server) -> bool {
 
 /// The lowest stays with the other nodes: a file that is used, has a plain name, and is numbered like them.
 fn rank(server: &Server) -> (bool, usize, bool) {
-    (server.users.is_empty(), words(server).len(), file_names::number(&server.path).is_none())
+    (server.users.is_empty(), words(server).len(), by_name::number(&server.path).is_none())
 }
 
 fn words(server: &Server) -> Vec<String> {
-    file_names::variant(path::file_name(&server.path))
+    by_name::variant(path::file_name(&server.path))
 }
 
 fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict> {
-    let is_whole_cluster =
-        quorum::list(&server.node).is_some() && missing_voters(&server.node, &[server]).is_empty();
     let run_together =
         server.users.iter().any(|user| main.users.contains(user)) && words(server) == words(main);
-    if is_whole_cluster || run_together || server.node.roles() != main.node.roles() {
+    if run_together || server.node.roles() != main.node.roles() {
         return None;
     }
-    if is_for_missing_voter(servers, server, main) || !is_variant(server, main) {
+    if !is_variant(server, main) || is_for_missing_voter(servers, server, main) {
         return None;
     }
 
@@ -91,13 +95,13 @@ fn is_variant(server: &Server, main: &Server) -> bool {
     if words(server) != words(main) {
         return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);
     }
-    let is_numbered = file_names::number(&server.path).is_some() || model::names_host(stem(server));
+    let is_numbered = by_name::number(&server.path).is_some() || by_name::names_host(stem(server));
     if is_numbered || server.is_compose || likeness::coordinator(node).is_none() {
         return false;
     }
 
     // `server-1.properties` and `server-2.properties` were made from `server.properties`.
-    if file_names::number(&main.path).is_some_and(|number| number <= 1) {
+    if by_name::number(&main.path).is_some_and(|number| number <= 1) {
         return server.users.is_empty() && !likeness::have_own_hosts(node, other);
     }
     if likeness::have_own_places(node, other) {

@@ -10,8 +10,6 @@ pub(super) struct Run<'r> {
     pub(super) command: &'r Command,
     /// Those that it may format, one at a time.
     pub(super) nodes: Vec<&'r Node>,
-    /// The name of its script says that it is not for every host.
-    pub(super) is_for_some: bool,
 }
 
 /// The place of the id of `run`, if it is drawn again for another node. `all` are the runs of the script.

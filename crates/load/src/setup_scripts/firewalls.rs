@@ -21,23 +21,31 @@ struct Machine {
 /// Gives the nodes their firewalls.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
     let mut machines: BTreeMap<NodeRef, Machine> = BTreeMap::new();
+    let mut scripts = Vec::new();
     for (candidate, file) in files {
         let Some(script) = commands(reader, candidate, *file) else { continue };
+        scripts.push((reach::is_aside(reader, model, *file), candidate, file, script));
+    }
+    // One in a folder such as `old` only counts for a machine that has no other.
+    scripts.order_by_key(|(is_aside, ..)| *is_aside);
+
+    for (is_aside, candidate, file, script) in scripts {
         let steps = steps(&script);
         if steps.is_empty() {
             continue;
         }
 
-        let named = reach::nodes(model, &reader.sources, *file);
+        let named = reach::nodes(reader, model, *file);
         // Without a sign of its machine, it may still open a port on any.
-        let nodes = if named.is_empty() { reach::near(model, &candidate.path) } else { named.clone() };
+        let nodes = if named.is_empty() { reach::near(reader, model, *file) } else { named.clone() };
         let is_for_kafka = named.len() == 1 || script.commands.iter().any(starts_kafka);
 
         let mut is_used = false;
         for node in nodes {
             let found = on_machine_of(node, &steps);
             let machine = machines.entry(node.at).or_default();
-            if !named.is_empty() && (is_for_kafka || has_rule_for(node, &found)) {
+            let is_spare = is_aside && !machine.own.is_empty();
+            if !named.is_empty() && !is_spare && (is_for_kafka || has_rule_for(node, &found)) {
                 machine.own.extend(found);
                 is_used = true;
             } else {

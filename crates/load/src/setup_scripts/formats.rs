@@ -6,39 +6,21 @@ use super::drawn_ids::{self, Run};
 use super::reach;
 use crate::shared::prelude::*;
 use knowledge::script::Format;
-use model::scripted::Scripted;
+use model::scripted::{DrawnId, Scripted};
 use model::{Cluster, Clusters};
 use reading::text::Holes as _;
 
-/// A script with more format commands is not followed.
-const MAX_FORMATS: usize = 64;
-
-/// A script with one of these in its name is not for every host.
-const FOR_SOME_HOSTS: [&str; 12] = [
-    "add",
-    "bootstrap",
-    "dev",
-    "first",
-    "join",
-    "leader",
-    "local",
-    "master",
-    "primary",
-    "seed",
-    "single",
-    "standalone",
-];
-
 /// Gives each node the only command that may format it, and the id that is drawn for it alone.
-pub(crate) fn share(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters) {
+pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     let mut scripts: HashMap<FileId, Script> = HashMap::default();
     for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
         let mut by_node = Groups::default();
         for file in formatting_scripts(reader, model, cluster) {
             let script = scripts.entry(file).or_insert_with(|| reach::unrolled(reader, file));
-            let runs = runs(&reader.sources, model, cluster, script);
+            let runs = runs(reader, model, cluster, file, script);
+            let name = reach::below_setup(reader, model, file);
             for run in &runs {
-                let choice = Choice::of(script, run, &runs);
+                let choice = Choice::of(script, run, &runs, by_name::narrowing_word(&name));
                 run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
             }
         }
@@ -47,7 +29,10 @@ pub(crate) fn share(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters)
             let has_no_format = model.node(at).is_some_and(|node| node.formats.is_empty());
             let scripted = Scripted::of_mut(model, at);
             if choices.iter().all(|choice| choice.drawn_id.is_some()) {
-                scripted.drawn_id = choices.first().and_then(|choice| choice.drawn_id);
+                scripted.drawn_id = choices
+                    .iter()
+                    .filter_map(|choice| choice.drawn_id.clone())
+                    .min_by_key(|id| id.narrowed_by.is_some());
             }
             if has_no_format && let [only] = choices.as_slice() {
                 scripted.format.clone_from(&only.format);
@@ -61,16 +46,20 @@ pub(crate) fn share(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters)
 struct Choice {
     /// `None` if some of its nodes may skip it.
     format: Option<Format>,
-    drawn_id: Option<Span>,
+    drawn_id: Option<DrawnId>,
 }
 
 impl Choice {
-    fn of(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> Choice {
-        let is_for_all = run.nodes.len() == 1 || !run.is_for_some && !may_skip_hosts(script, run.command);
-        let counts = is_for_all || all.len() > 1 && !run.is_for_some;
+    fn of(script: &Script, run: &Run<'_>, all: &[Run<'_>], narrowing_word: Option<&str>) -> Choice {
+        let narrowed_by = if run.nodes.len() > 1 { narrowing_word.map(str::to_owned) } else { None };
+        let is_for_all = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
+        let place =
+            if is_for_all || all.len() > 1 { drawn_ids::for_each_node(script, run, all) } else { None };
+
+        let is_standalone = run.format.standalone.is_some();
         Choice {
-            format: is_for_all.then(|| run.format.clone()),
-            drawn_id: if counts { drawn_ids::for_each_node(script, run, all) } else { None },
+            format: (is_for_all && narrowed_by.is_none()).then(|| run.format.clone()),
+            drawn_id: place.map(|place| DrawnId { place, narrowed_by, is_standalone }),
         }
     }
 }
@@ -87,11 +76,20 @@ fn is_plain(node: &Node) -> bool {
     node.process.is_none() && node.host.is_none() && node.built.is_none() && node.is_kraft()
 }
 
-fn runs<'r>(sources: &Sources, model: &'r Model, cluster: &Cluster, script: &'r Script) -> Vec<Run<'r>> {
+fn runs<'r>(
+    reader: &mut Reader<'_>,
+    model: &'r Model,
+    cluster: &Cluster,
+    file: FileId,
+    script: &'r Script,
+) -> Vec<Run<'r>> {
     let formats = script.formats();
-    if formats.len() > MAX_FORMATS {
+    let reached = reach::nodes(reader, model, file);
+    let per_format = (reached.len() + cluster.nodes.len()) * reach::PER_NODE + script.commands.len();
+    if !reader.log.affords(file, formats.len() * per_format) {
         return Vec::new();
     }
+    let own: HashSet<&NodeRef> = cluster.nodes.iter().collect();
 
     let mut runs = Vec::new();
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
@@ -101,23 +99,22 @@ fn runs<'r>(sources: &Sources, model: &'r Model, cluster: &Cluster, script: &'r 
         let mut nodes =
             Vec::from_iter(members.filter(|node| node.formats.iter().any(|own| own.span == format.span)));
         if nodes.is_empty() {
-            nodes = likely_nodes(sources, model, &format);
+            nodes = likely_nodes(&reader.sources, reached.clone(), &format);
         }
         // It may just as well be for the other cluster.
-        if !nodes.iter().all(|node| cluster.nodes.contains(&node.at)) {
+        if !nodes.iter().all(|node| own.contains(&node.at)) {
             nodes.clear();
         }
-
-        let name = path::file_name(sources.name(format.span.file));
-        let is_for_some = name.split(['-', '_', '.']).any(|word| FOR_SOME_HOSTS.contains(&word));
-        runs.push(Run { format, command, nodes, is_for_some });
+        runs.push(Run { format, command, nodes });
     }
-    runs
+
+    // Each run is compared with the nodes of all others.
+    let steps = runs.len() * runs.iter().map(|run| run.nodes.len()).sum::<usize>();
+    if reader.log.affords(file, steps) { runs } else { Vec::new() }
 }
 
-fn likely_nodes<'m>(sources: &Sources, model: &'m Model, format: &Format) -> Vec<&'m Node> {
+fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format) -> Vec<&'m Node> {
     let Some(config) = format.config.as_ref().map(Text::as_str) else { return Vec::new() };
-    let mut nodes = reach::nodes(model, sources, format.span.file);
     nodes.retain(|node| is_plain(node));
     if let Some(host) = format.host.as_ref().and_then(Text::known) {
         nodes.retain(|node| reach::is_named_in(node, host));

@@ -25,10 +25,14 @@ struct Paths {
 }
 
 /// Notes both paths in each such node.
-pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut by_node: BTreeMap<NodeRef, Paths> = BTreeMap::new();
-    for script in model.scripts.iter().filter(|script| !reader.in_containers.contains(&script.file)) {
-        if script.is_for_kafka || reader.mentions(script.file, &[".properties"]) {
+    for script in model.scripts.iter() {
+        let has_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
+        if has_paths
+            && !reader.in_containers.contains(&script.file)
+            && !reach::is_aside(reader, model, script.file)
+        {
             collect(reader, model, script, &mut by_node);
         }
     }
@@ -39,9 +43,14 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
     }
 }
 
-fn collect(reader: &Reader<'_>, model: &Model, script: &ScriptFile, by_node: &mut BTreeMap<NodeRef, Paths>) {
+fn collect(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    script: &ScriptFile,
+    by_node: &mut BTreeMap<NodeRef, Paths>,
+) {
+    let mut nodes = reach::nodes(reader, model, script.file);
     let sources = &reader.sources;
-    let mut nodes = reach::nodes(model, sources, script.file);
     nodes.retain(|node| node.process.is_none() && node.host.is_none() && node.built.is_none());
     if nodes.is_empty() {
         return;

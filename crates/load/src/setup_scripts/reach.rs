@@ -1,40 +1,18 @@
 //! The nodes on whose machines a script runs.
 
-use crate::shared::file_names::shared_end;
+use crate::shared::likeness::shared_end;
 use crate::shared::prelude::*;
 use model::{Stack, machine};
+use reading::source::Kind;
 use reading::text::HOLE;
 
-/// A folder with more nodes has many setups.
-const MAX_NODES: usize = 128;
-
-/// How the names of folders start that only sort the files of a setup.
-const PLAIN_FOLDERS: [&str; 19] = [
-    "bin",
-    "common",
-    "conf",
-    "deploy",
-    "etc",
-    "firewall",
-    "install",
-    "kafka",
-    "lib",
-    "local",
-    "ops",
-    "provision",
-    "root",
-    "script",
-    "service",
-    "setup",
-    "system",
-    "unit",
-    "usr",
-];
+/// The steps for comparing a script with one node.
+pub(super) const PER_NODE: usize = 10;
 
 /// The nodes near a script that use the network of a host. Those of an inventory have their playbooks.
-pub(super) fn near<'m>(model: &'m Model, script: &str) -> Vec<&'m Node> {
-    let mut nodes = Vec::from_iter(model.nodes_near(script).take(MAX_NODES + 1));
-    if nodes.len() > MAX_NODES {
+pub(super) fn near<'m>(reader: &mut Reader<'_>, model: &'m Model, script: FileId) -> Vec<&'m Node> {
+    let mut nodes = Vec::from_iter(model.nodes_near(reader.sources.name(script)));
+    if !reader.log.affords(script, nodes.len() * PER_NODE) {
         return Vec::new();
     }
     nodes.retain(|node| matches!(node.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_)));
@@ -43,34 +21,47 @@ pub(super) fn near<'m>(model: &'m Model, script: &str) -> Vec<&'m Node> {
 }
 
 /// The nearby nodes that the script writes or is named after, or else all nearby nodes.
-pub(super) fn nodes<'m>(model: &'m Model, sources: &Sources, file: FileId) -> Vec<&'m Node> {
-    let name = sources.name(file);
-    let mut nodes = near(model, name);
-    if narrow(&mut nodes, |node| node.anchor.file == file) {
+pub(super) fn nodes<'m>(reader: &mut Reader<'_>, model: &'m Model, file: FileId) -> Vec<&'m Node> {
+    let mut nodes = near(reader, model, file);
+    if nodes.is_empty() || narrow(&mut nodes, |node| node.anchor.file == file) {
         return nodes;
     }
 
-    let below_setup = name.strip_prefix(model.setup(name)).unwrap_or(name).to_lowercase();
-    keep_role(&mut nodes, path::file_name(&below_setup));
+    let below_setup = below_setup(reader, model, file);
+    let (folder, own_name) = (path::parent(&below_setup), path::file_name(&below_setup));
+    keep_role(&mut nodes, own_name);
+    keep_role(&mut nodes, path::file_name(folder));
     if narrow(&mut nodes, |node| is_named_in(node, &below_setup)) {
         return nodes;
     }
 
-    let is_plain =
-        |folder: &str| folder.is_empty() || PLAIN_FOLDERS.iter().any(|start| folder.starts_with(start));
-    let may_be_for_container =
-        model.nodes_near(name).take(MAX_NODES).any(|node| node.stack == Stack::Container);
-    if may_be_for_container || !path::parent(&below_setup).split('/').all(is_plain) {
+    // It may be for a container.
+    let name = reader.sources.name(file);
+    let dockerfile = path::child(path::parent(name), "Dockerfile");
+    let is_for_image = !folder.is_empty() && reader.files.kind(&dockerfile) == Kind::File;
+    if is_for_image || model.nodes_near(name).any(|node| node.stack == Stack::Container) {
         return Vec::new();
     }
 
-    // A number in the script's name selects a node, as in `setup-3.sh`.
+    // A number selects a node, as in `setup-3.sh` or `host3/setup.sh`.
+    let mut names = [own_name].into_iter().chain(folder.rsplit('/').filter(|name| by_name::names_host(name)));
     if nodes.len() > 1
-        && let Some(number) = last_number(&below_setup)
+        && let Some(number) = names.find_map(by_name::host_number)
     {
-        nodes.retain(|node| last_number(&node.name) == Some(number));
+        nodes.retain(|node| by_name::host_number(&node.name) == Some(number));
     }
     nodes
+}
+
+/// The part of a script's path that its nodes do not share, in lower case.
+pub(super) fn below_setup(reader: &Reader<'_>, model: &Model, file: FileId) -> String {
+    let name = reader.sources.name(file);
+    name.strip_prefix(model.setup(name)).unwrap_or(name).trim_start_matches('/').to_lowercase()
+}
+
+/// Is the script in a folder such as `old` or `examples`?
+pub(super) fn is_aside(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
+    by_name::narrowing_word(path::parent(&below_setup(reader, model, file))).is_some()
 }
 
 /// Keeps the nodes that fit. If none does, it keeps all and returns false.
@@ -105,15 +96,6 @@ pub(super) fn is_named_in(node: &Node, text: &str) -> bool {
             !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
         })
     })
-}
-
-/// The last number of a path, unless it only gives an order, as in `02-format.sh`.
-fn last_number(name: &str) -> Option<u32> {
-    let parts = name.split('/').map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()));
-    parts
-        .flat_map(|part| part.split(|c: char| !c.is_ascii_digit()))
-        .rev()
-        .find_map(|digits| digits.parse().ok())
 }
 
 /// How many parts at the end of the path `written` fit the file of a node.

@@ -11,12 +11,6 @@ pub(super) fn may_have_prose(text: &str) -> bool {
     ["echo", "printf", "cat ", "#"].iter().any(|sign| text.contains(sign))
 }
 
-/// Does its first line name a shell?
-pub(crate) fn is_for_shell(bytes: &[u8]) -> bool {
-    let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    first.starts_with(b"#!") && first.windows(2).any(|pair| pair == b"sh")
-}
-
 /// The `text` of a file with blanks in their place.
 pub(super) fn without_prose<'t>(text: &'t str, file: FileId, scripts: &[Arc<Script>]) -> Cow<'t, str> {
     if scripts.is_empty() {

@@ -88,3 +88,8 @@ pub(crate) fn have_like_keys(a: &Node, b: &Node) -> bool {
 fn shared_keys(a: &Node, b: &Node) -> usize {
     a.settings.iter().filter(|setting| b.settings.get(setting.key()).is_some()).count()
 }
+
+/// How many parts at the end of two paths may be the same.
+pub(crate) fn shared_end(config: &str, file: &str) -> usize {
+    config.rsplit('/').zip(file.rsplit('/')).take_while(|(written, own)| script::fits(written, own)).count()
+}

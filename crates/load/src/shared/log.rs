@@ -2,11 +2,12 @@
 
 use model::Unread;
 use model::file_note::FileNote;
+use reading::budget::{Budget, beyond};
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
-use reading::source::Span;
+use reading::source::{FileId, Span};
 
 #[derive(Default)]
 pub(crate) struct Log {
@@ -21,6 +22,8 @@ pub(crate) struct Log {
     pub(crate) unread: Vec<Unread>,
     /// The same for what was beyond a limit. It is always named, whatever else is said about its file.
     pub(crate) left_out: Vec<Gap>,
+    /// For comparing scripts with nodes.
+    budget: Budget,
     /// Comments that may have instructions for kraftlint.
     pub(crate) comments: Vec<Span>,
 }
@@ -29,6 +32,14 @@ impl Log {
     /// Records how a file was used. A later note replaces an earlier one.
     pub(crate) fn note(&mut self, path: &str, used: bool, what: impl Into<String>) {
         self.notes.push(FileNote { path: path.to_owned(), used, what: what.into() });
+    }
+
+    /// Takes the steps for comparing a script with nodes, or records that it was left out.
+    pub(crate) fn affords(&mut self, script: FileId, steps: usize) -> bool {
+        let Err(limit) = self.budget.part(|| self.budget.spend(steps)) else { return true };
+        let what = "this script was not compared with the nodes near it";
+        self.left_out.push(beyond(limit, Span::new(script, 0..0), what));
+        false
     }
 
     /// The last note on each file, sorted by path.

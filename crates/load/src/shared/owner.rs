@@ -1,11 +1,11 @@
 //! Which program a property file is for: a server, a client, a topic, another known program, or none. The keys in it
 //! decide; its name only matters if they are ambiguous.
 
-use super::file_names;
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{self, Program, application};
 use model::ClientKind;
+use reading::by_name;
 use reading::properties::Properties;
 use reading::source::path;
 
@@ -63,7 +63,7 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     if keys.iter().any(|key| TEMPLATE.iter().any(|start| key.starts_with(start))) {
         return Some(Owner::Template);
     }
-    if is_meta(&keys) && !file_names::is_of_backup(&name) {
+    if is_meta(&keys) && !by_name::is_of_backup(&name) {
         return Some(Owner::Directory);
     }
     if SERVER.iter().any(|key| has(key)) {

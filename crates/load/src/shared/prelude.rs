@@ -8,6 +8,7 @@ pub(crate) use knowledge::script::{self, Command, Script};
 pub(crate) use model::{
     Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef, gap, image_facts,
 };
+pub(crate) use reading::by_name;
 pub(crate) use reading::container::{Mount, MountSource, Variable};
 pub(crate) use reading::hash::{HashMap, HashSet};
 pub(crate) use reading::properties::Properties;

@@ -17,11 +17,13 @@ use knowledge::kafka::version::Named;
 use knowledge::script::{self, DropIns, Script};
 use memchr::memmem;
 use model::{Node, Process, homes};
+use reading::by_name;
 use reading::comments;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
 use reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
 use reading::text::{Encoding, Text};
+use reading::words::Triples;
 use reading::yaml::{self, Tree};
 
 /// The files of a run, and what the user has said about them.
@@ -35,6 +37,7 @@ pub(crate) struct Reader<'a> {
     parsed: HashMap<FileId, Arc<Properties>>,
     /// Several modules look for different things in one file.
     trees: RefCell<HashMap<FileId, Rc<Tree>>>,
+    triples: RefCell<HashMap<FileId, Triples>>,
     /// The same for the files without their comments.
     codes: RefCell<HashMap<FileId, Text>>,
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
@@ -53,8 +56,15 @@ pub(crate) struct Reader<'a> {
     pub(crate) rendered: Rendered,
     /// What Ansible gives the host with each folder. Empty unless it is for a plan.
     pub(crate) deliveries: HashMap<String, Vec<Delivery>>,
-    /// The source files that were searched, and whether each speaks of Kafka.
-    pub(crate) searched: HashMap<String, bool>,
+    /// The source files that were searched; `None` for those without any sign.
+    pub(super) searched: RefCell<HashMap<String, Option<Searched>>>,
+}
+
+/// A source file that may matter.
+#[derive(Clone)]
+pub(super) struct Searched {
+    pub(super) content: Content,
+    pub(super) is_about_kafka: bool,
 }
 
 impl<'a> Reader<'a> {
@@ -67,6 +77,7 @@ impl<'a> Reader<'a> {
             log: Log::default(),
             parsed: HashMap::default(),
             trees: RefCell::default(),
+            triples: RefCell::default(),
             codes: RefCell::default(),
             scripts: RefCell::default(),
             whole_scripts: RefCell::default(),
@@ -77,7 +88,7 @@ impl<'a> Reader<'a> {
             rendered_units: Vec::new(),
             rendered: Rendered::default(),
             deliveries: HashMap::default(),
-            searched: HashMap::default(),
+            searched: RefCell::default(),
         }
     }
 
@@ -96,12 +107,11 @@ impl<'a> Reader<'a> {
 
     /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.
     pub(crate) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
-        // For a short text, setting up the faster search takes longer than it saves.
-        const SHORT: usize = 4096;
-        match self.sources.file(file).content() {
-            Content::Text(text) if text.len() < SHORT => words.iter().any(|word| text.contains(word)),
-            content => has_any(content.bytes(), words),
-        }
+        // The stages ask each file for dozens of words.
+        let text = self.sources.file(file).bytes();
+        let mut known = self.triples.borrow_mut();
+        let triples = known.entry(file).or_insert_with(|| Triples::of(text));
+        words.iter().any(|word| triples.allow(word) && has_any(text, &[word]))
     }
 
     /// Most YAML is one of these, and has neither the settings of a program nor the values of a chart at its top.
@@ -113,8 +123,22 @@ impl<'a> Reader<'a> {
     pub(crate) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {
         match self.sources.find(name) {
             Some(file) => Ok(file),
-            None => Ok(self.sources.add(name, self.files.read(name)?)),
+            None => Ok(self.sources.share(name, self.content(name)?)),
         }
+    }
+
+    /// What is in a file, without making it one of the sources.
+    pub(crate) fn content(&self, name: &str) -> Result<Content, ReadError> {
+        match (self.sources.find(name), self.searched.borrow().get(name)) {
+            (Some(file), _) => Ok(self.sources.file(file).content().clone()),
+            (None, Some(Some(found))) => Ok(found.content.clone()),
+            _ => self.files.read(name).map(Content::from),
+        }
+    }
+
+    /// Was the file at `name` opened, and is it a script?
+    pub(crate) fn is_script(&self, name: &str) -> bool {
+        self.sources.find(name).is_some_and(|file| by_name::is_script(self.sources.file(file)))
     }
 
     /// The file as YAML.
@@ -152,7 +176,7 @@ impl<'a> Reader<'a> {
         let inside = match role_of(source.name()) {
             Some(Role::Script) => return vec![self.script(file)],
             Some(Role::Yaml) => yaml_parts::scripts(&self.yaml(file)),
-            _ if code::is_for_shell(source.bytes()) => return vec![self.script(file)],
+            _ if by_name::has_shebang(source.bytes()) => return vec![self.script(file)],
             _ if dockerfile::variant(path::file_name(source.name())).is_some() => {
                 dockerfile::scripts(file, source.bytes())
             }

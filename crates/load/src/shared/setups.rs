@@ -1,6 +1,7 @@
 //! Which folders a file speaks for. A repository may have many examples side by side.
 
-use model::folders::{self, home};
+use model::folders;
+use reading::by_name;
 use reading::hash::HashSet;
 use reading::source::path;
 
@@ -18,7 +19,7 @@ impl Setups {
 
     /// A file in a folder such as `docker` also speaks for those beside it.
     pub(crate) fn reach<'f>(&self, files: impl IntoIterator<Item = &'f str>) -> Reach {
-        let setup = |file| home(folders::setup(file, |folder| self.0.contains(folder))).to_owned();
+        let setup = |file| by_name::home(folders::setup(file, |folder| self.0.contains(folder))).to_owned();
         Reach(files.into_iter().map(setup).collect())
     }
 }

@@ -8,7 +8,6 @@ use memchr::memmem::{self, Finder};
 use super::reader::has_any;
 use knowledge::image::variable::prefixes;
 use knowledge::kafka::mention;
-use reading::source::path;
 
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [
@@ -155,20 +154,6 @@ pub(crate) fn names_server(reference: &str) -> bool {
         || says_kafka(&name) && name.split(['-', '_', '.']).all(is_plain)
 }
 
-/// `.env.node1`, `node1.env` or `env/node1`
-pub(crate) fn is_env_file(file: &str) -> bool {
-    let name = path::file_name(file);
-    name.split(['.', '-', '_']).any(|word| word == "env")
-        || !name.contains('.') && matches!(path::file_name(path::parent(file)), "env" | "envs")
-}
-
-/// Is it a template, by its extension?
-pub(crate) fn is_template(file: &str) -> bool {
-    const EXTENSIONS: [&str; 10] =
-        ["j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "template", "gotmpl", "erb", "epp"];
-    file.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension))
-}
-
 /// Does the text name a variable for the id of a node?
 pub(crate) fn has_id_variable(text: &[u8]) -> bool {
     has_any(text, &["_NODE_ID", "_BROKER_ID"])
@@ -177,35 +162,4 @@ pub(crate) fn has_id_variable(text: &[u8]) -> bool {
 /// A quick look that rules out most YAML.
 pub(crate) fn may_be_compose_with_node(text: &[u8]) -> bool {
     has_id_variable(text) && has_any(text, &["services"]) && has_any(text, prefixes())
-}
-
-/// Is it only there to be copied, by its name?
-pub(crate) fn is_sample(file: &str) -> bool {
-    const WORDS: [&str; 9] = ["example", "sample", "template", "tpl", "j2", "dist", "bak", "old", "md"];
-    path::file_name(file).split(['.', '-', '_']).any(|word| WORDS.contains(&word))
-}
-
-/// Is this the name of a stage, such as `dev` or `production`?
-pub(crate) fn is_stage(name: &str) -> bool {
-    const STAGES: [&str; 18] = [
-        "dev",
-        "develop",
-        "development",
-        "local",
-        "test",
-        "testing",
-        "ci",
-        "qa",
-        "uat",
-        "stage",
-        "staging",
-        "stg",
-        "preprod",
-        "prod",
-        "production",
-        "prd",
-        "live",
-        "sandbox",
-    ];
-    STAGES.iter().any(|stage| name.eq_ignore_ascii_case(stage))
 }

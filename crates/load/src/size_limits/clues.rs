@@ -1,7 +1,7 @@
 //! What the other settings of a program say about its limit.
 
-use super::names::{is_in_name, words};
 use crate::shared::addresses::{addresses, host_and_port};
+use crate::shared::limit_names::{is_in_name, words};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};

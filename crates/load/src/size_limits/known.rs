@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use super::clues::Clues;
-use super::files;
 use super::mention::{Mention, Size};
-use super::names::{self, Name, has_limit};
 use super::owner::Owner;
+use crate::shared::limit_names::{self, Name, has_limit};
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::finished::Finished;
@@ -124,7 +123,7 @@ impl<'m> Known<'m> {
         let place = Span::new(file, name.range.clone());
         // Of the places that define one variable, the others are overridden or for another stage.
         let is_replaced =
-            files::has_variables(self.sources.name(file)) && self.followed.contains(&name.written);
+            by_name::has_variables(self.sources.name(file)) && self.followed.contains(&name.written);
         is_replaced || self.lines.contains(&line(self.sources, place)) || self.is_saved(place, name)
     }
 
@@ -133,7 +132,7 @@ impl<'m> Known<'m> {
         let file = self.sources.name(self.sources.origin(place).file);
         !Finished::of(self.model).nodes.is_empty()
             && name.stem == "messagemaxbytes"
-            && !files::is_source(file)
+            && !by_name::is_program(file)
             && !self.is_of_client(place.file)
             && self.model.nodes_near(file).all(|node| is_finished(self.model, node))
     }
@@ -191,7 +190,7 @@ fn of_setting(setting: &Setting) -> Option<Mention> {
     let name = Name {
         written: setting.name.to_string(),
         has_prefix: setting.name.as_str() != KEY,
-        ..names::all(KEY.as_bytes()).pop()?
+        ..limit_names::all(KEY.as_bytes()).pop()?
     };
     Some(Mention {
         place: setting.value.span(),

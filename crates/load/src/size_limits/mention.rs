@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::clues::Clues;
-use super::names::Name;
 use super::owner::Owner;
+use crate::shared::limit_names::Name;
 use crate::shared::prelude::*;
 
 pub(super) struct Mention {

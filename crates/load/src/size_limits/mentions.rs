@@ -5,13 +5,12 @@ use std::cell::LazyCell;
 use super::files;
 use super::known::Known;
 use super::mention::{Mention, Size};
-use super::names::{self, Name};
 use super::outline::Outline;
 use super::owner::{self, Owner};
 use super::value::{self, Value};
+use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use crate::shared::signs;
 use knowledge::neighbour::variables::bare;
 use model::inferred::Inferred;
 
@@ -20,8 +19,8 @@ pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, 
     let set_aside: HashSet<FileId> = Inferred::of(model).set_aside.iter().map(|one| one.place.file).collect();
     let mut found = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
-        let (path, names) = (reader.sources.name(file), names::all(reader.sources.file(file).bytes()));
-        if !names.is_empty() && (!files::is_source(path) || files::is_of_program(reader, model, path)) {
+        let (path, names) = (reader.sources.name(file), limit_names::all(reader.sources.file(file).bytes()));
+        if !names.is_empty() && (!by_name::is_program(path) || files::is_of_program(reader, model, path)) {
             found.push((file, names));
         }
     }
@@ -57,7 +56,7 @@ pub(super) fn in_file(
 
         // The file may set the variable itself.
         let variable = mention.default_of.as_deref().map(bare);
-        if !files::is_source(path)
+        if !by_name::is_program(path)
             && variable.is_some_and(|own| own != mention.whole_key && keys.contains(&own))
         {
             mention.size = None;
@@ -71,19 +70,19 @@ pub(super) fn in_file(
 fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
     let at = name.range.start;
     let owner = owner::of(&name, outline, path);
-    if owner == Owner::Other {
+    if owner == Owner::Other || is_getter(&name, code.as_str()) {
         return None;
     }
 
     let (mut size, mut default_of, mut refers_to) = (None, None, None);
-    match value::after(code.as_str(), &name, files::is_source(path)) {
+    match value::after(code.as_str(), &name, by_name::is_program(path)) {
         Value::Number(number) => {
             let bytes = number.amount.saturating_mul(name.unit?);
             size = Some(Size { bytes, written: code.slice().range(number.range).to_text() });
             default_of = number.variable;
         }
         _ if name.unit.is_none() || !files::may_compute_values(path) => return None,
-        _ if owner == Owner::Unclear && files::is_source(path) && !outline.clues(at).says_kafka => {
+        _ if owner == Owner::Unclear && by_name::is_program(path) && !outline.clues(at).says_kafka => {
             return None;
         }
         Value::Named(other) => refers_to = Some(other),
@@ -105,6 +104,11 @@ fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Me
     })
 }
 
+/// `getMaxRequestSize()` sets nothing. Where its result goes to a producer, the name of that setting counts.
+fn is_getter(name: &Name, code: &str) -> bool {
+    code.get(name.range.end..).is_some_and(|rest| rest.starts_with("()"))
+}
+
 /// Quarkus has `%prod.key`, and other programs a block for each stage.
 fn profile(name: &Name, outline: &Outline<'_>) -> Option<String> {
     if outline.before(name.range.start).trim() == "%" {
@@ -113,7 +117,7 @@ fn profile(name: &Name, outline: &Outline<'_>) -> Option<String> {
     let mut keys = outline
         .headings(name.range.start)
         .map(|heading| heading.trim_matches(|c: char| !c.is_alphanumeric()));
-    keys.find_map(|key| key.split('.').find(|word| signs::is_stage(word))).map(str::to_ascii_lowercase)
+    keys.find_map(|key| key.split('.').find(|word| by_name::is_stage(word))).map(str::to_ascii_lowercase)
 }
 
 /// Programs, and tools such as topicctl and JulieOps, have YAML of their own.

@@ -8,7 +8,6 @@ mod files;
 mod known;
 mod mention;
 mod mentions;
-mod names;
 mod outline;
 mod owner;
 mod programs;

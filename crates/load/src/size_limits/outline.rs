@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::clues::Clues;
-use super::names::is_in_name;
+use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
 use reading::words::{contains_any, starts_with_any};

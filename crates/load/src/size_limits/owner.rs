@@ -1,9 +1,8 @@
 //! Whose limit a name is. The nearest word that tells decides: in the name, in its statement, or in a heading above.
 
 use super::clues::{Clues, KAFKA};
-use super::files;
-use super::names::{Name, REQUEST, words};
 use super::outline::Outline;
+use crate::shared::limit_names::{Name, REQUEST, words};
 use crate::shared::prelude::*;
 use reading::words::{contains_any, ends_with_any};
 
@@ -39,8 +38,8 @@ pub(super) enum Owner {
 pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
     let at = name.range.start;
     let (clues, before) = (outline.clues(at), outline.before(at));
-    let is_source = files::is_source(file);
-    if is_not_for_records(name) || (is_source && only_names_it(before)) {
+    let is_source = by_name::is_program(file);
+    if is_not_for_records(name) || is_header(name, before) || (is_source && only_names_it(before)) {
         return Owner::Other;
     }
     if name.is_shared() && is_of_topic(name) {
@@ -171,6 +170,13 @@ fn is_not_for_records(name: &Name) -> bool {
             &words(&name.written).concat(),
             &["metricsreporter", "metricstopic", "telemetryexporter"],
         )
+}
+
+/// `X-Max-Request-Size`, `curl -H "Max-Request-Size: …"` or `headers.set("max-request-size", …)`
+fn is_header(name: &Name, before: &str) -> bool {
+    let call = before.trim_end_matches([' ', '"', '\'']).rsplit([' ', ',']).next().unwrap_or_default();
+    let is_given = before.ends_with(['"', '\'']) && last_of("header headers", &words(call)).is_some();
+    name.written.starts_with("X-") || call == "-H" || is_given
 }
 
 /// Is the name imported, or in the middle of a sentence?

@@ -9,7 +9,7 @@ use super::mention::Mention;
 use super::outline::Outline;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
-use model::{ClusterRef, folders};
+use model::ClusterRef;
 use reading::comments;
 
 /// Where programs keep the address of their brokers, if it is not beside the limit.
@@ -98,7 +98,7 @@ impl<'m> Programs<'m> {
     }
 
     fn setup(&self, file: FileId) -> &'m str {
-        folders::home(self.model.setup(self.reader.sources.name(file)))
+        by_name::home(self.model.setup(self.reader.sources.name(file)))
     }
 
     /// `member`: the client that has this limit among its settings.
@@ -117,8 +117,8 @@ impl<'m> Programs<'m> {
         clues.extend(own.map(|own| Rc::clone(&own.clues)));
 
         let profile = mention.profile.clone().or_else(|| match own {
-            Some(own) if files::profile(path).is_some() => own.client.profile.clone(),
-            _ => clues.first()?.profile.clone().or(files::profile(path).map(str::to_owned)),
+            Some(own) if by_name::profile(path).is_some() => own.client.profile.clone(),
+            _ => clues.first()?.profile.clone().or(by_name::profile(path).map(str::to_owned)),
         });
 
         if process.is_none() {
@@ -137,7 +137,7 @@ impl<'m> Programs<'m> {
         let is_in_use = process.is_some() || self.is_in_use(mention, file);
         // Code may name its topics in any way.
         let topics = match clues.first() {
-            Some(own) if !files::is_source(path) => own.topics.clone(),
+            Some(own) if !by_name::is_program(path) => own.topics.clone(),
             _ => Vec::new(),
         };
         Program { name, file, cluster, profile, is_in_use, topics, clues }
@@ -147,11 +147,11 @@ impl<'m> Programs<'m> {
         let path = self.reader.sources.name(file);
         let is_variable =
             |key: String| key != mention.name.stem && self.variables.contains(&(self.setup(file), key));
-        let is_overridden = !files::is_source(path)
+        let is_overridden = !by_name::is_program(path)
             && mention.default_of.is_none()
             && (is_variable(mention.whole_key.clone()) || is_variable(bare(&mention.name.written)));
 
-        !is_overridden && !files::is_spare(path) && files::is_of_program(self.reader, self.model, path)
+        !is_overridden && !by_name::is_spare(path) && files::is_of_program(self.reader, self.model, path)
     }
 
     /// The clues in the nearest folder that has settings for Kafka.

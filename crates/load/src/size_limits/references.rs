@@ -1,13 +1,11 @@
 //! One limit often has several places: a variable, its default, and the code that hands it to the producer.
 //! They are matched by name within a setup, so that the limit counts once, where its number is.
 
-use super::files;
 use super::known::KEY;
 use super::mention::{Mention, Size};
-use super::names::{Name, REQUEST};
 use super::owner::Owner;
+use crate::shared::limit_names::{Name, REQUEST};
 use crate::shared::prelude::*;
-use crate::shared::signs;
 use knowledge::neighbour::variables::bare;
 
 pub(super) struct References<'m> {
@@ -36,7 +34,7 @@ impl<'m> References<'m> {
         let parts = model.clients.iter().flat_map(|client| &client.parts);
         for setting in parts.filter_map(|(_, settings)| settings.get(KEY)) {
             let file = setting.name.file();
-            if setting.value.number::<i64>().is_some() && !files::is_source(sources.name(file)) {
+            if setting.value.number::<i64>().is_some() && !by_name::is_program(sources.name(file)) {
                 let setup = all.setup(file);
                 all.defined.insert((setup, REQUEST.to_owned()));
             }
@@ -65,15 +63,15 @@ impl<'m> References<'m> {
         self.defined.insert((setup, mention.name.identifier().to_owned()));
 
         // Frameworks bind a key to a field whatever its spelling.
-        let is_setting = !files::is_source(file);
+        let is_setting = !by_name::is_program(file);
         if mention.owner == Owner::Producer && (is_setting || mention.default_of.is_some()) {
             self.defined.insert((setup, mention.name.stem.to_owned()));
         }
-        let is_always_read = !files::is_spare(file)
-            && files::profile(file).is_none()
-            && files::stage(path::file_name(file)).is_none();
+        let is_always_read = !by_name::is_spare(file)
+            && by_name::profile(file).is_none()
+            && by_name::stage(path::file_name(file)).is_none();
         if is_setting && is_always_read && mention.default_of.is_none() {
-            let key = if signs::is_env_file(file) {
+            let key = if by_name::is_env_file(file) {
                 bare(&mention.name.written)
             } else {
                 mention.whole_key.clone()
@@ -84,7 +82,7 @@ impl<'m> References<'m> {
 
     /// A folder such as `deploy` also serves the programs beside it.
     fn setup(&self, file: FileId) -> &'m str {
-        model::folders::home(self.model.setup(self.sources.name(self.sources.template_of(file))))
+        by_name::home(self.model.setup(self.sources.name(self.sources.template_of(file))))
     }
 
     /// Gives a mention what the others say about it.

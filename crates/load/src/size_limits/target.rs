@@ -1,6 +1,5 @@
 //! The cluster that a program writes to: the only one beside it, unless an address or a profile speaks against that.
 
-use super::files;
 use super::programs::Program;
 use crate::group::assign::declared::Declared;
 use crate::group::assign::is_behind_service;
@@ -78,7 +77,7 @@ impl<'m> Targets<'m> {
         };
         let lead = brokers.iter().map(|broker| self.lead(cluster, broker)).min().unwrap_or(Lead::Possible);
         // A profile may replace an address that it only inherits.
-        let has_stage = program.profile.is_some() || files::stage(path::file_name(file)).is_some();
+        let has_stage = program.profile.is_some() || by_name::stage(path::file_name(file)).is_some();
         let is_final = !has_stage || program.clues.first().is_some_and(|own| !own.brokers.is_empty());
         match lead {
             Lead::Against => Target::Open,
@@ -134,7 +133,7 @@ impl<'m> Targets<'m> {
 
         let common = path::common(path::parent(own), path::parent(other)).len();
         let [own_stage, other_stage] =
-            [own, other].map(|file| files::stage(file.get(common..).unwrap_or(file)));
+            [own, other].map(|file| by_name::stage(file.get(common..).unwrap_or(file)));
         if own_stage.is_some() && other_stage.is_some() && own_stage != other_stage {
             return true;
         }

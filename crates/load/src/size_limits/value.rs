@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::names::{self, Name, is_in_name};
+use crate::shared::limit_names::{self, Name, is_in_name};
 use reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// A longer value is unknown. This also bounds the depth of its brackets.
@@ -56,7 +56,7 @@ pub(super) fn after(code: &str, name: &Name, is_source: bool) -> Value {
 
     let Some(value) = assigned else { return Value::Absent };
     let expression = value.split(['\n', ',', ';']).next().unwrap_or_default();
-    match names::all(expression.as_bytes()).pop() {
+    match limit_names::all(expression.as_bytes()).pop() {
         Some(other) if !expression.contains(['*', '+', '/', '<', '?']) => Value::Named(other),
         _ => Value::Unknown,
     }
@@ -291,7 +291,7 @@ mod tests {
     use super::*;
 
     fn amount(code: &str) -> Option<i64> {
-        match after(code, &names::all(code.as_bytes())[0], true) {
+        match after(code, &limit_names::all(code.as_bytes())[0], true) {
             Value::Number(number) => Some(number.amount),
             _ => None,
         }

@@ -2,14 +2,6 @@
 
 use crate::shared::prelude::*;
 
-/// These names say it on their own.
-const FOR_DATA: [&str; 7] =
-    ["testdata", "test-data", "test_data", "fixtures", "__fixtures__", "test-fixtures", "test-resources"];
-
-/// These only say it directly below one of `FOR_TESTS`.
-const BELOW_TESTS: [&str; 2] = ["data", "resources"];
-const FOR_TESTS: [&str; 4] = ["test", "tests", "__tests__", "testFixtures"];
-
 /// A file in such a folder.
 pub(super) struct DataFile<'a> {
     pub(super) path: &'a str,
@@ -40,8 +32,7 @@ impl<'a> DataFile<'a> {
 
 fn is_for_data(folder: &str, roots: &HashSet<&str>) -> bool {
     let (name, above) = (path::file_name(folder), path::parent(folder));
-    let is_below_tests = !roots.contains(above) && FOR_TESTS.contains(&path::file_name(above));
-    FOR_DATA.contains(&name) || (is_below_tests && BELOW_TESTS.contains(&name))
+    by_name::is_for_test_data(name, if roots.contains(above) { "" } else { path::file_name(above) })
 }
 
 /// Is a folder for data a part of this path?

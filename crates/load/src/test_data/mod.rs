@@ -3,7 +3,6 @@
 mod folder;
 mod starters;
 
-use crate::shared::code_files::is_code;
 use crate::shared::prelude::*;
 use folder::DataFile;
 use starters::Started;
@@ -21,7 +20,7 @@ pub(crate) fn find(
     let mut data: HashMap<FileId, DataFile<'_>> =
         written.filter_map(|id| Some((id, DataFile::new(sources.name(id), &roots)?))).collect();
     // Without source code, there is no test that could read them.
-    if data.is_empty() || reader.files.listed(&is_code).is_empty() {
+    if data.is_empty() || reader.files.listed(&by_name::is_code).is_empty() {
         return HashSet::default();
     }
 

@@ -3,48 +3,9 @@
 //! Code is not parsed. A path anywhere in such a file counts, so that a doubt keeps a finding.
 
 use super::folder::{DataFile, leads_through_data};
-use crate::shared::code_files::is_code;
+use crate::shared::code_search;
 use crate::shared::prelude::*;
-
-/// How the names of scripts and build files end, in lower case.
-const RUNNERS: [&str; 12] = [
-    ".sh",
-    ".bash",
-    ".bats",
-    ".ps1",
-    ".mk",
-    ".gradle",
-    ".kts",
-    ".scala",
-    "makefile",
-    "justfile",
-    "package.json",
-    "pom.xml",
-];
-
-/// Other YAML runs nothing. The path of a pipeline has one of these.
-const PIPELINES: [&str; 5] = [".github/", ".gitlab-ci", ".circleci/", "azure-pipelines", "Taskfile"];
-
-/// What such a file says, in lower case.
-const SIGNS: [&str; 17] = [
-    "docker compose",
-    "docker-compose ",
-    "docker_compose",
-    "dockercompose",
-    "composecontainer",
-    "testcontainers",
-    "\"compose\",",
-    "'compose',",
-    "stack deploy",
-    "kubectl apply",
-    "kubectl create",
-    "kubectlapply",
-    "\"apply\",",
-    "'apply',",
-    "helm install",
-    "helm upgrade",
-    "kafka-server-start",
-];
+use reading::comments;
 
 /// The paths as they are written, without what leads to them: `../testdata/` is `testdata`.
 pub(super) struct Started(HashSet<String>);
@@ -52,13 +13,11 @@ pub(super) struct Started(HashSet<String>);
 impl Started {
     pub(super) fn find(reader: &Reader<'_>) -> Started {
         let mut paths = HashSet::default();
-        let names = reader.files.listed(&|name| is_runner(name) || is_yaml(name));
-        for name in names.iter().filter(|name| !is_yaml(name) || is_pipeline(reader, name)) {
-            let Ok(bytes) = reader.files.read(name) else { continue };
-            let text = String::from_utf8_lossy(&bytes);
-            let code = Vec::from_iter(text.lines().map(without_comment)).join("\n");
-            let lower = code.to_ascii_lowercase();
-            if SIGNS.iter().any(|sign| lower.contains(sign)) {
+        for name in reader.files.listed(&|_| true).iter().filter(|name| is_runner(reader, name)) {
+            let Some(content) = code_search::with_sign(reader, name) else { continue };
+            let text = String::from_utf8_lossy(content.bytes());
+            let code = comments::blank(name, &text);
+            if code_search::starts_something(&code) {
                 paths.extend(paths_in(&code).map(str::to_owned));
             }
         }
@@ -72,25 +31,11 @@ impl Started {
     }
 }
 
-fn is_runner(name: &str) -> bool {
-    let lower = name.to_ascii_lowercase();
-    is_code(name) || RUNNERS.iter().any(|end| lower.ends_with(end))
-}
-
-fn is_yaml(name: &str) -> bool {
-    name.ends_with(".yml") || name.ends_with(".yaml")
-}
-
-fn is_pipeline(reader: &Reader<'_>, file: &str) -> bool {
-    PIPELINES.iter().any(|part| reader.names.below_root(file).contains(part))
-}
-
-fn without_comment(line: &str) -> &str {
-    if ["#", "//", "/*", "*"].iter().any(|start| line.trim_start().starts_with(start)) {
-        return "";
-    }
-    let end = [" #", " //"].iter().filter_map(|mark| line.find(mark)).min();
-    end.and_then(|end| line.get(..end)).unwrap_or(line)
+fn is_runner(reader: &Reader<'_>, file: &str) -> bool {
+    by_name::is_source(file)
+        || by_name::has_commands(reader.names.below_root(file))
+        || file.ends_with("pom.xml")
+        || reader.is_script(file)
 }
 
 fn paths_in(code: &str) -> impl Iterator<Item = &str> {

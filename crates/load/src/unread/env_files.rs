@@ -41,7 +41,7 @@ pub(super) fn find(
                 .then(|| line.place(name))
         })
     };
-    let wanted = |file: &str| signs::is_env_file(file) && !signs::is_sample(file) && is_unused(file);
+    let wanted = |file: &str| by_name::is_env_file(file) && !by_name::is_sample(file) && is_unused(file);
     let files = open_where(reader, wanted, |file, text| variable(file, text).is_some());
     let place = |file: FileId| {
         Some(Span::new(file, variable(reader.sources.name(file), reader.sources.file(file).bytes())?))

@@ -17,13 +17,12 @@ use std::ops::Range;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
-use crate::shared::signs::is_template;
-use crate::shared::{code_files, signs, yaml_parts};
+use crate::shared::{signs, yaml_parts};
 use model::file_note::FileNote;
 use model::{Form, Unread};
-use other_tools::{is_data, is_for_other_tool};
+use other_tools::is_data;
 use reading::compose::Problem;
-use reading::source::{Content, role_of};
+use reading::source::role_of;
 
 /// Finds all of it. `candidates` are the files that are not for Compose, and `inventories` those that gave no node.
 pub(crate) fn find(
@@ -44,13 +43,13 @@ pub(crate) fn find(
             // With `-f`, the user has chosen among the compose files.
             Role::Yaml => options.compose.files.is_empty(),
             // The others are copies, or discovery reports them.
-            Role::Lookalike => is_template(&candidate.path),
+            Role::Lookalike => by_name::is_template(&candidate.path),
             Role::Properties | Role::Script => true,
             Role::Dotenv => false,
         })
         .map(|(_, file)| *file)
         .collect();
-    others.extend(open_where(reader, is_for_other_tool, |name, text| {
+    others.extend(open_where(reader, by_name::is_for_other_tool, |name, text| {
         !is_used(name)
             && !is_data(name, text)
             && (sign_of_server(name, text).is_some() || helm::release(text).is_some())
@@ -66,14 +65,14 @@ pub(crate) fn find(
     for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
         let source = reader.sources.file(*file);
         // A script counts as used for any command of Kafka's.
-        if is_used(source.name()) && role_of(source.name()) != Some(Role::Script) {
+        if is_used(source.name()) && !by_name::is_script(source) {
             continue;
         }
         if sign_of_server(source.name(), source.bytes()).is_some()
             && !of_nodes.contains(file)
             && let Some(sign) = sign_of_server(source.name(), &without_prose(reader, *file))
         {
-            let form = if is_template(source.name()) { Form::Template } else { Form::Settings };
+            let form = if by_name::is_template(source.name()) { Form::Template } else { Form::Settings };
             found.push(Unread { span: Span::new(*file, sign), form });
         }
     }
@@ -117,7 +116,7 @@ pub(crate) fn find(
 /// The settings of a server, or its image in the template of a compose file.
 fn sign_of_server(name: &str, text: &[u8]) -> Option<Range<usize>> {
     let settings = signs::server_settings(text);
-    if settings.is_some() || !is_template(name) {
+    if settings.is_some() || !by_name::is_template(name) {
         return settings;
     }
     let mut lines = signs::lines(text).skip_while(|line| line.text != "services:");
@@ -159,10 +158,6 @@ fn files_of_nodes(model: &Model) -> HashSet<FileId> {
     files
 }
 
-pub(crate) fn extension(name: &str) -> &str {
-    path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension)
-}
-
 /// Opens the files with a `wanted` path whose text `counts`. The others are not kept.
 pub(crate) fn open_where(
     reader: &mut Reader<'_>,
@@ -170,11 +165,12 @@ pub(crate) fn open_where(
     mut counts: impl FnMut(&str, &[u8]) -> bool,
 ) -> Vec<FileId> {
     let files = reader.files;
-    let is_candidate = |name: &str| matches!(extension(name), "yml" | "yaml" | "properties" | "sh");
-    let mut names = files.listed(&|name| !is_candidate(name) && !code_files::is_code(name));
+    let is_candidate = |name: &str| matches!(by_name::extension(name), "yml" | "yaml" | "properties" | "sh");
+    let mut names = files.listed(&|name| !is_candidate(name) && !by_name::is_code(name));
     names.retain(|name| {
         wanted(name)
-            && files.read(name).is_ok_and(|bytes| counts(name, Content::from(bytes).bytes()))
+            && !(by_name::may_be_shell(name) && reader.is_script(name))
+            && reader.content(name).is_ok_and(|text| counts(name, text.bytes()))
             && !files.is_ignored(name)
     });
     names.iter().filter_map(|name| reader.open(name).ok()).collect()

@@ -1,6 +1,5 @@
 //! Which nodes run on one host, or in one network stack.
 
-use crate::copies;
 use crate::deployment::Process;
 use crate::instance::Networking;
 use crate::machine;
@@ -10,6 +9,7 @@ use crate::stack::Stack;
 use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
+use reading::by_name;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{FileId, path};
@@ -157,7 +157,7 @@ fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
     if a.id() != b.id() && quorum::spans_hosts(a) && quorum::spans_hosts(b) {
         return true;
     }
-    copies::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
+    by_name::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
 }
 
 /// Does the node only say that it is on its own host, but not which one?

@@ -4,9 +4,9 @@
 
 use super::command_line::{CommandLine, is_program};
 use super::recognise::MAIN;
+use crate::by_name;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Files, Kind, Sources, path};
-use crate::words::{ends_with_any, starts_with_any};
 
 /// One command: its compose files and its env files, all of which exist.
 #[derive(Debug, PartialEq, Eq)]
@@ -87,14 +87,11 @@ fn assigned(bytes: &[u8]) -> impl Iterator<Item = &str> {
 
 /// True for files that usually show how to start Compose: scripts, guides and sample env files.
 fn may_hold_commands(name: &str) -> bool {
-    const STARTS: [&str; 7] =
-        ["readme", "makefile", "gnumakefile", "justfile", "taskfile", "jenkinsfile", "package.json"];
-    const ENDS: [&str; 11] =
-        [".md", ".sh", ".bash", ".zsh", ".ps1", ".bat", ".cmd", ".mk", ".service", "-ci.yml", "-ci.yaml"];
     let name = name.to_ascii_lowercase();
     // Compose reads `.env` on its own.
     let is_sample = name != ".env" && name.split(['.', '-', '_']).any(|part| matches!(part, "env" | "envrc"));
-    is_sample || starts_with_any(&name, &STARTS) || ends_with_any(&name, &ENDS)
+    let is_guide = name.starts_with("readme") || name.ends_with(".md");
+    is_sample || is_guide || by_name::has_commands(&name)
 }
 
 /// The files that a command in `folder` refers to. A command without `-f` uses those of the folder.

@@ -67,7 +67,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     // All scripts of a folder have the same nodes beside them.
     let mut by_folder: HashMap<&str, VersionSet> = HashMap::default();
-    for script in cx.model.scripts.iter().filter(|script| cx.sources.name(script.file).ends_with(".sh")) {
+    for script in cx.model.scripts.iter().filter(|script| by_name::is_shell(cx.sources.file(script.file))) {
         if !runs_tool(&script.actions) {
             continue;
         }

@@ -13,16 +13,26 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 
 /// One script for several nodes. That it is run for each of them is an assumption.
 fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
-    let drawn_id = |node: &Node| Scripted::of(cx.model, node.at).drawn_id;
+    let drawn_id = |node: &Node| Scripted::of(cx.model, node.at).drawn_id.as_ref();
     let nodes = Vec::from_iter(cx.members().filter(|node| drawn_id(node).is_some()));
     let [first, _, ..] = nodes.as_slice() else { return None };
 
     let message = "each node that this script formats gets its own random cluster id";
-    let finding = Finding::new(Code::KL133, drawn_id(first)?, message)
+    let drawn = drawn_id(first)?;
+    let mut finding = Finding::new(Code::KL133, drawn.place, message)
         .label("a new id each time")
         .help(HELP)
         .severity(Severity::Warning)
         .key("cluster.id");
+    if let Some(word) = &drawn.narrowed_by {
+        finding = finding.advise(format!(
+            "This assumes that each host runs the script, although \"{word}\" in its path suggests otherwise."
+        ));
+        if drawn.is_standalone {
+            finding = finding.severity(Severity::Info);
+            finding.is_guessed = true;
+        }
+    }
     Some(nodes.iter().fold(finding, |finding, node| finding.node(node)))
 }
 

@@ -46,12 +46,11 @@ fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
-    const SAMPLES: [&str; 5] = ["sample", "example", "template", ".dist", ".tmpl"];
     let source = cx.sources.file(file);
     let Content::Text(text) = source.content() else { return Vec::new() };
     if !text.contains("LoginMod")
         || source.name().contains("templates/")
-        || SAMPLES.iter().any(|word| path::file_name(source.name()).contains(word))
+        || by_name::is_sample(source.name()) && !source.name().ends_with(".j2")
     {
         return Vec::new();
     }

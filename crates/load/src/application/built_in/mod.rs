@@ -9,15 +9,8 @@ use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::proxies::passes_on;
 use super::{clients, code};
 use crate::shared::addresses::addresses;
-use crate::shared::code_files;
 use crate::shared::prelude::*;
 use settings::{MAIN, Settings};
-
-/// How many files with code are read for one program.
-const FILES_PER_PROGRAM: usize = 1000;
-
-/// Folders with copies, or with settings that only tests use.
-const OTHERS: [&str; 6] = ["test", "target", "build", "bin", "obj", "node_modules"];
 
 /// What the settings in images say.
 #[derive(Default)]
@@ -74,8 +67,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
 /// The only settings file below a folder. With several, it is unclear which program is in the image.
 fn only_below<'f>(files: &'f [String], folder: &str) -> Option<&'f str> {
     let is_other = |file: &str| {
-        let below = file.strip_prefix(folder).unwrap_or(file);
-        below.split('/').any(|part| OTHERS.contains(&part))
+        !by_name::is_own(file, folder)
+            || by_name::folders_between(folder, file).split('/').any(by_name::is_build_output)
     };
     let mut below = path::all_below(files, folder).filter(|file| !is_other(file));
     let first = below.next()?;
@@ -96,8 +89,8 @@ impl Code<'_> {
             // A start script may pass settings on.
             let is_code = |name: &str| [".java", ".kt", ".cs", ".sh"].iter().any(|end| name.ends_with(end));
             let all = self.all.get_or_init(|| reader.files.listed(&is_code));
-            let own = path::all_below(all, self.folder).filter(|file| code_files::is_own(file, self.folder));
-            own.take(FILES_PER_PROGRAM).filter_map(|file| code::read(reader, file)).collect()
+            let own = path::all_below(all, self.folder).filter(|file| by_name::is_own(file, self.folder));
+            own.filter_map(|file| code::read(reader, file)).collect()
         })
     }
 

@@ -5,9 +5,8 @@ use super::unproven::Unproven;
 use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use crate::shared::signs;
 use model::guess::{Guess, Premise};
-use model::{ClientKind, ClusterRef, Clusters, TopicFile, folders};
+use model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
 pub(super) struct Beside<'m> {
     pub(super) sources: &'m Sources,
@@ -122,7 +121,7 @@ fn is_far(folder: &str, of_node: &str) -> bool {
     let common = path::common(folder, of_node).len();
     let below = |whole: &str| whole.get(common..).unwrap_or_default().trim_start_matches('/').to_owned();
     let is_other_stage =
-        |name: &str| signs::is_stage(name) && !below(of_node).split('/').any(|own| own == name);
-    below(folders::home(folder)).split('/').count() > MOST_LEVELS
+        |name: &str| by_name::is_stage(name) && !below(of_node).split('/').any(|own| own == name);
+    below(by_name::home(folder)).split('/').count() > MOST_LEVELS
         || below(folder).split('/').any(is_other_stage)
 }

@@ -16,13 +16,13 @@ use beside::Beside;
 use declared::Declared;
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
-use model::folders::home;
 use model::guess::Subject;
 use model::inferred::Inferred;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
     cluster_of,
 };
+use reading::by_name::home;
 use unproven::Unproven;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.

@@ -6,7 +6,6 @@
 use crate::group::grouping;
 use crate::shared::prelude::*;
 use model::Cluster;
-use model::folders::{is_for_tests, is_test};
 use reading::source::{Files, Kind};
 
 /// A folder with one of these is a module: a program that is built by itself.
@@ -20,12 +19,6 @@ const IN_MODULE: [&str; 8] = [
     "Cargo.toml",
     "pyproject.toml",
 ];
-
-/// Folders whose brokers are only there for what is beside them.
-const EXAMPLES: [&str; 5] = ["example", "examples", "samples", "demos", "docs"];
-
-/// Profiles for a run on the developer's machine, which is what the brokers of a repository are usually for.
-const AT_HOME: [&str; 7] = ["default", "dev", "develop", "development", "kafka", "local", "localhost"];
 
 pub(crate) struct Unproven<'m> {
     model: &'m Model,
@@ -78,9 +71,11 @@ impl<'m> Unproven<'m> {
         {
             return false;
         }
-        profile.is_some() && !profiles().any(|name| AT_HOME.contains(&name))
-            || is_for_tests(own) != (is_for_tests(other) || !own.is_empty() && is_test(file))
-            || other.split('/').any(|name| EXAMPLES.contains(&name))
+        profile.is_some()
+            && !profiles().any(|name| by_name::is_at_home(name) || matches!(name, "default" | "kafka"))
+            || by_name::is_for_tests(own)
+                != (by_name::is_for_tests(other) || !own.is_empty() && by_name::is_test(file))
+            || other.split('/').any(by_name::is_for_examples)
     }
 
     fn is_module(&mut self, folder: &str) -> bool {

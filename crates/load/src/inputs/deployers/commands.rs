@@ -8,7 +8,7 @@ use crate::inputs::files::Opener;
 use crate::platform::kubernetes::commands::Call;
 use crate::platform::launch::routines::{self, Purpose, Routine};
 use crate::shared::prelude::*;
-use crate::shared::signs::{is_env_file, names_server};
+use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::inferred::Inferred;
 use model::inputs::{Content, Part, Parts, Takes};
@@ -272,7 +272,7 @@ impl<'s> Search<'s> {
         for (before, word) in words.iter().zip(words.iter().skip(1)) {
             let name = word.as_str().trim_matches(['"', '\'', ')', ';']);
             let name = if name.contains('$') { name.split_once('/').unwrap_or_default().1 } else { name };
-            if is_env_file(name) && before.as_str() != "--env-file" {
+            if by_name::is_env_file(name) && before.as_str() != "--env-file" {
                 found.extend(paths(&above, name).map(|path| (path, word.span())));
             }
         }

@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use model::inputs::{Parts, Takes};
 use reading::comments;
-use reading::source::{is_cloud_config, role_of};
+use reading::source::is_cloud_config;
 
 /// The files that are not the settings of a node, by [setup](Model::setup).
 pub(in crate::inputs) struct Disk<'d> {
@@ -135,7 +135,7 @@ impl<'d> Disk<'d> {
         for file in self.setups_of(node).flat_map(|setup| &setup.usual) {
             // Of the env files for several hosts, only one is its own.
             let is_beside =
-                path::parent(file) == folder && (node.host.is_none() || !signs::is_env_file(file));
+                path::parent(file) == folder && (node.host.is_none() || !by_name::is_env_file(file));
             if (is_beside && file.contains("log4j"))
                 || (node.starts.is_empty() && (is_beside || is_of_package(file)))
             {
@@ -144,9 +144,11 @@ impl<'d> Disk<'d> {
         }
 
         let names = node.files.iter().map(|file| sources.name(*file));
-        found.extend(names.filter(|name| signs::is_env_file(name)).map(str::to_owned));
+        found.extend(names.filter(|name| by_name::is_env_file(name)).map(str::to_owned));
         // It sets up the whole machine.
-        if role_of(own) == Some(Role::Script) || is_cloud_config(sources.file(node.anchor.file).bytes()) {
+        if by_name::is_script(sources.file(node.anchor.file))
+            || is_cloud_config(sources.file(node.anchor.file).bytes())
+        {
             found.push(own.to_owned());
         }
         found.extend(self.of_unknown_plays(node));
@@ -221,9 +223,9 @@ impl<'d> Disk<'d> {
 fn is_usual(file: &str) -> bool {
     let name = path::file_name(file);
     let is_for_jvm = ["jaas", "jvm", "krb5", "log4j"].iter().any(|part| name.contains(part));
-    (is_for_jvm || signs::is_env_file(file) || is_of_package(file))
+    (is_for_jvm || by_name::is_env_file(file) || is_of_package(file))
         && !is_for_others(file)
-        && !signs::is_sample(file)
+        && !by_name::is_sample(file)
 }
 
 /// Does the unit of a package read it, like `/etc/default/kafka` and `kafka.service.d/override.conf`?

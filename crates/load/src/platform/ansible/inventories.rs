@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, is_stage, says_kafka};
+use crate::shared::signs::{self, says_kafka};
 use crate::shared::yaml_slips;
 use knowledge::spelling;
 use reading::budget::{Limit, beyond};
@@ -25,7 +25,7 @@ pub(super) struct Found {
 /// All files that look like an inventory, by path.
 pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Found> {
     let (files, mut found) = (reader.files, Vec::new());
-    let names = files.listed(&|name| matches!(extension(name), "" | "cfg") || has_name_of_ini(name));
+    let names = files.listed(&|name| matches!(by_name::extension(name), "" | "cfg") || has_name_of_ini(name));
     let named =
         candidates.iter().filter(|(candidate, _)| candidate.named).map(|(candidate, _)| &candidate.path);
     let named = named.filter(|name| has_name_of_ini(path::file_name(name)));
@@ -67,14 +67,10 @@ pub(super) fn has_key_for_hosts(reader: &Reader<'_>, file: FileId) -> bool {
         .any(|at| !bytes.get(..at).is_some_and(|before| before.ends_with(b"_")))
 }
 
-fn extension(file: &str) -> &str {
-    path::file_name(file).rsplit_once('.').map_or("", |(_, extension)| extension)
-}
-
 fn has_name_of_ini(name: &str) -> bool {
-    matches!(extension(name), "ini" | "inv" | "inventory" | "hosts")
+    matches!(by_name::extension(name), "ini" | "inv" | "inventory" | "hosts")
         || (name.starts_with("hosts.") || name.starts_with("inventory."))
-            && !matches!(extension(name), "yml" | "yaml" | "sh" | "py" | "md")
+            && !matches!(by_name::extension(name), "yml" | "yaml" | "sh" | "py" | "md")
 }
 
 fn may_be_ini(file: &str) -> bool {
@@ -82,7 +78,7 @@ fn may_be_ini(file: &str) -> bool {
 }
 
 pub(super) fn has_usual_path(file: &str) -> bool {
-    is_stage(path::file_name(file).trim_end_matches(".ini"))
+    by_name::is_stage(path::file_name(file).trim_end_matches(".ini"))
         || ["inventor", "hosts", "prod", "stag"].iter().any(|word| file.contains(word))
 }
 

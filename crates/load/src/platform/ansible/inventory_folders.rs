@@ -6,7 +6,7 @@ use super::repository::Repository;
 use super::{data, followed, ini};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use crate::shared::signs::{self, is_stage};
+use crate::shared::signs;
 use reading::budget::Budget;
 
 /// Ansible leaves these out of a folder.
@@ -65,11 +65,11 @@ fn source_of(repository: &Repository<'_, '_>, found: &Found) -> Source {
 }
 
 fn is_for_one_stage(folder: &str) -> bool {
-    is_stage(path::file_name(folder)) || FOLDERS.contains(&path::file_name(path::parent(folder)))
+    by_name::is_stage(path::file_name(folder)) || FOLDERS.contains(&path::file_name(path::parent(folder)))
 }
 
 fn names_stage(file: &str, folder: &str) -> bool {
-    file.get(folder.len()..).is_some_and(|rest| rest.split(['/', '.', '-', '_']).any(is_stage))
+    file.get(folder.len()..).is_some_and(|rest| rest.split(['/', '.', '-', '_']).any(by_name::is_stage))
 }
 
 fn has_hosts(inventory: &Inventory) -> bool {
@@ -159,7 +159,7 @@ fn files_of(repository: &Repository<'_, '_>, source: &Source) -> Vec<String> {
         all.extend(files.is_empty().then(|| one.clone()));
         files.retain(|file| source.is_named || path::parent(file) == one);
         files.retain(|file| !file.get(one.len()..).unwrap_or_default().split('/').any(is_left_out));
-        files.retain(|file| !signs::is_sample(file));
+        files.retain(|file| !by_name::is_sample(file));
         files.order_by(|a, b| path::by_folder(a, b));
         all.append(&mut files);
     }

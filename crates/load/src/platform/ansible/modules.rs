@@ -11,7 +11,6 @@ use crate::shared::firewall::changes::{self, Change};
 use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use crate::shared::signs;
 use knowledge::kafka::mention;
 use reading::jinja::{Filled, Traced, Value};
 use reading::text::HOLE;
@@ -372,7 +371,7 @@ impl Run<'_, '_, '_> {
 /// May the file that a template makes at `path` be a part of a node?
 fn is_wanted(template: &str, path: &str, text: &[u8]) -> bool {
     may_configure_server(template, text)
-        || signs::is_env_file(path)
+        || by_name::is_env_file(path)
         || path.ends_with(".properties")
         || has_any(text, &["kafka-server-start", "docker run", "podman run", "[Container]", "KafkaServer"])
         || script::unit_of_drop_in(path).is_some()

@@ -40,11 +40,11 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
     };
     let (mut servers, mut scripts, mut projects) = (Vec::new(), Vec::new(), Vec::new());
     let (mut units, mut logins) = (Vec::new(), Vec::new());
-    for (file, filled) in files().filter(|(file, _)| signs::is_env_file(&file.path)) {
+    for (file, filled) in files().filter(|(file, _)| by_name::is_env_file(&file.path)) {
         let rendered = filled.text.to_file(&mut reader.sources);
         reader.sources.add_name(&on_host(host, &file.path), rendered);
     }
-    for (file, filled) in files().filter(|(file, _)| !signs::is_env_file(&file.path)) {
+    for (file, filled) in files().filter(|(file, _)| !by_name::is_env_file(&file.path)) {
         if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
             projects.extend(
                 of_compose(reader, host, file, &filled.text).map(|project| (Platform::Compose, project)),

@@ -99,8 +99,7 @@ impl Programs {
             has_any(text.as_str().as_bytes(), &TOOL_SIGNS) || text.as_str().contains("kafka-server-start");
         // One with the name of a script is read where it is, unless it has something to fill in.
         let source = reader.sources.file(file.template);
-        let is_finished = reading::source::role_of(source.name()) == Some(Role::Script)
-            && !has_any(source.bytes(), &["{{", "{%"]);
+        let is_finished = by_name::is_script(source) && !has_any(source.bytes(), &["{{", "{%"]);
         if is_read || is_finished || !runs_kafka || !self.is_new(target.host, file.template, text.as_str()) {
             return;
         }
@@ -218,7 +217,8 @@ fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> 
     }
 
     let parsed = parse(filled.text.as_str(), filled.text.place().file);
-    if signs::is_env_file(path) || !matches!(owner::of(path, &parsed)?, Owner::Client(_) | Owner::Program(_))
+    if by_name::is_env_file(path)
+        || !matches!(owner::of(path, &parsed)?, Owner::Client(_) | Owner::Program(_))
     {
         return None;
     }

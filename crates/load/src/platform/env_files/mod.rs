@@ -199,7 +199,7 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
 /// The env files that no service reads. Empty if all of them are in use already.
 fn env_files(reader: &Reader<'_>, projects: &[Project]) -> Vec<EnvFile> {
     let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
-    names.retain(|name| signs::is_env_file(name) && !signs::is_sample(name));
+    names.retain(|name| by_name::is_env_file(name) && !by_name::is_sample(name));
     if names.iter().all(|name| reader.sources.find(name).is_some()) {
         return Vec::new();
     }

@@ -3,18 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, is_stage};
+use crate::shared::signs;
 use knowledge::image::variable::has_prefix;
 use model::Host;
-
-/// Env files with these names have the values that all hosts share.
-const SHARED: [&str; 9] = ["", "common", "cluster", "shared", "global", "default", "defaults", "base", "all"];
-
-/// Folders with these names do not tell one cluster from another.
-const PLAIN_FOLDERS: [&str; 6] = ["env", "envs", "environments", "config", "conf", "vars"];
-
-/// Nor do these, which have a file for each host.
-const HOST_FOLDERS: [&str; 6] = ["hosts", "nodes", "machines", "servers", "brokers", "controllers"];
 
 /// A compose project or a property file, with the variables that it uses for a server.
 pub(super) struct Template {
@@ -81,8 +72,8 @@ impl Template {
         for file in files {
             let (inventory, name) = place(folder, &file.path);
             match () {
-                () if is_stage(&name) => stages.push((path::child(&inventory, &name), name, *file)),
-                () if SHARED.contains(&name.as_str()) => {
+                () if by_name::is_stage(&name) => stages.push((path::child(&inventory, &name), name, *file)),
+                () if by_name::is_for_all_hosts(&name) => {
                     shared.extend((!self.gets_id(file)).then_some((inventory, *file)))
                 }
                 () => hosts.entry(inventory).or_default().push((file, name)),
@@ -95,7 +86,7 @@ impl Template {
                 all.iter().filter(|(file, _)| self.gets_id(file)).map(|(_, name)| stem(name)).collect();
             all.retain(|(_, name)| stems.contains(&stem(name)));
         }
-        let is_host = |file: &EnvFile| HOST_FOLDERS.contains(&path::file_name(path::parent(&file.path)));
+        let is_host = |file: &EnvFile| by_name::is_for_hosts(path::file_name(path::parent(&file.path)));
         hosts.retain(|_, all| all.len() > 1 || all.iter().any(|(file, _)| is_host(file)));
         // `prod.env` beside `prod/kafka1.env`
         shared.extend(
@@ -147,7 +138,7 @@ pub(super) fn owner(file: &EnvFile, near: &[(usize, &Template)]) -> Option<usize
 /// Does it have values for all hosts, by its name?
 pub(super) fn is_shared(file: &EnvFile) -> bool {
     let name = own_name(path::file_name(&file.path));
-    SHARED.contains(&name.as_str()) || is_stage(&name)
+    by_name::is_for_all_hosts(&name) || by_name::is_stage(&name)
 }
 
 /// `node1` for `.env.node1` and `node1.env`.
@@ -161,7 +152,7 @@ fn own_name(file: &str) -> String {
 fn place(folder: &str, file: &str) -> (String, String) {
     let below = path::parent(file).get(path::common(folder, file).len()..).unwrap_or_default();
     let mut parts = Vec::from_iter(below.split('/'));
-    parts.retain(|part| !part.is_empty() && !PLAIN_FOLDERS.contains(part) && !HOST_FOLDERS.contains(part));
+    parts.retain(|part| !part.is_empty() && !by_name::is_for_variables(part) && !by_name::is_for_hosts(part));
     let mut name = own_name(path::file_name(file));
     if name.is_empty() {
         name = parts.pop().unwrap_or_default().to_owned();
@@ -169,7 +160,7 @@ fn place(folder: &str, file: &str) -> (String, String) {
     // `prod-1.env` and `.env.prod.node1`
     let stage = name
         .split(['.', '-', '_'])
-        .find(|word| is_stage(word))
+        .find(|word| by_name::is_stage(word))
         .filter(|stage| *stage != name && !parts.contains(stage));
     (parts.into_iter().chain(stage).fold(folder.to_owned(), |above, part| path::child(&above, part)), name)
 }

@@ -5,7 +5,6 @@ use super::objects::Object;
 use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
-use crate::shared::signs;
 use model::InvalidObject;
 
 /// The objects of a group that replace an earlier one.
@@ -72,7 +71,7 @@ fn are_for_two_clusters<'m>(group: &Group<'m>, first: &'m Object, second: &'m Ob
     let runs_here = |object: &'m Object| {
         let file = path::file_name(group.all.reader.sources.name(object.file()));
         let mut words = file.split(['-', '_', '.']).chain(cluster(object).split('-'));
-        group.get("Kafka", cluster(object)).is_some() && !words.any(signs::is_stage)
+        group.get("Kafka", cluster(object)).is_some() && !words.any(by_name::is_stage)
     };
 
     let has_namespace = !first.namespace().is_empty() && is_plain(first.namespace());

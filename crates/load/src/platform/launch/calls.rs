@@ -199,12 +199,14 @@ impl State<'_> {
         }
 
         let is_shell = matches!(command.program(), "bash" | "sh");
-        let Some(script) = command.texts().nth(usize::from(is_shell)).filter(|word| word.ends_with(".sh"))
+        let Some(script) =
+            command.texts().nth(usize::from(is_shell)).filter(|word| is_shell || word.contains(['/', '.']))
         else {
             return Vec::new();
         };
         let mut paths = self.folders().into_iter().map(|folder| path_in(&folder, script));
-        Vec::from_iter(paths.find(|path| self.sources.find(path).is_some()).map(Action::Script))
+        let is_script = |file| by_name::is_shell(self.sources.file(file));
+        Vec::from_iter(paths.find(|path| self.sources.find(path).is_some_and(is_script)).map(Action::Script))
     }
 
     /// Is the program an unknown variable whose name has this `part`?

@@ -10,10 +10,8 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use model::folders::is_for_tests;
 use model::{Excerpt, Form};
 use reading::jinja;
-use reading::source::role_of;
 use reading::text::Encoding;
 use surroundings::Surroundings;
 
@@ -75,7 +73,7 @@ fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<Nod
 
     files.retain(|file, _| {
         sources.file(*file).rendering().is_none()
-            && !is_for_tests(reader.names.below_root(sources.name(*file)))
+            && !by_name::is_for_tests(reader.names.below_root(sources.name(*file)))
     });
     files
 }
@@ -93,7 +91,7 @@ fn is_open(reader: &Reader<'_>, node: &Node) -> bool {
 fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
     let source = reader.sources.file(file);
     match std::str::from_utf8(source.bytes()) {
-        Ok(text) if role_of(source.name()) != Some(Role::Script) => {
+        Ok(text) if !by_name::is_script(source) => {
             Text::literal(text, Span::new(file, 0..text.len()), Encoding::default())
         }
         _ => reader.code(file),

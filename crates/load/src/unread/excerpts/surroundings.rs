@@ -5,7 +5,6 @@ use std::cell::OnceCell;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use crate::shared::signs;
-use model::folders::home;
 
 pub(super) struct Surroundings<'a> {
     search: Search<'a>,
@@ -22,13 +21,16 @@ impl<'a> Surroundings<'a> {
 
     /// Is its address filled in for each host, while its id is the only one around?
     pub(super) fn is_shared(&self, node: &Node) -> bool {
-        let is_numbered = |name: &str| model::names_host(name.split('.').next().unwrap_or(name));
+        let is_numbered = |name: &str| by_name::names_host(name.split('.').next().unwrap_or(name));
         if node.id().is_none() || node.name.split('/').any(is_numbered) || !self.has_open_address(node) {
             return false;
         }
 
         let folder = node.folder.strip_suffix("templates").unwrap_or(&node.folder).trim_end_matches('/');
-        self.ids.get_or_init(|| self.count_ids()).get(path::parent(home(folder))).is_none_or(|ids| *ids == 1)
+        self.ids
+            .get_or_init(|| self.count_ids())
+            .get(path::parent(by_name::home(folder)))
+            .is_none_or(|ids| *ids == 1)
     }
 
     /// A variable that the voters have too, such as `{{ first_host }}`, is the address of one node.

@@ -6,7 +6,6 @@ use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::yaml_parts;
-use model::folders::is_for_tests;
 use model::loose_end::{Cause, LooseEnd, Touch};
 use model::quorum;
 use reading::source::role_of;
@@ -43,7 +42,7 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
     // The scripts of containers were followed, or have left holes.
     let counts = |file: FileId| {
         !reader.in_containers.contains(&file)
-            && !is_for_tests(reader.names.below_root(reader.sources.name(file)))
+            && !by_name::is_for_tests(reader.names.below_root(reader.sources.name(file)))
             && may_change_nodes(reader, file)
     };
     for script in model.scripts.iter().filter(|script| counts(script.file)) {

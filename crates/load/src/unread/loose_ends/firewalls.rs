@@ -4,7 +4,6 @@ use super::reach::{Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use model::Platform;
-use model::folders::is_for_tests;
 use model::inferred::Inferred;
 use model::loose_end::{Cause, LooseEnd, Touch};
 use model::scripted::Scripted;
@@ -94,7 +93,7 @@ pub(super) fn notice(notes: &mut Notes<'_>) {
     let others = reader.sources.ids().filter(|file| !compose_files.contains(file));
     for file in others.filter(|file| has_sign(reader.sources.file(*file).bytes())) {
         let name = reader.sources.name(file);
-        if reader.in_containers.contains(&file) || is_for_tests(reader.names.below_root(name)) {
+        if reader.in_containers.contains(&file) || by_name::is_for_tests(reader.names.below_root(name)) {
             continue;
         }
         if let Some(place) = first(reader, file, &OF_CLOUDS) {

@@ -16,7 +16,7 @@ mod sites;
 mod variables;
 
 use super::open_where;
-use super::other_tools::{is_data, is_for_other_tool, open_code};
+use super::other_tools::{is_data, open_code};
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use model::loose_end::LooseEnd;
@@ -47,7 +47,7 @@ pub(crate) fn find(
         return HashMap::default();
     }
     let is_wanted = |name: &str| {
-        is_for_other_tool(name) || firewalls::may_have_rules(name) || variables::is_for_direnv(name)
+        by_name::is_for_other_tool(name) || firewalls::may_have_rules(name) || variables::is_for_direnv(name)
     };
     let mut of_other_tools = open_where(reader, is_wanted, |name, text| {
         variables::is_for_direnv(name) || (!is_data(name, text) && has_sign(text))

@@ -4,7 +4,6 @@ use std::cell::OnceCell;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::signs::is_template;
 use model::loose_end::{KEYS, LooseEnd, Touch};
 use model::{Resolved, Stack, quorum};
 
@@ -134,7 +133,7 @@ impl<'a> Notes<'a> {
     /// Is it for a tool without a reader? Any tool may fill in a template, so only those of Terraform count.
     pub(super) fn is_for_other_tool(&self, file: FileId) -> bool {
         let name = self.reader.sources.name(file);
-        self.of_other_tools.contains(&file) && (!is_template(name) || name.ends_with(".tftpl"))
+        self.of_other_tools.contains(&file) && (!by_name::is_template(name) || name.ends_with(".tftpl"))
     }
 
     /// The user's file that has this place.

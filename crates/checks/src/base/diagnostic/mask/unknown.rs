@@ -8,8 +8,8 @@ use std::ops::Range;
 use super::harmless::{Trust, is_name_part, is_option, is_ordinary, is_setting, speaks_for_itself, trust};
 use super::lines::{merge, text_of};
 use crate::base::diagnostic::deletion::real_name;
-use reading::jinja;
 use reading::source::{File, path};
+use reading::{by_name, jinja};
 
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 
@@ -20,12 +20,7 @@ const ID: usize = 22;
 pub fn is_configuration(file: &File) -> bool {
     const KINDS: &str = "yml yaml json properties env conf config cfg ini toml service container";
     let has = |kinds: &str| extensions(file).any(|extension| kinds.split(' ').any(|kind| kind == extension));
-    has(KINDS) && !has("sh bash") && !is_code(file) && !file.bytes().starts_with(b"#!")
-}
-
-fn is_code(file: &File) -> bool {
-    const KINDS: &str = "java kt kts scala groovy gradle go py js mjs cjs ts cs rs rb php c cc cpp";
-    extensions(file).last().is_some_and(|extension| KINDS.split(' ').any(|kind| kind == extension))
+    has(KINDS) && !has("sh bash") && !by_name::is_source(real_name(file)) && !file.bytes().starts_with(b"#!")
 }
 
 fn extensions(file: &File) -> impl Iterator<Item = &str> {
@@ -35,7 +30,8 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 /// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
     let text = text_of(file);
-    let mut words = WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text);
+    let mut words =
+        WordScanner { is_code: by_name::is_source(real_name(file)), ..WordScanner::default() }.read(&text);
     if jinja::is_template(real_name(file)) || text.contains("hostvars") {
         words.retain(|word| !is_variable(&text, word));
     }

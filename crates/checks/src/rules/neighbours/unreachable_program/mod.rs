@@ -68,9 +68,6 @@ const JOLOKIA: u16 = 8778;
 /// The ports of the proxy that Istio adds to a pod, for probes and metrics.
 const OF_ISTIO: [u16; 3] = [15020, 15021, 15090];
 
-/// Parts of paths that say that a connector is for another place than the containers beside it.
-const ELSEWHERE: [&str; 6] = ["prod", "staging", "local", "k8s", "kubernetes", "cloud"];
-
 /// A program with a web interface.
 struct Web<'m> {
     neighbour: &'m Neighbour,
@@ -169,7 +166,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str, &'m Text)> {
     let is_as_sent = |connector: &&Connector| {
         let mut parts = cx.sources.name(connector.class.file()).rsplitn(5, ['/', '.', '-', '_']).take(4);
-        !parts.any(|part| ELSEWHERE.contains(&part))
+        !parts.any(by_name::is_outside_compose)
     };
     let connectors: Vec<&Connector> = cx.model.connectors.iter().filter(is_as_sent).collect();
     let of_connectors = connectors.into_iter().flat_map(|connector| {

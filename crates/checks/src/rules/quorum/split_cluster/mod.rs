@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
 use model::quorum::is_meant_as_controller;
-use model::{Naming, names_host};
+use model::{Naming, machine};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let start = out.len();
@@ -56,7 +56,7 @@ impl Kinship {
                 let (name, file) = (Naming::of(&node.name), Naming::of(file));
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
             }
-            Kinship::Numbers => Some([file, &node.name].concat().replace(|c: char| c.is_ascii_digit(), "")),
+            Kinship::Numbers => Some(by_name::series(&[file, &node.name].concat())),
             Kinship::Place => Some(if node.process.is_some() { file } else { &node.folder }.to_owned()),
             Kinship::Folders => {
                 let is_own = |folder: &&str| !matches!(path::file_name(folder), "config" | "conf" | "kraft");
@@ -90,7 +90,7 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
                 Kinship::Nodes if is_mirrored => are_many && need_peers,
                 _ if is_mirrored => false,
                 Kinship::Nodes => are_many || has_one_id,
-                Kinship::Numbers => are_many && (has_one_id || need_peers),
+                Kinship::Numbers => are_many && (has_one_id || need_peers || are_hosts(&nodes)),
                 Kinship::Place | Kinship::Folders => are_many && need_peers,
             };
             if is_meant {
@@ -100,6 +100,13 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
         }
         alone.retain(|node| !reported.contains(&node.at));
     }
+}
+
+/// Is each on a machine of its own, and may the number in its name be that of the machine?
+fn are_hosts(nodes: &[&Node]) -> bool {
+    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| {
+        machine::differs(one, next) && by_name::host_number(&one.name) != by_name::host_number(&next.name)
+    })
 }
 
 /// Would these nodes form a cluster if they listed each other? Lessons and variants repeat an id or an address.
@@ -252,12 +259,17 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         let mut nodes = cx.nodes(cluster);
         let (Some(node), None) = (nodes.next(), nodes.next()) else { continue };
-        if let Some(key) = likeness(cx, node) {
-            alike.add(key, node);
+        if let Some(key) = likeness(cx, node, by_name::names_host) {
+            alike.add((key, 2), node);
+        } else if node.process.is_none()
+            && let Some(key) = likeness(cx, node, |name| by_name::host_number(name).is_some())
+        {
+            // Any numbered name says less, so it takes one more copy.
+            alike.add((key, 3), node);
         }
     }
 
-    for group in alike.into_values().filter(|g| g.len() > 1) {
+    for (_, group) in alike.into_iter().filter(|((_, least), group)| group.len() >= *least) {
         let Some(first) = group.first() else { continue };
         let Some((setting, _)) = first.voters() else { continue };
         let ids: Vec<String> =
@@ -318,7 +330,7 @@ fn same_or_all(values: &[String]) -> String {
 
 /// What two copies for two hosts have in common: the path below a folder named after a host, the service, and the voter
 /// list. `None` if no folder of the node is named after a host.
-fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
+fn likeness(cx: &Context<'_>, node: &Node, names_host: fn(&str) -> bool) -> Option<String> {
     let (setting, _) = node.voters()?;
     let file = node.files.first().map(|f| cx.sources.name(*f))?;
     let parts: Vec<&str> = file.split('/').collect();

@@ -24,8 +24,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let other = *first.entry((folder, &worker.namespace, servers.as_str(), group)).or_insert(worker);
         // Files with the same name for it are alternatives, and so are those for different stages.
         let (name, others) = (worker.name.as_str(), other.name.as_str());
-        let is_for_stage =
-            |name: &str| name.split('-').any(|word| matches!(word, "dev" | "prod" | "staging" | "test"));
+        let is_for_stage = |name: &str| name.split('-').any(by_name::is_stage);
         if name == others || is_for_stage(name) || is_for_stage(others) || placeholder::is_in(group) {
             continue;
         }

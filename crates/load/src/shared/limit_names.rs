@@ -1,13 +1,14 @@
 //! What clients, topics and brokers call the limit on the size of a message.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
-use memchr::memmem;
+use memchr::memmem::Finder;
 
 /// Java and Python clients use this name, and so do many web servers.
-pub(super) const REQUEST: &str = "maxrequestsize";
+pub(crate) const REQUEST: &str = "maxrequestsize";
 
 /// Topics, brokers and clients all use these.
 const SHARED: [&str; 2] = ["maxmessagebytes", "messagemaxbytes"];
@@ -16,18 +17,18 @@ const SHARED: [&str; 2] = ["maxmessagebytes", "messagemaxbytes"];
 const OF_LIBRARIES: [&str; 4] = ["maxmsgbytes", "maxsendlimitbytes", "producerbatchmaxbytes", "batchbytes"];
 
 /// Each spelling has one of these.
-const PARTS: [&str; 3] = ["ax", "MAX", "BatchBytes"];
+static PARTS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| ["ax", "MAX", "BatchBytes"].map(Finder::new));
 
 /// A key, variable, option or identifier that contains the name of a limit.
 #[derive(Clone)]
-pub(super) struct Name {
-    pub(super) range: Range<usize>,
-    pub(super) written: String,
+pub(crate) struct Name {
+    pub(crate) range: Range<usize>,
+    pub(crate) written: String,
     /// The known name inside it, without case, `.`, `-` and `_`.
-    pub(super) stem: &'static str,
-    pub(super) has_prefix: bool,
+    pub(crate) stem: &'static str,
+    pub(crate) has_prefix: bool,
     /// The bytes that 1 stands for, as in `MAX_REQUEST_SIZE_MB`. `None` for an ending such as `_ERRORS`.
-    pub(super) unit: Option<i64>,
+    pub(crate) unit: Option<i64>,
 }
 
 impl Name {
@@ -48,22 +49,22 @@ impl Name {
         Some(Name { range, written, stem, has_prefix: !prefix.is_empty(), unit })
     }
 
-    pub(super) fn is_shared(&self) -> bool {
+    pub(crate) fn is_shared(&self) -> bool {
         SHARED.contains(&self.stem)
     }
 
     /// `MAX_REQUEST_SIZE` for `settings.MAX_REQUEST_SIZE`.
-    pub(super) fn identifier(&self) -> &str {
+    pub(crate) fn identifier(&self) -> &str {
         self.written.rsplit('.').find(|part| bare(part).contains(self.stem)).unwrap_or(&self.written)
     }
 }
 
-pub(super) fn has_limit(text: &[u8]) -> bool {
+pub(crate) fn has_limit(text: &[u8]) -> bool {
     unordered(text).next().is_some()
 }
 
 /// The names in a text, from its start to its end.
-pub(super) fn all(text: &[u8]) -> Vec<Name> {
+pub(crate) fn all(text: &[u8]) -> Vec<Name> {
     let mut all = Vec::from_iter(unordered(text));
     all.order_by_key(|name| name.range.start);
     all.dedup_by_key(|name| name.range.start);
@@ -73,7 +74,7 @@ pub(super) fn all(text: &[u8]) -> Vec<Name> {
 fn unordered(text: &[u8]) -> impl Iterator<Item = Name> {
     const LONGEST: usize = 120;
     let is_inside = |byte: &&u8| is_in_name(char::from(**byte));
-    PARTS.iter().flat_map(move |part| memmem::find_iter(text, part)).filter_map(move |at| {
+    PARTS.iter().flat_map(move |part| part.find_iter(text)).filter_map(move |at| {
         let (before, after) = text.split_at(at);
         let end = at + after.iter().take(LONGEST).take_while(is_inside).count();
         // The shortest rest is that of `maxBytes`.
@@ -85,12 +86,12 @@ fn unordered(text: &[u8]) -> impl Iterator<Item = Name> {
     })
 }
 
-pub(super) fn is_in_name(sign: char) -> bool {
+pub(crate) fn is_in_name(sign: char) -> bool {
     sign.is_ascii_alphanumeric() || matches!(sign, '.' | '_' | '-')
 }
 
 /// The words of any text in lower case: `new`, `aio`, `kafka` and `producer` for `new AIOKafkaProducer(`.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(crate) fn words(text: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut last = ' ';
     let mut signs = text.chars().peekable();

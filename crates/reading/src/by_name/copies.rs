@@ -1,8 +1,9 @@
-//! What the names of files suggest. They only count where the settings leave a question open.
+//! Backups, copies, samples and variants of another file.
 
-use super::signs::is_stage;
-use knowledge::script;
-use reading::source::path;
+use super::formats::{extension, is_program, is_template};
+use super::purposes::is_stage;
+use super::{is_among, letters, words};
+use crate::source::path;
 
 /// Words for a file that is kept, but not used.
 const BACKUP: [&str; 24] = [
@@ -11,62 +12,42 @@ const BACKUP: [&str; 24] = [
     "rpmsave", "tmp",
 ];
 
+/// These mean nothing else, while `/tmp` and `dist/` have files in use, too.
+const RETIRED: [&str; 9] =
+    ["archive", "archived", "backup", "backups", "bak", "bkp", "deprecated", "old", "orig"];
+
 /// What file managers add.
 const COPY: [&str; 5] = ["copy", "kopie", "copie", "copia", "副本"];
 
-/// Words for one of several ways to set up the same node.
-const VARIANT: [&str; 27] = [
-    "ssl",
-    "tls",
-    "mtls",
-    "sasl",
-    "scram",
-    "plain",
-    "plaintext",
-    "kerberos",
-    "oauth",
-    "acl",
-    "auth",
-    "secure",
-    "single",
-    "standalone",
-    "zk",
-    "zookeeper",
-    "migration",
-    "debug",
-    "docker",
-    "windows",
-    "linux",
-    "mac",
-    "base",
-    "default",
-    "template",
-    "new",
-    "after",
+/// Words for a file that is only there to be copied.
+pub const SAMPLE: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
+
+/// Words for one of several ways to set up the same node: its security, its quorum, its platform, and its age.
+const VARIANT: [&[&str]; 5] = [
+    &["ssl", "tls", "mtls", "plaintext", "secure"],
+    &["sasl", "scram", "plain", "kerberos", "oauth", "acl", "auth"],
+    &["single", "standalone", "zk", "zookeeper", "migration"],
+    &["docker", "windows", "linux", "mac", "debug"],
+    &["base", "default", "template", "new", "after"],
 ];
 
 /// What people number, apart from machines.
-const SERIES: [&str; 18] = [
+pub(super) const SERIES: [&str; 18] = [
     "v", "version", "step", "phase", "lesson", "lab", "chapter", "ch", "day", "week", "part", "module",
     "exercise", "task", "demo", "scenario", "case", "cluster",
 ];
 
 /// The name of a file that was made from another one.
-pub(crate) struct Copy {
+#[derive(Debug)]
+pub struct CopyName {
     /// The path of that file, which need not exist.
-    pub(crate) original: String,
+    pub original: String,
     /// `server.properties.bak` is not meant to run, while `server (1).properties` may be for another host.
-    pub(crate) is_backup: bool,
-}
-
-/// Does the name end in an extension that says nothing about the format?
-pub(crate) fn has_plain_extension(name: &str) -> bool {
-    const PLAIN: [&str; 8] = ["conf", "cfg", "config", "cnf", "ini", "txt", "props", "prop"];
-    name.rsplit_once('.').is_some_and(|(_, own)| PLAIN.iter().any(|plain| own.eq_ignore_ascii_case(plain)))
+    pub is_backup: bool,
 }
 
 /// `server.properties` and `.2` for `server.properties.2`.
-pub(crate) fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
+pub fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
     let name = path::file_name(file);
     for (dot, _) in name.match_indices('.') {
         for extension in [".properties", ".yml", ".yaml"] {
@@ -80,17 +61,17 @@ pub(crate) fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
 }
 
 /// Recognises the names that file managers, browsers, editors and people give to copies.
-pub(crate) fn copy(file: &str) -> Option<Copy> {
+pub fn copy(file: &str) -> Option<CopyName> {
     if let Some((original, suffix)) = split_at_suffix(file) {
         let is_backup = suffix.ends_with('~') || suffix == ".default" || is_of_backup(suffix);
-        return Some(Copy { original: original.to_owned(), is_backup });
+        return Some(CopyName { original: original.to_owned(), is_backup });
     }
 
     let (stem, extension) = path::file_name(file).rsplit_once('.')?;
     let backed_up = original_of_backup(stem, extension);
     let original = backed_up.or_else(|| original_of_copy(stem))?;
     let original = path::child(path::parent(file), &format!("{original}.{extension}"));
-    Some(Copy { original, is_backup: backed_up.is_some() })
+    Some(CopyName { original, is_backup: backed_up.is_some() })
 }
 
 /// `server` for `server_old`, `server-20250301` and `example.server`.
@@ -111,7 +92,7 @@ fn original_of_backup<'n>(stem: &'n str, extension: &str) -> Option<&'n str> {
 }
 
 /// `server` for `server (1)`, `server - Copy (2)` and `Copy of server`.
-pub(crate) fn original_of_copy(stem: &str) -> Option<&str> {
+pub fn original_of_copy(stem: &str) -> Option<&str> {
     for start in ["copy of ", "kopie von ", "copie de "] {
         if let Some((own, rest)) = stem.split_at_checked(start.len())
             && own.eq_ignore_ascii_case(start)
@@ -132,24 +113,44 @@ fn before_word<'n>(stem: &'n str, words: &[&str]) -> Option<&'n str> {
     const BETWEEN: [char; 5] = [' ', '-', '_', '.', '('];
     let bare = stem.trim_end_matches(|c: char| c.is_ascii_digit() || " ()".contains(c));
     let (before, last) = bare.rsplit_once(BETWEEN)?;
-    words.iter().any(|word| word.eq_ignore_ascii_case(last)).then(|| before.trim_end_matches(BETWEEN))
+    is_among(last, words).then(|| before.trim_end_matches(BETWEEN))
 }
 
 /// Has the name a word for a backup, or a date?
-pub(crate) fn is_of_backup(name: &str) -> bool {
-    let is_backup = |word: &str| BACKUP.iter().any(|known| known.eq_ignore_ascii_case(word));
-    words(name).any(|word| is_backup(letters(word)) || is_date(word))
+pub fn is_of_backup(name: &str) -> bool {
+    words(name).any(|word| is_among(letters(word), &BACKUP) || is_date(word))
+}
+
+/// Does the path say that its file is no longer used?
+pub fn is_retired(path: &str) -> bool {
+    words(path).any(|word| RETIRED.contains(&letters(word)))
+}
+
+/// Is the file only there to be copied or read?
+pub fn is_sample(file: &str) -> bool {
+    words(path::file_name(file))
+        .any(|word| SAMPLE.contains(&word) || matches!(word, "j2" | "md" | "bak" | "old"))
+}
+
+/// Is it a sample, a backup or a note?
+pub fn is_spare(file: &str) -> bool {
+    if is_program(file) || is_template(file) {
+        return false;
+    }
+    is_sample(file)
+        || is_of_backup(path::file_name(file))
+        || matches!(extension(file), "txt" | "rst" | "adoc")
 }
 
 /// The words of a path that name a stage, a variant, a backup or a lesson. Files that differ in them are alternatives.
-pub(crate) fn variant(file: &str) -> Vec<String> {
+pub fn variant(file: &str) -> Vec<String> {
     let file = file.to_ascii_lowercase().replace("docker-compose", "compose");
     let mut words = words(&file).peekable();
 
     let mut found = Vec::new();
     while let Some(word) = words.next() {
         let bare = letters(word);
-        if is_stage(bare) || VARIANT.contains(&bare) || BACKUP.contains(&bare) {
+        if is_stage(bare) || VARIANT.iter().any(|kind| kind.contains(&bare)) || BACKUP.contains(&bare) {
             found.push(bare.to_owned());
         } else if SERIES.contains(&bare) {
             let number = words.next_if(|next| bare == word && (next.len() == 1 || letters(next).is_empty()));
@@ -160,33 +161,20 @@ pub(crate) fn variant(file: &str) -> Vec<String> {
 }
 
 /// Do two paths only differ in numbers, like `hadoop102` and `hadoop103`, or `server` and `server (1)`?
-pub(crate) fn differ_in_number(a: &str, b: &str) -> bool {
+pub fn differ_in_number(a: &str, b: &str) -> bool {
     let is_letter = |c: &char| c.is_alphabetic() || *c == '/';
     a != b && a.chars().filter(is_letter).eq(b.chars().filter(is_letter)) && variant(a) == variant(b)
 }
 
 /// The first number in the name of a file.
-pub(crate) fn number(file: &str) -> Option<u32> {
+pub fn number(file: &str) -> Option<u32> {
     path::file_name(file).split(|c: char| !c.is_ascii_digit()).find_map(|digits| digits.parse().ok())
-}
-
-/// How many parts at the end of two paths may be the same.
-pub(crate) fn shared_end(config: &str, file: &str) -> usize {
-    config.rsplit('/').zip(file.rsplit('/')).take_while(|(written, own)| script::fits(written, own)).count()
 }
 
 /// `20250301`, or the year of `2025-03-01`. A node may have the id 2001.
 fn is_date(word: &str) -> bool {
     letters(word).is_empty()
         && (word.len() >= 6 || word.parse().is_ok_and(|year: u32| (2020..2050).contains(&year)))
-}
-
-fn words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
-}
-
-fn letters(word: &str) -> &str {
-    word.trim_end_matches(|c: char| c.is_ascii_digit())
 }
 
 #[cfg(test)]

@@ -1,0 +1,25 @@
+//! What a path suggests. All lists of such words are here.
+//!
+//! A name proves nothing. It may break a tie or make a finding less sure, and the help or `--show-files` then says so.
+
+mod copies;
+mod formats;
+mod hosts;
+mod purposes;
+
+pub use copies::*;
+pub use formats::*;
+pub use hosts::*;
+pub use purposes::*;
+
+fn words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+fn letters(word: &str) -> &str {
+    word.trim_end_matches(|c: char| c.is_ascii_digit())
+}
+
+fn is_among(word: &str, known: &[&str]) -> bool {
+    known.iter().any(|one| one.eq_ignore_ascii_case(word))
+}
