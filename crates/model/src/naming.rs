@@ -43,8 +43,8 @@ impl Naming {
             let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
             let number = word.strip_prefix(letters).filter(|number| !number.is_empty());
             let front = by_name::before_node(letters, number.is_some());
-            if front.is_some() {
-                self.stem.extend(front);
+            if let Some(front) = front {
+                self.stem.push_str(front);
                 self.marks.extend(number.map(str::to_owned));
                 self.role = ["broker", "controller"].into_iter().find(|role| *role == letters).or(self.role);
             } else if follows_node && (letters.is_empty() || word.len() == 1) {

@@ -24,19 +24,6 @@ const VARIABLES: [(&str, &str); 5] = [
 /// The same for the password. Who has one may also have other settings for a login.
 const PASSWORD: (&str, &str) = ("KAFKA_SASL_PASSWORD", "sasl.password");
 
-/// The files at the top of a program's folder.
-const TOP: [&str; 9] = [
-    "pom.xml",
-    "build.gradle",
-    "build.gradle.kts",
-    "package.json",
-    "go.mod",
-    "requirements.txt",
-    "pyproject.toml",
-    "Cargo.toml",
-    "Dockerfile",
-];
-
 /// Settings of consumers and producers that a check compares with those of the brokers.
 const OF_PARTS: [(ClientKind, &[&str]); 2] = [
     (ClientKind::Consumer, &["session.timeout.ms", "group.protocol"]),
@@ -273,8 +260,9 @@ impl Look<'_, '_> {
 
     /// The folder of the whole program that has settings in `folder`.
     fn top(&self, folder: &str) -> String {
+        let signs = || by_name::BUILD_FILES.iter().chain(&["requirements.txt", "Dockerfile"]);
         let is_top =
-            |top: &&str| TOP.iter().any(|name| self.reader.files.kind(&path::child(top, name)) == Kind::File);
+            |top: &&str| signs().any(|name| self.reader.files.kind(&path::child(top, name)) == Kind::File);
         let above = || path::upwards(folder).take_while(|above| above.len() >= self.reader.names.root.len());
         above().find(is_top).or_else(|| above().last()).unwrap_or(folder).to_owned()
     }

@@ -4,6 +4,10 @@ use super::{is_among, letters};
 use crate::source::{File, Role, path, role_of};
 use crate::words::contains_any;
 
+/// A folder with one of these has a program that is built by itself.
+pub const BUILD_FILES: [&str; 7] =
+    ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "go.mod", "Cargo.toml", "pyproject.toml"];
+
 /// What follows the last dot in the name of a file.
 pub fn extension(file: &str) -> &str {
     let last = file.bytes().rposition(|byte| matches!(byte, b'.' | b'/'));

@@ -1,4 +1,4 @@
-//! What a path suggests. All lists of such words are here.
+//! What a path suggests: a host, a stage, a backup, a script, source code or a test.
 //!
 //! A name proves nothing. It may break a tie or make a finding less sure, and the help or `--show-files` then says so.
 

@@ -8,18 +8,6 @@ use crate::shared::prelude::*;
 use model::Cluster;
 use reading::source::{Files, Kind};
 
-/// A folder with one of these is a module: a program that is built by itself.
-const IN_MODULE: [&str; 8] = [
-    "src",
-    "pom.xml",
-    "build.gradle",
-    "build.gradle.kts",
-    "package.json",
-    "go.mod",
-    "Cargo.toml",
-    "pyproject.toml",
-];
-
 pub(crate) struct Unproven<'m> {
     model: &'m Model,
     sources: &'m Sources,
@@ -81,7 +69,10 @@ impl<'m> Unproven<'m> {
     fn is_module(&mut self, folder: &str) -> bool {
         let has =
             |name: &&str| matches!(self.files.kind(&path::child(folder, name)), Kind::File | Kind::Directory);
-        *self.modules.entry(folder.to_owned()).or_insert_with(|| IN_MODULE.iter().any(has))
+        *self
+            .modules
+            .entry(folder.to_owned())
+            .or_insert_with(|| has(&"src") || by_name::BUILD_FILES.iter().any(has))
     }
 }
 
