@@ -55,6 +55,11 @@ pub fn may_be_shell(file: &str) -> bool {
         && !matches!(path::file_name(file), "gradlew" | "mvnw" | "configure")
 }
 
+/// Is a file whose commands were read a shell script, and not a unit, a makefile or YAML?
+pub fn is_for_shell(file: &str) -> bool {
+    matches!(extension(file), "sh" | "bash") || may_be_shell(file) && role_of(file).is_none()
+}
+
 /// Is it read as a script? Units and makefiles are, too.
 pub fn is_script(file: &File) -> bool {
     role_of(file.name()) == Some(Role::Script) || is_shell(file)

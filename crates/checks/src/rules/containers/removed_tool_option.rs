@@ -67,7 +67,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     // All scripts of a folder have the same nodes beside them.
     let mut by_folder: HashMap<&str, VersionSet> = HashMap::default();
-    for script in cx.model.scripts.iter().filter(|script| by_name::is_shell(cx.sources.file(script.file))) {
+    for script in cx.model.scripts.iter().filter(|script| by_name::is_for_shell(cx.sources.name(script.file)))
+    {
         if !runs_tool(&script.actions) {
             continue;
         }

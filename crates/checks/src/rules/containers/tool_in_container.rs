@@ -52,7 +52,7 @@ pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
         let (place, file) = (tool.call.span, tool.call.span.file);
         let Some(script) = cx.model.scripts.get(file) else { continue };
-        if !by_name::is_shell(cx.sources.file(file)) {
+        if !by_name::is_for_shell(cx.sources.name(file)) {
             continue;
         }
 

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_run = process.has_own_addresses()
         && process.instance.networks.iter().all(|n| n == "bridge")
         && !process.instance.networks.is_empty();
-    let is_script = by_name::is_shell(cx.sources.file(process.file));
+    let is_script = by_name::is_for_shell(cx.sources.name(process.file));
     if !(is_mode || is_run && is_script)
         || !process.instance.extra_hosts.is_empty()
         || !process.instance.links.is_empty()
