@@ -9,6 +9,7 @@ use crate::pairing::pair;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Clusters, Model, cluster_of};
 use reading::hash::HashMap;
+use reading::source::Sources;
 
 pub use crate::pairing::{disks, machine_names};
 
@@ -79,6 +80,12 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
     }
     all.retain(|change| !is_half_rendered(before.model, after.model, change));
     all
+}
+
+/// Does the file with this `name` come, go or differ?
+pub fn has_changed(before: &Sources, after: &Sources, name: &str) -> bool {
+    let [was, is] = [before, after].map(|sources| Some(sources.file(sources.find(name)?).bytes()));
+    was != is
 }
 
 /// Could its chart or overlay only be rendered in one revision? What is left in the other is not what runs.

@@ -2,6 +2,7 @@
 
 use crate::base::context::revision::Revision;
 use crate::base::outcome::Missing;
+use crate::base::platform::files::is_needed_by;
 use crate::base::prelude::*;
 use model::Clusters;
 use model::change::{self, ClusterChange, Side};
@@ -35,20 +36,8 @@ impl Unparsed {
         }
     }
 
-    /// Compose reads all files of a project, or none. kubectl reads each manifest by itself.
     fn error_of(&self, cx: &Context<'_>, node: &Node) -> Option<Span> {
-        // Any manifest beside the resource of an operator may have its pools.
-        if node.member.is_some() {
-            return self
-                .0
-                .values()
-                .copied()
-                .filter(|error| is_beside(cx.sources.name(error.file), node))
-                .min();
-        }
-        let project = cx.model.deployment_of(node.process).filter(|own| !own.is_kubernetes());
-        let mut files = project.into_iter().flat_map(|own| &own.files).chain([&node.anchor.file]);
-        files.find_map(|file| self.0.get(file).copied())
+        self.0.values().copied().filter(|error| is_needed_by(cx.model, cx.sources, error.file, node)).min()
     }
 
     /// Is one of the files beside a node of the cluster, or for another host? Any role of a playbook may be.
@@ -56,7 +45,7 @@ impl Unparsed {
         let is_near = |file: &str, node: &Node| {
             let is_alike = path::file_name(file) == path::file_name(cx.sources.name(node.anchor.file))
                 && path::parent(path::parent(file)) == path::parent(&node.folder);
-            node.host.is_some() || is_beside(file, node) || is_alike
+            node.host.is_some() || path::parent(file) == node.folder || is_alike
         };
         self.0.keys().any(|file| cx.nodes(cluster).any(|node| is_near(cx.sources.name(*file), node)))
     }
@@ -107,7 +96,7 @@ impl<'r> Comparable<'r> {
     ) -> Comparable<'r> {
         let mut clusters = change::compare(before.side(), after);
         let mut left_out = distinct(before.health.unparsed.iter().chain(unparsed).cloned());
-        left_out.retain(|name| bytes(&before.report.sources, name) != bytes(sources, name));
+        left_out.retain(|name| change::has_changed(&before.report.sources, sources, name));
         if left_out.is_empty() {
             return Comparable { clusters, left_out };
         }
@@ -115,10 +104,8 @@ impl<'r> Comparable<'r> {
         let uses_one = |model: &Model, sources: &Sources, node: Option<&Node>| {
             let Some(node) = node else { return false };
             let files = files_of(model, sources, node);
-            left_out.iter().any(|name| {
-                sources.find(name).is_some_and(|file| files.contains(&file))
-                    || (node.member.is_some() && is_beside(name, node))
-            })
+            let mut broken = left_out.iter().filter_map(|name| sources.find(name));
+            broken.any(|file| files.contains(&file) || is_needed_by(model, sources, file, node))
         };
         for cluster in &mut clusters {
             cluster.nodes.retain(|node| {
@@ -129,14 +116,6 @@ impl<'r> Comparable<'r> {
         clusters.retain(|cluster| !cluster.nodes.is_empty());
         Comparable { clusters, left_out }
     }
-}
-
-fn is_beside(file: &str, node: &Node) -> bool {
-    path::parent(file) == node.folder
-}
-
-fn bytes<'s>(sources: &'s Sources, name: &str) -> Option<&'s [u8]> {
-    Some(sources.file(sources.find(name)?).bytes())
 }
 
 /// All files that have a part in a node.
