@@ -3,10 +3,10 @@
 //! The names in a report are unique in a whole run, and options, settings and fingerprints use them. A short name is only unique in its
 //! cluster, so a text about several clusters keeps the long ones.
 
-use std::borrow::Cow;
 use std::cell::OnceCell;
 
-use engine::cluster::storage::disks::ON_THE_HOST;
+use engine::diagnostic::{Diagnostic, layout};
+use engine::mention::{Mention, renamed};
 use engine::report::{Cluster, Node, Report};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
@@ -84,8 +84,7 @@ impl<'r> Names<'r> {
             let short = client.name.strip_prefix(&folder).filter(|short| !taken.contains(*short));
             names.extend(short.map(|short| (client.name.as_str(), short.to_owned())));
         }
-        // Texts are shortened word by word.
-        names.retain(|long, short| long != short && !long.contains(' '));
+        names.retain(|long, short| long != short);
         Names(names)
     }
 
@@ -98,59 +97,15 @@ impl<'r> Names<'r> {
         self.0.get(name).map_or_else(|| name.to_owned(), |short| format!("{short} ({name})"))
     }
 
-    /// A message or a label with short names. It is about `nodes`, so the first mention of each is the node, and not its host.
-    pub(crate) fn in_statement<'t>(&self, text: &'t str, nodes: &[String]) -> Cow<'t, str> {
-        let mut seen = HashSet::default();
-        self.replace(text, |_, name| {
-            is_path(name) || seen.insert(name) && nodes.iter().any(|node| node == name)
-        })
+    /// `text` with a short name for each of its mentions.
+    pub(crate) fn shorten(&self, text: &str) -> String {
+        renamed(text, |one| Mention { name: self.get(one.name), ..one })
     }
 
-    /// The same for a sentence about the whole cluster, which names neither hosts nor folders.
-    pub(crate) fn in_answer<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        self.replace(text, |_, _| true)
+    /// The same for the message, the help or a label of `finding`.
+    pub(crate) fn in_finding(&self, finding: &Diagnostic, text: &str) -> String {
+        self.shorten(layout::marked(finding, text))
     }
-
-    /// The same for what people follow to the letter. A name that may as well be a folder or a host stays as it is.
-    pub(crate) fn in_advice<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        self.replace(text, |before, name| {
-            is_path(name) && ["Give", "For", "for", "of", "on"].contains(&before)
-        })
-    }
-
-    /// `is_node` gets the word before a name, and the name. Commands in backticks are never changed.
-    fn replace<'t>(&self, text: &'t str, mut is_node: impl FnMut(&str, &'t str) -> bool) -> Cow<'t, str> {
-        if self.0.is_empty() {
-            return Cow::Borrowed(text);
-        }
-
-        let mut out = String::with_capacity(text.len());
-        let (mut before, mut rest, mut is_in_command) = ("", text, false);
-        for word in text.split_inclusive(' ') {
-            rest = rest.get(word.len()..).unwrap_or_default();
-            let name = word.trim_start_matches('(').trim_end_matches([' ', ')', ',', ';', ':', '.']);
-            let name = name.strip_suffix("'s").unwrap_or(name);
-
-            // The service `kafka` of `vm1/compose.yml` often keeps its data in "vm1/kafka on the host".
-            let is_prose = !is_in_command && !rest.starts_with(ON_THE_HOST);
-            if is_prose
-                && let Some(short) = self.0.get(name)
-                && (is_node(before, name) || rest.starts_with("(id "))
-            {
-                out.push_str(&word.replacen(name, short, 1));
-            } else {
-                out.push_str(word);
-            }
-
-            before = word.trim_end();
-            is_in_command ^= word.matches('`').count() % 2 == 1;
-        }
-        Cow::Owned(out)
-    }
-}
-
-fn is_path(name: &str) -> bool {
-    name.contains(['/', ':'])
 }
 
 /// The service, pod or file of a node, without what makes it unique: `kafka` in `prod/compose.yml:kafka`.
@@ -289,21 +244,5 @@ mod tests {
         assert_eq!(clusters(vec![test, live]), "test live");
         // Nothing but their names tells two clusters of one file apart.
         assert_eq!(clusters(vec![cluster("a/mq1", &["a/mq1"]), cluster("a/mq2", &["a/mq2"])]), "a/mq1 a/mq2");
-    }
-
-    #[test]
-    fn commands_paths_and_hosts_stay_as_they_are() {
-        let in_folders = cluster("prod", &["vm1/mq", "vm2/mq"]);
-        let text = "vm1/mq's id (vm2/mq), vm1/mq.yml and `show --node vm1/mq --all` of vm2/mq.";
-        let short = "vm1's id (vm2), vm1/mq.yml and `show --node vm1/mq --all` of vm2.";
-        assert_eq!(Names::of(&in_folders).in_statement(text, &[]), short);
-        let advice = "Give vm1/mq the files of vm1/mq on the host, and empty vm2/mq.";
-        let short = "Give vm1 the files of vm1/mq on the host, and empty vm2/mq.";
-        assert_eq!(Names::of(&in_folders).in_advice(advice), short);
-
-        let in_files = cluster("prod", &["mq compose.vm1.yml", "compose.vm2.yml:mq"]);
-        let names = Names::of(&in_files);
-        assert_eq!(names.in_statement("mq advertises mq", &["mq".to_owned()]), "vm1 advertises mq");
-        assert_eq!(names.in_advice("Let mq (id 1) advertise mq."), "Let vm1 (id 1) advertise mq.");
     }
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::{DIM, GOOD, paint, plain};
 use crate::names::ClusterNames;
 use engine::diagnostic::Severity;
-use engine::report::{Answer, FoundingCheck, Report, Status};
+use engine::report::{Answer, FoundingCheck, Report, Status, marked_reason};
 
 /// The escape sequence that begins the colour of `status`.
 pub(super) fn style(status: Status) -> &'static str {
@@ -20,13 +20,13 @@ pub(super) fn style(status: Status) -> &'static str {
     }
 }
 
-/// The reason, with the rules to look at.
+/// The reason with its mentions, and the rules to look at.
 pub(super) fn reason(answer: &Answer) -> String {
     if answer.rules.is_empty() {
-        return answer.reason.clone();
+        return marked_reason(answer).to_owned();
     }
     let codes = Vec::from_iter(answer.rules.iter().map(|code| code.id()));
-    format!("{} (see {})", answer.reason, codes.join(", "))
+    format!("{} (see {})", marked_reason(answer), codes.join(", "))
 }
 
 /// The same, and what to do.

@@ -117,7 +117,7 @@ fn write_answers(
         writeln!(
             out,
             "  {check:19}  {on}{status:width$}{off}  {}{at}",
-            plain(&names.in_answer(&super::answers::reason(answer)))
+            plain(&names.shorten(&super::answers::reason(answer)))
         )?;
         if let Some(help) = answer.help {
             writeln!(out, "  {:19}  {:width$}  {help}", "", "")?;

@@ -9,10 +9,11 @@ use std::io;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, PercentEncode, utf8_percent_encode};
 use serde::Serialize;
 
+use engine::mention::unmarked;
 use reading::text::HOLE;
 
 /// `text` as one line without anything that moves the cursor, changes colours, hides or turns the direction of writing. An unknown
-/// part is shown as `…`.
+/// part is shown as `…`, and a mention as its long name.
 pub fn plain(text: &str) -> Cow<'_, str> {
     let bad = |c: char| c == HOLE || is_control(c);
     // Nearly every text is plain ASCII.
@@ -25,7 +26,7 @@ pub fn plain(text: &str) -> Cow<'_, str> {
         c if is_control(c) => char::REPLACEMENT_CHARACTER,
         c => c,
     };
-    text.chars().map(one).collect::<String>().into()
+    unmarked(text).chars().map(one).collect::<String>().into()
 }
 
 /// `path` as a part of a URI.

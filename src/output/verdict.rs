@@ -6,9 +6,8 @@ use crate::members::Members;
 use crate::names::{ClusterNames, Names, UNNAMED};
 use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::{Code, Severity};
-use engine::report::{Cluster, ClusterVerdict, Obstacle, Report, Tolerance};
+use engine::report::{Cluster, ClusterVerdict, Obstacle, Report, marked_sentences, marked_summary};
 use engine::rules::join_names;
-use reading::sort::distinct;
 use std::collections::BTreeSet;
 
 /// The verdict on one cluster.
@@ -49,7 +48,7 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
     }
     // What is broken today survives no failure.
     if obstacles.is_empty() && others.is_empty() {
-        lines.extend(cluster.tolerance.iter().flat_map(tolerance));
+        lines.extend(cluster.tolerance.iter().flat_map(marked_sentences).map(|line| names.shorten(line)));
     }
     let severity = match verdict {
         ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Some(Severity::Error),
@@ -58,8 +57,12 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
         ClusterVerdict::Unknown => Some(Severity::Info),
         ClusterVerdict::Forms => None,
     };
-    let lines = Vec::from_iter(lines.iter().map(|line| names.in_answer(line).into_owned()));
-    Some(Verdict { summary: names.in_answer(&formation.summary).into_owned(), severity, obstacles, lines })
+    Some(Verdict {
+        summary: names.shorten(&marked_summary(formation, "this cluster")),
+        severity,
+        obstacles,
+        lines,
+    })
 }
 
 /// `Cluster prod (vm1, vm2, vm3) does not form: no broker can join it.`
@@ -74,11 +77,7 @@ pub(super) fn sentence(cluster: &Cluster, name: &str) -> String {
     };
 
     let Some(formation) = &cluster.formation else { return capital(&title) };
-    let summary = names.in_answer(&formation.summary);
-    match summary.strip_prefix("This cluster") {
-        Some(rest) => capital(&title) + rest,
-        None => summary.replacen("this cluster", &title, 1),
-    }
+    names.shorten(&marked_summary(formation, &title))
 }
 
 /// The verdict in one word.
@@ -100,39 +99,4 @@ pub(super) fn title(cluster: &Cluster, names: &ClusterNames<'_>) -> String {
         UNNAMED => format!("cluster of {}{open}", count(cluster.nodes.len(), "node")),
         name => format!("cluster {name}{open}"),
     }
-}
-
-/// What still works if nodes fail, a line for each number of them.
-fn tolerance(of: &Tolerance) -> Vec<String> {
-    if of.nodes == 1 {
-        return vec!["It is a single node: if it fails, everything stops.".to_owned()];
-    }
-    let down = |number: usize, all: usize, what: &str| match (number, all) {
-        (_, 1) => format!("If the only {what} fails"),
-        (0 | 1, _) => format!("If 1 of {all} {what}s fails"),
-        _ => format!("If {number} of {all} {what}s fail"),
-    };
-    let quorum = if of.controllers_may_fail == 0 { "stops" } else { "still works" };
-    let voters = of.controllers.saturating_sub(of.observers.len());
-    let mut lines = Vec::new();
-    if !of.observers.is_empty() {
-        let (all, observers) = (of.controllers, join_names(&of.observers));
-        let vote = if voters == 1 { "votes" } else { "vote" };
-        lines.push(format!(
-            "Only {voters} of {all} controllers {vote} until `add-controller` has run for {observers}."
-        ));
-    }
-    let noun = if of.observers.is_empty() { "controller" } else { "voter" };
-    lines.push(format!("{}, the quorum {quorum}.", down(of.controllers_may_fail, voters, noun)));
-
-    let numbers = distinct(of.brokers_may_fail.iter().map(|m| m.number));
-    for number in numbers.into_iter().rev() {
-        let uses = of.brokers_may_fail.iter().filter(|m| m.number == number);
-        let uses: Vec<&str> = uses.map(|m| m.what.as_str()).collect();
-        let s = if matches!(uses.as_slice(), [only] if only.starts_with("topic ")) { "s" } else { "" };
-        let result = if number == 0 { format!("stop{s}, all or in part") } else { format!("still work{s}") };
-        let uses = join_names(&uses);
-        lines.push(format!("{}, {uses} {result}.", down(number, of.brokers, "broker")));
-    }
-    lines
 }

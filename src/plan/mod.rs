@@ -29,6 +29,7 @@ use std::collections::BTreeSet;
 
 use engine::change::ClusterChange;
 use engine::diagnostic::{Diagnostic, Severity};
+use engine::mention::marking;
 use engine::report::{Report, may_lack_nodes};
 use engine::rules::rollout::{Comparable, Transition};
 use engine::rules::{Revision, join_names};
@@ -148,6 +149,7 @@ impl<'r> Cluster<'r> {
             findings: &findings,
             has_broken_file: all_findings.has_broken_file,
         };
+        let _marking = marking();
         let rollout = planner.rollout();
 
         let mut unknown = nodes.unknown();

@@ -9,6 +9,7 @@ use super::side::Snapshot;
 use super::{container, doubts, inputs, meaning, settings};
 use engine::change::ClusterChange;
 use engine::cluster::{Node, NodeRef};
+use engine::mention::mention;
 use engine::rules::join_names;
 use engine::rules::rollout::Applying;
 use reading::hash::HashMap;
@@ -105,6 +106,7 @@ impl<'r> Nodes<'r> {
 
     /// Why there may be more differences: `kafka-1 and kafka-2: an unknown image may add settings`.
     pub(super) fn unknown(&self) -> Vec<String> {
-        self.gaps.iter().map(|(gap, nodes)| format!("{}: {gap}", join_names(nodes))).collect()
+        let names = |nodes: &[&str]| join_names(&Vec::from_iter(nodes.iter().copied().map(mention)));
+        self.gaps.iter().map(|(gap, nodes)| format!("{}: {gap}", names(nodes))).collect()
     }
 }

@@ -127,7 +127,7 @@ pub(super) fn on_temporary_data(cluster: Transition<'_>, steps: &[Step<'_>]) -> 
     let restarts = starts.flat_map(|step| &step.nodes);
     for old in restarts.filter_map(|node| node.before).filter(|old| old.process.is_some()) {
         if cluster.before.model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary) {
-            names.push(old.name.as_str());
+            names.push(old.to_string());
         }
     }
     if names.is_empty() {

@@ -36,6 +36,7 @@ mod line_edits;
 mod logs;
 mod lsp;
 mod markers;
+mod names;
 mod node_verdicts;
 mod noise;
 mod one_answer;
@@ -99,6 +100,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
     trials.extend(launch::trials());
+    trials.extend(names::trials());
     trials.extend(kafka_steps::trials());
     trials.extend(sample::of(applied_changes::trials()));
     trials.extend(line_edits::trials());

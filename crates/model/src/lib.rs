@@ -38,6 +38,7 @@ pub mod links;
 mod login;
 pub mod loose_end;
 pub mod machine;
+pub mod mention;
 mod naming;
 mod neighbour;
 mod node;

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::application::OwnCode;
 use crate::deployment::Process;
+use crate::mention::Mention;
 use crate::table::ProcessRef;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::login::{Credentials, Login, Used};
@@ -62,7 +63,7 @@ pub struct Link<'n> {
 /// Its name.
 impl fmt::Display for Neighbour {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.name.fmt(f)
+        Mention { name: &self.name, id: "" }.fmt(f)
     }
 }
 
@@ -170,8 +171,8 @@ impl Neighbour {
     /// Its name, and which program it is: `console (Redpanda Console)`.
     pub fn title(&self) -> String {
         match self.program.name.trim_start_matches("a ") {
-            program if program == self.name => self.name.clone(),
-            program => format!("{} ({program})", self.name),
+            program if program == self.name => self.to_string(),
+            program => format!("{self} ({program})"),
         }
     }
 }

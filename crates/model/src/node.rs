@@ -7,6 +7,7 @@ use crate::entry::Entry;
 use crate::host::{Host, OtherFile};
 use crate::jaas_file::JaasFile;
 use crate::kubernetes::operator::Member;
+use crate::mention::Mention;
 use crate::saved::Invisible;
 use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
@@ -284,7 +285,7 @@ impl Eq for Node {}
 /// Its name.
 impl fmt::Display for Node {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.name.fmt(f)
+        Mention { name: &self.name, id: "" }.fmt(f)
     }
 }
 
@@ -640,8 +641,8 @@ impl Node {
     /// Its name, its id, or both, for display: `kafka-2 (id 2)`.
     pub fn title(&self) -> String {
         match self.id() {
-            Some(id) => format!("{} (id {id})", self.name),
-            None => self.name.clone(),
+            Some(id) => Mention { name: &self.name, id: &format!(" (id {id})") }.to_string(),
+            None => self.to_string(),
         }
     }
 }

@@ -26,7 +26,7 @@ const SIGNS: [Sign; 13] = [
     |_, node| in_pool(node, |member| path::file_name(&member.cluster)),
     |_, node| in_pool(node, |_| &node.folder),
     // Each host may have a volume of the same name.
-    |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {node}")).collect(),
+    |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect(),
     disks,
     |_, node| vec![node.name.clone()],
     // A name only has as much of its path as it needs, so another file may change it.

@@ -7,9 +7,8 @@ use super::super::summary::list;
 use super::super::{Views, count, plain};
 use super::lines::Lines;
 use crate::members::Members;
-use engine::diagnostic::{Code, Diagnostic, Severity};
+use engine::diagnostic::{Code, Diagnostic, Remedy, Severity, layout};
 use engine::report::Report;
-use engine::rules::SKIPPED;
 use reading::hash::HashSet;
 use reading::source::Span;
 
@@ -30,27 +29,21 @@ pub(super) struct Gaps<'r> {
 impl<'r> Gaps<'r> {
     pub(super) fn of(report: &'r Report, hints: bool) -> Gaps<'r> {
         let views = Views::new(&report.sources);
-        let images: HashSet<Span> = report.nodes().filter_map(|node| node.unknown_image).collect();
         let listed = report.diagnostics.iter().filter(|d| matches!(d.code, Code::KL009 | Code::KL903));
         let listed: HashSet<Span> = listed.map(|d| d.primary.span).collect();
 
         let (mut variables, mut others) = (BTreeSet::new(), Vec::new());
         for d in report.diagnostics.iter().filter(|d| d.code != Code::KL903).chain(&report.unread) {
             let span = d.primary.span;
-            match d.code {
+            match layout::remedy(d) {
                 _ if (hints || d.severity > Severity::Info)
                     && (d.code != Code::KL903 || listed.contains(&span)) => {}
-                // The variable is not Compose's, so a value does not help.
-                Code::KL008 if d.help.contains("$$") => {}
-                // A name that the message does not say may be a part of a secret.
-                Code::KL008 => {
-                    variables.extend(d.keys.first().filter(|name| d.message.contains(*name)).cloned())
-                }
-                Code::KL903 if images.contains(&span) && d.help.contains("--env") => {
+                Some(Remedy::Variable) => variables.extend(d.keys.first().cloned()),
+                Some(Remedy::ImageVariables) => {
                     let text = report.sources.text(span);
                     variables.extend(variables_of(&views.value("image", &text, Some(span))));
                 }
-                Code::KL009 | Code::KL903 => others.push(d),
+                _ if matches!(d.code, Code::KL009 | Code::KL903) => others.push(d),
                 _ => {}
             }
         }
@@ -80,17 +73,14 @@ impl<'r> Gaps<'r> {
         let mut given = HashSet::default();
         for (i, Fault { first, others }) in self.others.iter().take(MOST_GAPS).enumerate() {
             let names = members.short_names(first, self.report);
-            let mut text = format!(
-                "{}: {}",
-                views.place(first.primary.span),
-                names.in_statement(&first.message, &first.nodes)
-            );
+            let mut text =
+                format!("{}: {}", views.place(first.primary.span), names.in_finding(first, &first.message));
             if !others.is_empty() {
                 text += &format!(" (and at {})", count(others.len(), "more place"));
             }
             text.push('.');
             if i < advised && given.insert(advice(first)) {
-                text += &format!(" {}", names.in_advice(advice(first)));
+                text += &format!(" {}", names.in_finding(first, advice(first)));
             }
             lines.detail(&plain(&text));
         }
@@ -106,7 +96,7 @@ impl<'r> Gaps<'r> {
 }
 
 fn advice(gap: &Diagnostic) -> &str {
-    gap.help.trim_start_matches(SKIPPED).trim_start()
+    if let Some(Remedy::Advice(advice)) = layout::remedy(gap) { advice } else { &gap.help }
 }
 
 /// The names of variables in `text`: `${NAME}`, `$NAME`.

@@ -1,68 +1,57 @@
 //! Which findings are one fault to a reader, and how their helps differ.
 
-use super::super::steps::help_parts;
 use crate::members::Members;
 use crate::names::own_name;
-use engine::diagnostic::{Diagnostic, HelpPart};
+use engine::diagnostic::{Diagnostic, HelpPart, layout};
+use engine::mention::{Mention, renamed};
 use engine::report::Report;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
 
-/// The sentences, lines and steps in the help of `other` that `first` does not have.
+/// The pieces of advice in the help of `other` that `first` does not have.
 pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> {
-    let (Some(first_node), Some(node)) = (first.nodes.first(), other.nodes.first()) else {
-        return Vec::new();
-    };
-    let mut known = help_parts(first);
-    let known = Vec::from_iter(known.iter_mut().flat_map(HelpPart::texts_mut).map(|text| text.as_str()));
-    let is_new = |sentence: &&str| {
-        let renamed = sentence.replace(&format!("{node} "), &format!("{first_node} "));
-        !known.iter().any(|text| text.contains(sentence) || text.contains(&renamed))
-    };
+    let known = layout::advice(first);
+    let for_any = Vec::from_iter(known.iter().map(|part| for_any_node(first, part)));
 
     let mut own = Vec::new();
-    for part in help_parts(other) {
-        match &part {
-            HelpPart::Text(text) => {
-                let new: String = text.split_inclusive(". ").filter(is_new).collect();
-                own.extend((!new.is_empty()).then(|| HelpPart::Text(new.trim_end().to_owned())));
-            }
-            // A part of a list would not work.
-            HelpPart::Lines(all) | HelpPart::Steps(all)
-                if all.iter().all(|one| known.contains(&one.as_str())) =>
-            {
-                if matches!(own.last(), Some(HelpPart::Text(text)) if text.ends_with(':')) {
-                    own.push(part);
-                }
-            }
-            _ => own.push(part),
+    let mut is_new = false;
+    for part in layout::advice(other) {
+        // Lines to paste belong to the text before them.
+        is_new &= matches!(part, HelpPart::Lines(_));
+        is_new |= !known.contains(&part) && !for_any.contains(&for_any_node(other, &part));
+        if is_new {
+            own.push(part);
         }
     }
     own
 }
 
+/// A part of the help of `d`, without the name of its node.
+fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
+    let is_own = |name: &str| d.nodes.first().is_some_and(|own| own == name);
+    let text = HelpPart::join(std::slice::from_ref(part));
+    renamed(&text, |one| if is_own(one.name) { Mention { name: "", ..one } } else { one })
+}
+
 impl Members<'_> {
     /// What two findings have in common that are one fault: all but nodes and places.
     pub(super) fn kind(&self, d: &Diagnostic, report: &Report) -> String {
-        let mut words = String::new();
         let labels = d.labels().map(|(label, _)| label.message.as_ref());
-        for text in [d.message.as_str(), &d.help].into_iter().chain(labels) {
-            self.push_without_names(text, &mut words);
-        }
+        let texts = [d.message.as_str(), &d.help].into_iter().chain(labels);
+        let words: String = texts.map(|text| self.without_names(layout::marked(d, text))).collect();
         Members::with_rule_and_value(&words, d, report)
     }
 
     /// The same for the nodes of one cluster. Each has its own name, id and ports, and so its own advice.
     pub(super) fn kind_in_cluster(&self, d: &Diagnostic, report: &Report) -> String {
-        let Some(node) = d.nodes.first() else { return self.kind(d, report) };
-        let why = d.help.split(". ").next().unwrap_or_default();
-
-        let mut words = String::new();
-        for text in [d.message.as_str(), why, &d.primary.message] {
-            self.push_without_names(text, &mut words);
+        if d.nodes.is_empty() {
+            return self.kind(d, report);
         }
-        words = words.replace(&format!("{}:", own_name(node)), "\0:");
+        let why = HelpPart::join(layout::advice(d).get(..1).unwrap_or_default());
+        let texts = [layout::marked(d, &d.message), &why, layout::marked(d, &d.primary.message)];
+
+        let mut words = self.without_names(&texts.join("\n"));
         words.retain(|c| !c.is_ascii_digit());
         Members::with_rule_and_value(&words, d, report)
     }
@@ -83,28 +72,8 @@ impl Members<'_> {
         out
     }
 
+    /// `text` without its mentions of nodes and clients.
     pub(super) fn without_names(&self, text: &str) -> String {
-        let mut words = String::new();
-        self.push_without_names(text, &mut words);
-        words
-    }
-
-    /// Appends `text` without the names of nodes and the ids behind them: `host1/kafka (id 1)`.
-    fn push_without_names(&self, text: &str, out: &mut String) {
-        let mut words = text.split(' ').peekable();
-        while let Some(word) = words.next() {
-            out.push(' ');
-            let bare = word.trim_matches(['(', ')', ',', ';', ':', '.']);
-            let bare = bare.strip_suffix("'s").unwrap_or(bare);
-            let Some((before, behind)) = self.names.get(bare).and_then(|_| word.split_once(bare)) else {
-                out.push_str(word);
-                continue;
-            };
-            out.extend([before, "\0", behind]);
-            if words.next_if_eq(&"(id").is_some() {
-                let id = words.next().unwrap_or("");
-                out.push_str(id.split_once(')').map_or(id, |(_, behind)| behind));
-            }
-        }
+        renamed(text, |one| if self.names.contains_key(one.name) { Mention::default() } else { one })
     }
 }

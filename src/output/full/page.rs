@@ -52,7 +52,7 @@ impl<'v, 'r> Page<'v, 'r> {
     pub(in crate::output) fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let finding = fault.first;
         let names = self.members.short_names(finding, self.report);
-        let places = Places::of(finding, self.views.sources, |text| self.members.without_names(text));
+        let places = Places::of(finding, self.views.sources, self.members);
 
         self.header(finding, names, out)?;
         self.frames(finding, &places, names, out)?;
@@ -190,5 +190,5 @@ impl<'v, 'r> Page<'v, 'r> {
 
 /// The message or a label of `finding` as it is shown.
 fn about(finding: &Diagnostic, text: &str, names: &Names<'_>) -> String {
-    plain(&names.in_statement(text, &finding.nodes)).into_owned()
+    plain(&names.in_finding(finding, text)).into_owned()
 }

@@ -2,7 +2,8 @@
 
 use std::collections::hash_map::Entry;
 
-use engine::diagnostic::{Diagnostic, Label, leads_to_value};
+use crate::members::Members;
+use engine::diagnostic::{Diagnostic, Label, layout};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, Span};
 
@@ -20,20 +21,18 @@ pub(super) struct Places<'d> {
 }
 
 impl<'d> Places<'d> {
-    /// `gist` gives the text of a label without the names of nodes.
-    pub(super) fn of(
-        finding: &'d Diagnostic,
-        sources: &Sources,
-        gist: impl Fn(&str) -> String,
-    ) -> Places<'d> {
+    pub(super) fn of(finding: &'d Diagnostic, sources: &Sources, members: &Members<'_>) -> Places<'d> {
         let evidence = evidence(finding, sources);
         let others =
             finding.related.iter().filter(|label| evidence.is_none_or(|one| !std::ptr::eq(one, *label)));
 
         let mut groups: Vec<(&Label, Vec<Span>)> = Vec::new();
-        let mut known: HashMap<String, usize> = HashMap::default();
+        let mut known: HashMap<_, usize> = HashMap::default();
         for label in evidence.into_iter().chain(others) {
-            match known.entry(format!("{}\n{}", gist(&label.message), gist(&value(label, sources)))) {
+            // Each may point at the name of its own node.
+            let value =
+                Some(value(label, sources)).filter(|value| !members.names.contains_key(value.as_str()));
+            match known.entry((members.without_names(layout::marked(finding, &label.message)), value)) {
                 Entry::Occupied(group) => {
                     groups.get_mut(*group.get()).into_iter().for_each(|(_, same)| same.push(label.span));
                 }
@@ -70,7 +69,7 @@ fn is_changed_by_fix(finding: &Diagnostic, label: &Label) -> bool {
 fn evidence<'d>(finding: &'d Diagnostic, sources: &Sources) -> Option<&'d Label> {
     let right: HashSet<Span> = finding.compared.iter().map(|(_, place)| *place).collect();
     let with_line = finding.related.iter().filter(|label| !sources.is_whole_file(label.span));
-    with_line.min_by_key(|label| (leads_to_value(label), !right.contains(&label.span)))
+    with_line.min_by_key(|label| (layout::leads_to_value(finding, label), !right.contains(&label.span)))
 }
 
 fn value(label: &Label, sources: &Sources) -> String {

@@ -5,12 +5,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::plain;
-use super::super::steps::help_parts;
 use super::likeness::own_help;
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity};
+use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, layout, paragraphs};
 use engine::report::Report;
 use reading::hash::HashMap;
 use reading::sort::Order as _;
@@ -36,25 +35,22 @@ pub(in crate::output) struct Fault<'r> {
 impl Fault<'_> {
     /// The help of the first node, then what differs for each of the others.
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
-        let mut parts = help_parts(self.first);
+        let mut parts = paragraphs(layout::advice(self.first));
         let mut differing = self.others.iter().filter(|other| other.help != self.first.help);
         for other in differing.by_ref().take(MOST_HELPS) {
             let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
             let mut own = own_help(self.first, other);
-            match own.first_mut() {
-                Some(HelpPart::Text(text)) => *text = format!("For {node}: {text}"),
-                Some(_) => parts.push(HelpPart::Text(format!("For {node}:"))),
-                None => {}
+            if !own.is_empty() {
+                own.insert(0, HelpPart::Text(format!("For {node}:")));
+                parts.extend(paragraphs(own));
             }
-            parts.append(&mut own);
         }
         if differing.next().is_some() {
             parts.push(HelpPart::Text("`--format json` has the advice for the other nodes.".to_owned()));
         }
 
-        let prose = parts.iter_mut().filter(|part| !matches!(part, HelpPart::Lines(_)));
-        for text in prose.flat_map(HelpPart::texts_mut) {
-            *text = plain(&names.in_advice(text)).into_owned();
+        for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
+            *text = plain(&names.shorten(text)).into_owned();
         }
         parts
     }

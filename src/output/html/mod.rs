@@ -144,7 +144,7 @@ impl Page<'_> {
         writeln!(out, "<table>\n<tr><th>Check</th><th>Answer</th><th>Place</th></tr>")?;
         for answer in &cluster.answers {
             let (check, status) = (capital(&answer.check.title()), capital(answer.status.title()));
-            let why = text(&names.in_answer(&super::answers::explanation(answer)));
+            let why = text(&names.shorten(&super::answers::explanation(answer)));
             let place = text(&answer.span.map(|span| show::place(&self.views, span)).unwrap_or_default());
             writeln!(out, "<tr><td>{check}</td><td><b>{status}</b>: {why}</td><td>{place}</td></tr>")?;
         }
@@ -181,7 +181,7 @@ impl Page<'_> {
         writeln!(
             out,
             "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>",
-            prose(&names.in_statement(&d.message, &d.nodes))
+            prose(&names.in_finding(d, &d.message))
         )?;
         source::write(d, &self.views, names, out)?;
         if !fault.others.is_empty() {

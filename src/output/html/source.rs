@@ -25,7 +25,7 @@ pub(super) fn write(
     for (label, is_first) in drawn_labels(d).take(MOST_LABELS) {
         let Some(view) = views.get(label.span.file) else { continue };
         let place = text(&views.place(label.span));
-        let what = prose(&names.in_statement(&label.message, &d.nodes));
+        let what = prose(&names.in_finding(d, &label.message));
         let what = if what.is_empty() { what } else { format!(": {what}") };
         writeln!(
             out,

@@ -9,6 +9,7 @@ use crate::output::{Views, text};
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Step, Verdict};
 use engine::cluster::Node;
 use engine::diagnostic::Diagnostic;
+use engine::mention::unmarked;
 use engine::rules::rollout::Action;
 use reading::text::HOLE;
 
@@ -190,5 +191,5 @@ fn names<'a>(nodes: &[&'a Node]) -> Vec<&'a str> {
 }
 
 fn with_holes(text: &str) -> String {
-    text.replace(HOLE, "${…}")
+    unmarked(text).replace(HOLE, "${…}")
 }

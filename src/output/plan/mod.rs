@@ -11,6 +11,7 @@ use crate::names::UNNAMED;
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
 use engine::cluster::Node;
 use engine::diagnostic::Diagnostic;
+use engine::mention::{marking, mention};
 use engine::rules::join_names;
 use reading::sort::distinct;
 
@@ -67,12 +68,19 @@ fn node_lists(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, Stri
 }
 
 fn titles(nodes: &[&Node]) -> String {
+    let _marking = marking();
     Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
 }
 
 /// ` on kafka-1`; nothing for all nodes.
 fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
-    if nodes.len() == cluster.nodes.kept.len() { String::new() } else { format!(" on {}", join_names(nodes)) }
+    let _marking = marking();
+    let names = Vec::from_iter(nodes.iter().copied().map(mention));
+    if nodes.len() == cluster.nodes.kept.len() {
+        String::new()
+    } else {
+        format!(" on {}", join_names(&names))
+    }
 }
 
 /// ` (kafka.yaml:12, no restart)`

@@ -80,7 +80,7 @@ impl<'r> Screen<'_, 'r> {
 
     fn cluster(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
         for (title, nodes) in node_lists(cluster) {
-            self.lines(2, &format!("{title}: {}", names.in_answer(&nodes)))?;
+            self.lines(2, &format!("{title}: {}", names.shorten(&nodes)))?;
         }
         for (title, kinds) in SECTIONS {
             let all =
@@ -89,20 +89,20 @@ impl<'r> Screen<'_, 'r> {
                 if i == 0 {
                     self.title("", title)?;
                 }
-                self.difference(difference, &names.in_answer(&on(nodes, cluster)))?;
+                self.difference(difference, &names.shorten(&on(nodes, cluster)))?;
             }
         }
         self.findings(&cluster.findings.reported)?;
         let accepted = cluster.findings.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
         self.list("Accepted by a comment", &Vec::from_iter(accepted))?;
-        let unknown = cluster.unknown.iter().map(|why| names.in_statement(why, &[]).into_owned());
+        let unknown = cluster.unknown.iter().map(|why| names.shorten(why));
         self.list("Unknown", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
         for (one, number) in cluster.rollout.instructions.iter().zip(1..) {
-            numbered(number, &plain(&names.in_advice(one)), self.width - 2)
+            numbered(number, &plain(&names.shorten(one)), self.width - 2)
                 .try_for_each(|line| writeln!(self.out, "  {line}"))?;
         }
-        wrap(&plain(&names.in_advice(&cluster.rollout.notes.join(" "))), self.width - 2)
+        wrap(&plain(&names.shorten(&cluster.rollout.notes.join(" "))), self.width - 2)
             .try_for_each(|line| writeln!(self.out, "  {line}"))
     }
 

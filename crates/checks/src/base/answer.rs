@@ -1,6 +1,7 @@
 //! What each of the six founding checks says about a cluster.
 
 use crate::base::diagnostic::Code;
+use model::mention::unmarked;
 use reading::source::Span;
 
 /// One of the checks that every cluster gets an answer to.
@@ -91,4 +92,17 @@ pub struct Answer {
     pub span: Option<Span>,
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,
+    pub(crate) marked_reason: String,
+}
+
+impl Answer {
+    pub(crate) fn new(check: FoundingCheck, status: Status, marked_reason: String) -> Answer {
+        let reason = unmarked(&marked_reason).into_owned();
+        Answer { check, status, reason, help: None, span: None, rules: Vec::new(), marked_reason }
+    }
+}
+
+/// The reason of `answer` with its mentions, unless a program has replaced it.
+pub fn marked_reason(answer: &Answer) -> &str {
+    if unmarked(&answer.marked_reason) == answer.reason { &answer.marked_reason } else { &answer.reason }
 }

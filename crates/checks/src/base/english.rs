@@ -1,4 +1,7 @@
-//! Numbers and lists in sentences.
+//! Numbers, names and lists in sentences.
+
+use model::connections::Connection;
+use model::mention::mention;
 
 /// `1 node`, `3 nodes`.
 pub(crate) fn count(n: usize, what: &str) -> String {
@@ -14,6 +17,11 @@ pub fn join_names<S: AsRef<str>>(names: &[S]) -> String {
         }
         _ => join_all(names),
     }
+}
+
+/// The same for nodes, or other things that print themselves.
+pub(crate) fn join_nodes(nodes: impl IntoIterator<Item = impl ToString>) -> String {
+    join_names(&Vec::from_iter(nodes.into_iter().map(|node| node.to_string())))
 }
 
 /// The same for advice, where every name is needed.
@@ -43,4 +51,9 @@ pub(crate) fn sentence(lead: &str, rest: &str) -> String {
 /// `this line`, `these lines`.
 pub(crate) fn these_lines(lines: &[String]) -> &'static str {
     if lines.len() == 1 { "this line" } else { "these lines" }
+}
+
+/// Who connects. Only a client has a name in the report; a tool is called after its service.
+pub(crate) fn caller_of(connection: &Connection<'_>) -> String {
+    if connection.client.is_some() { mention(connection.caller) } else { connection.caller.to_owned() }
 }

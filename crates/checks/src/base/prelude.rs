@@ -3,8 +3,8 @@
 pub(crate) use super::changes::view::OneChange;
 pub(crate) use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub(crate) use super::finding::refusal::refusal;
-pub(crate) use crate::base::diagnostic::{Code, Edit, Effect, Fix, RefusedBy, Safety, Severity};
-pub(crate) use crate::base::english::{count, join_names};
+pub(crate) use crate::base::diagnostic::{Code, Edit, Effect, Fix, RefusedBy, Remedy, Safety, Severity};
+pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes};
 pub(crate) use crate::base::finding::task::{Apply, Task, Tools};
 pub(crate) use crate::base::finding::{Advice, Finding, Sink};
 pub(crate) use knowledge::image::reference::Reference;
@@ -17,6 +17,7 @@ pub(crate) use knowledge::kafka::voter::Voter;
 pub(crate) use knowledge::kafka::{address, list};
 pub(crate) use knowledge::script::{Command, Script};
 pub(crate) use model::connections::Connection;
+pub(crate) use model::mention::mention;
 pub(crate) use model::{
     AdvertisedListener, Aspect, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment,
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,

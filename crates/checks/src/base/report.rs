@@ -1,9 +1,9 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
-pub use crate::base::answer::{Answer, FoundingCheck, Status};
+pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
+pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle, marked_summary};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
 use model::{ClusterRef, Doubt, Model, Table};
@@ -151,6 +151,12 @@ pub struct Tolerance {
     pub brokers: usize,
     /// For each use, as long as no more brokers fail, it works.
     pub brokers_may_fail: Vec<MayFail>,
+    pub(crate) sentences: Vec<String>,
+}
+
+/// `tolerance` in sentences, with their mentions.
+pub fn marked_sentences(tolerance: &Tolerance) -> &[String] {
+    &tolerance.sentences
 }
 
 /// What works as long as no more than this number of brokers fail.

@@ -1,6 +1,7 @@
 //! What becomes of a cluster when its files are deployed.
 
 use crate::base::diagnostic::{Code, Severity};
+use crate::base::english::sentence;
 
 /// The verdict on a cluster, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,8 +42,7 @@ impl ClusterVerdict {
         }
     }
 
-    /// The verdict that `formation` was made from. That type is released, so it cannot gain a field; but of two
-    /// verdicts with the same [`Forms`], only one has obstacles.
+    /// The verdict that `formation` was made from. Of two verdicts with the same [`Forms`], only one has obstacles.
     pub fn of(formation: &Formation) -> ClusterVerdict {
         match (formation.forms, formation.obstacles.is_empty()) {
             (Forms::No, _) => ClusterVerdict::Fails,
@@ -66,6 +66,15 @@ pub struct Formation {
     pub voters: Option<usize>,
     /// Errors first. They include those that the user ignores.
     pub obstacles: Vec<Obstacle>,
+    /// What the summary says about the cluster, with its mentions: `does not form: …`.
+    pub(crate) predicate: String,
+}
+
+/// The summary of `formation` with its mentions. `subject` is what it calls the cluster.
+pub fn marked_summary(formation: &Formation, subject: &str) -> String {
+    let is_known = ClusterVerdict::of(formation) != ClusterVerdict::Unknown;
+    let lead = if is_known { "" } else { "It is not known whether" };
+    sentence(lead, &format!("{subject} {}.", formation.predicate))
 }
 
 /// Does a cluster form?

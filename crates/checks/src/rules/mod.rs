@@ -29,7 +29,6 @@ pub use crate::base::former::refusal;
 pub use crate::run::examine::{check, examine, examine_since};
 pub use crate::run::log;
 pub use crate::run::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
-pub use files::partly_seen::SKIPPED;
 
 /// What `kraftlint changes` makes its plan of.
 pub mod rollout {

@@ -27,6 +27,7 @@ use crate::run::report::print::repeats::{self, Printed};
 use crate::run::report::{clusters, merge, odd_ones};
 use crate::run::verdict::start::Refusals;
 use crate::run::{search, verdict};
+use model::mention::marking;
 use model::{Loaded, Model};
 
 /// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only `lint` has the files
@@ -56,6 +57,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
         hide_passed_secrets(&loaded.model, &mut loaded.sources);
     }
 
+    let _marking = marking();
     refusal::settle(&mut found, &loaded.model);
     found.retain(|finding| !finding.quiet);
     if let Some(before) = before {
@@ -190,6 +192,7 @@ fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Pr
 fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
     let mut diagnostics = repeats::once(printed);
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
+    diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);
     diagnostics
 }
 

@@ -17,6 +17,7 @@ use crate::run::founding::judgements::Judgements;
 use crate::run::verdict::wiring::Wiring;
 use crate::run::weigh::catching_up;
 use model::change::{Side, compare};
+use model::mention::marking;
 use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded};
 use reading::parallel;
 
@@ -57,7 +58,7 @@ pub(crate) fn search_changes(
     let cx = Context::new(loaded, settings);
     let now = Side { model: &loaded.model, clusters: &loaded.clusters };
     let changes = Comparable::new(before, now, &loaded.sources, &health.unparsed).clusters;
-    let mut found = parallel::in_parts(&changes, |part| {
+    let mut found = in_parts(&changes, |part| {
         let mut found = Sink::new();
         for change in part {
             let Some(one) = OneChange::new(&cx, before, health, &loaded.clusters, change) else { continue };
@@ -97,6 +98,7 @@ pub(crate) struct Searched {
 
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
 pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Searched {
+    let _marking = marking();
     let cx = Context::new(loaded, settings);
     let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
@@ -125,11 +127,11 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
         }
     }
     let deployments: Vec<_> = loaded.model.deployments.entries().collect();
-    found.extend(parallel::in_parts(&deployments, |part| {
+    found.extend(in_parts(&deployments, |part| {
         part.chunks(BATCH).flat_map(|batch| in_deployments(checks, &cx, batch)).collect()
     }));
     let clusters: Vec<_> = loaded.clusters.entries().collect();
-    let results = parallel::in_parts(&clusters, |part| {
+    let results = in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
     });
     let (mut judgements, mut wirings) = (Vec::new(), Vec::new());
@@ -142,6 +144,14 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
     consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
     Searched { found, judgements, wirings }
+}
+
+/// Spreads checks over threads, each of which marks its mentions.
+fn in_parts<T: Sync, R: Send>(items: &[T], check: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
+    parallel::in_parts(items, |part| {
+        let _marking = marking();
+        check(part)
+    })
 }
 
 /// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.

@@ -114,9 +114,6 @@ impl DataDir<'_> {
     }
 }
 
-/// What follows the path of a bound folder in a message. It tells the folder from a node of the same name.
-pub const ON_THE_HOST: &str = "on the host";
-
 /// `the folder logs of the volume shop_data`
 impl fmt::Display for DataDir<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -124,7 +121,7 @@ impl fmt::Display for DataDir<'_> {
             Disk::Volume(name) => ("volume", name),
             Disk::Claim(name) => ("claim", name),
             _ if self.may_last() && (self.mount.is_some() || self.inside != path::normalise(self.path)) => {
-                return write!(f, "{} {ON_THE_HOST}", self.inside);
+                return write!(f, "{} on the host", self.inside);
             }
             Disk::Machine | Disk::Temporary | Disk::Unknown => return f.write_str(self.path),
         };
@@ -222,7 +219,7 @@ pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
     };
     match disk {
         Disk::Volume(name) => Some(format!("the volume {name}")),
-        _ => Some(format!("{folder} {ON_THE_HOST}")),
+        _ => Some(format!("{folder} on the host")),
     }
 }
 

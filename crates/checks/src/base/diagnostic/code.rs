@@ -5,7 +5,7 @@ use super::grades::{Effect, RefusedBy, Safety, Severity};
 macro_rules! rules {
     ($(
         $code:ident $name:literal $summary:literal $severity:ident $effect:ident ($refused_by:expr) ($fix:expr) $since:literal
-        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*] $(about $about:ident)?;
+        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*] $(about $about:ident)? $(fault $fault:literal)?;
     )*) => {
         /// A rule. Codes are public and never change meaning.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,6 +19,7 @@ macro_rules! rules {
             id: stringify!($code),
             name: $name,
             summary: $summary,
+            fault: [$($fault,)? $summary][0],
             severity: Severity::$severity,
             effect: Effect::$effect,
             refused_by: $refused_by,
@@ -44,6 +45,8 @@ pub struct Meta {
     pub name: &'static str,
     /// What it finds, in one line.
     pub summary: &'static str,
+    /// The same without any explanation, for verdicts and answers.
+    pub(crate) fault: &'static str,
     /// The default severity; a finding may have another.
     pub severity: Severity,
     /// The default effect.

@@ -1,5 +1,8 @@
 //! The parts of a help, for outputs that have room for lists.
 
+use reading::hash::{HashMap, HashSet};
+use reading::source::Span;
+
 /// A part of a help.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -37,13 +40,54 @@ impl HelpPart {
     }
 }
 
-/// The parts that a help was made of. It is empty for plain prose.
+/// `parts` with each run of prose as one text.
+pub fn paragraphs(parts: Vec<HelpPart>) -> Vec<HelpPart> {
+    let mut joined = Vec::new();
+    for part in parts {
+        match (joined.last_mut(), part) {
+            (Some(HelpPart::Text(paragraph)), HelpPart::Text(text)) => paragraph.extend([" ", &text]),
+            (_, part) => joined.push(part),
+        }
+    }
+    joined
+}
+
+/// What the plain texts of a finding were made of, such as the parts of its help.
+// `Diagnostic` cannot gain a private field, so this has them all. `layout` reads them.
 #[derive(Debug, Clone, Default)]
-pub struct HelpLayout(pub(crate) Vec<HelpPart>);
+pub struct HelpLayout {
+    /// Empty for a single piece of prose.
+    pub(crate) parts: Vec<HelpPart>,
+    /// The texts that have mentions, by their plain form.
+    pub(crate) marked: HashMap<String, String>,
+    /// The labels that only show how a value comes about.
+    pub(crate) trail: HashSet<Span>,
+    pub(crate) remedy: Option<Remedy>,
+}
 
 impl HelpLayout {
-    /// A program may have replaced the `help`, which is then plain prose.
-    pub(super) fn parts(&self, help: &str) -> Vec<HelpPart> {
-        if HelpPart::join(&self.0) == help { self.0.clone() } else { vec![HelpPart::Text(help.to_owned())] }
+    pub(super) fn marked<'t>(&'t self, text: &'t str) -> &'t str {
+        self.marked.get(text).map_or(text, String::as_str)
     }
+
+    /// A program may have replaced the `help`, which is then plain prose.
+    pub(super) fn advice(&self, help: &str) -> Vec<HelpPart> {
+        let help = self.marked(help);
+        if HelpPart::join(&self.parts) == help {
+            self.parts.clone()
+        } else {
+            vec![HelpPart::Text(help.to_owned())]
+        }
+    }
+}
+
+/// What would close a gap.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Remedy {
+    /// A value for the variable that is the key of the finding.
+    Variable,
+    /// Values for the variables in the image at which it points.
+    ImageVariables,
+    /// To do this.
+    Advice(&'static str),
 }

@@ -7,6 +7,7 @@ pub mod code;
 pub(crate) mod deletion;
 pub(crate) mod grades;
 mod help;
+pub mod layout;
 pub mod mask;
 mod secrets;
 pub(crate) mod trace;
@@ -18,18 +19,18 @@ pub use baseline::Baseline;
 pub use code::{Code, Meta};
 pub use deletion::Deletion;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
-pub use help::{HelpLayout, HelpPart};
+pub use help::{HelpLayout, HelpPart, Remedy, paragraphs};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterRef;
 use model::former::IntoRef;
+use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, path};
 pub use reading::text::Edit;
 use reading::text::{Slice, Text};
 pub use secrets::Secrets;
-pub use trace::leads_to_value;
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.
@@ -42,6 +43,15 @@ pub struct Label {
     pub span: Span,
     /// What this value is; short, no full stop.
     pub message: Cow<'static, str>,
+}
+
+/// Adds `new` to the `related` labels. Returns false if its place has one already.
+pub(crate) fn add_label(primary: &Label, related: &mut Vec<Label>, new: Label) -> bool {
+    let is_new = related.iter().rev().take(MOST_COMPARED).chain([primary]).all(|one| one.span != new.span);
+    if is_new {
+        related.push(new);
+    }
+    is_new
 }
 
 /// A change that fixes a finding.
@@ -225,14 +235,17 @@ impl Diagnostic {
 
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
-            self.push_related(usage.span, trace::used_through(&usage.name));
+            self.push_trail(usage.span, trace::used_through(&usage.name));
         }
     }
 
-    fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
-        let known = self.related.iter().rev().take(MOST_COMPARED).any(|l| l.span == span);
-        if span != self.primary.span && !known {
-            self.related.push(Label { span, message: message.into() });
+    fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) -> bool {
+        add_label(&self.primary, &mut self.related, Label { span, message: message.into() })
+    }
+
+    fn push_trail(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
+        if self.push_related(span, message) {
+            self.help_layout.trail.insert(span);
         }
     }
 
@@ -366,7 +379,11 @@ impl Diagnostic {
 
     /// The help as prose, lines to paste and steps.
     pub fn help_parts(&self) -> Vec<HelpPart> {
-        self.help_layout.parts(&self.help)
+        let mut parts = paragraphs(self.help_layout.advice(&self.help));
+        for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
+            *text = unmarked(text).into_owned();
+        }
+        parts
     }
 
     /// Every label, the primary one first.
@@ -385,7 +402,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
             .cmp(sources.name(b.primary.span.file))
             .then_with(|| place(a).cmp(&place(b)))
             .then_with(|| a.code.cmp(&b.code))
-            .then_with(|| a.message.cmp(&b.message))
+            .then_with(|| unmarked(&a.message).cmp(&unmarked(&b.message)))
             .then_with(|| b.severity.cmp(&a.severity))
     });
     // Nodes that share a value (through an anchor or a variable) share the finding about it.

@@ -7,8 +7,9 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use super::{Diagnostic, mask};
+use super::{Diagnostic, Remedy, mask};
 use knowledge::kafka::catalog::{self, Scope};
+use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span};
@@ -208,6 +209,17 @@ impl Near {
         })
     }
 
+    /// The same for a text with mentions; `None` if it has no secret. A mark may split a secret, so the plain text decides.
+    fn clean_marked(&self, text: &str, names: &[String], instead: &str) -> Option<String> {
+        let plain = unmarked(text);
+        let shown = self.clean(&plain, names, instead);
+        if shown == plain {
+            return None;
+        }
+        let marked = self.clean(text, names, instead);
+        Some(if unmarked(&marked) == shown { marked } else { shown }.into_owned())
+    }
+
     /// True if `text` has no secret and so can be shown unchanged.
     pub fn allows(&self, text: &str) -> bool {
         matches!(mask::mask_lines(text), Cow::Borrowed(_))
@@ -260,10 +272,7 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
         former = (i == 0).then_some(key).or(former);
     }
     let names: Vec<String> = d.keys.iter().chain(&d.nodes).filter(|n| n.len() > 1).cloned().collect();
-    let clean = |text: &str, instead: &str| match near.clean(text, &names, instead) {
-        Cow::Borrowed(same) if same == text => None,
-        new => Some(new.into_owned()),
-    };
+    let clean = |text: &str, instead: &str| near.clean_marked(text, &names, instead);
     let meta = d.code.meta();
     let instead = match d.keys.first().filter(|key| !catalog::defs(Scope::Server, key).is_empty()) {
         Some(key) => format!("{key}: {}", meta.summary),
@@ -271,6 +280,8 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
     };
     if let Some(message) = clean(&d.message, &instead) {
         d.message = message;
+        // The name of the variable may be what was hidden.
+        d.help_layout.remedy.take_if(|remedy| *remedy == Remedy::Variable);
     }
     let help = || {
         format!(
@@ -284,12 +295,12 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
     {
         d.help = if new.is_empty() { help() } else { new }.into();
         // The parts only count if they still give the whole help. Otherwise one of them may have the secret.
-        for text in d.help_layout.0.iter_mut().flat_map(super::HelpPart::texts_mut) {
+        for text in d.help_layout.parts.iter_mut().flat_map(super::HelpPart::texts_mut) {
             if let Some(new) = clean(text, "") {
                 *text = new;
             }
         }
-        d.help_layout.0 = d.help_parts();
+        d.help_layout.parts = d.help_layout.advice(&d.help);
     }
     for label in std::iter::once(&mut d.primary).chain(&mut d.related) {
         if let Cow::Owned(text) = &label.message
@@ -338,6 +349,16 @@ mod tests {
         assert_eq!(finding(text, "geheim", "`hush` and hush").0.message, "`********` and hush");
         let (d, _) = finding("A_PASSWORD: 0123\n", "0123", "0123 becomes 83");
         assert_eq!(d.message, Code::KL008.meta().summary);
+    }
+
+    #[test]
+    fn a_mention_does_not_split_a_secret() {
+        let _marking = model::mention::marking();
+        let message = format!("it is {}-hush-hush", model::mention::mention("mq"));
+        assert_eq!(
+            finding("kafka --password mq-hush-hush --x y\n", "--x", &message).0.message,
+            "it is ********"
+        );
     }
 
     #[test]

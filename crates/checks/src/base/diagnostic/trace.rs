@@ -7,13 +7,6 @@ use reading::text::HOLE;
 /// A label quotes this many characters of a rendered value.
 const LONGEST: usize = 100;
 
-/// The label of the values file or the overlay.
-const VARIANT: &str = "rendered with this file";
-
-/// The labels that lead from a variable to the value that it makes.
-const USED: &str = "used here";
-const PART: &str = "goes into that value";
-
 /// Of more variables in a value, as of those in a list, no single one is to blame.
 const MOST_VARIABLES: usize = 3;
 
@@ -60,7 +53,7 @@ pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
         }
     }
     if parts.len() <= MOST_VARIABLES && !sources.text(whole).contains(',') {
-        parts.into_iter().for_each(|part| finding.push_related(part, PART));
+        parts.into_iter().for_each(|part| finding.push_trail(part, "goes into that value"));
     }
 }
 
@@ -77,18 +70,21 @@ pub(crate) fn to_origins(d: &mut Diagnostic, sources: &Sources, secrets: &Secret
     let through = through.filter(|through| !sources.origin(d.primary.span).contains(*through));
     let variant = d.labels().find_map(|(label, _)| rendering(label.span)?.variant);
     d.primary = traced(&d.primary, sources, secrets);
+    let trail = std::mem::take(&mut d.help_layout.trail);
     for label in std::mem::take(&mut d.related) {
         let Label { span, message } = traced(&label, sources, secrets);
         // Different places may be somewhere in the same file.
         if sources.is_whole_file(span) {
             d.related.push(Label { span, message });
+        } else if trail.contains(&label.span) {
+            d.push_trail(span, message);
         } else {
             d.push_related(span, message);
         }
     }
-    through.into_iter().for_each(|span| d.push_related(span, USED));
+    through.into_iter().for_each(|span| d.push_trail(span, "used here"));
     if let Some(file) = variant.filter(|file| d.labels().all(|(label, _)| label.span.file != *file)) {
-        d.push_related(Span::new(file, 0..0), VARIANT);
+        d.push_trail(Span::new(file, 0..0), "rendered with this file");
     }
 }
 
@@ -111,17 +107,7 @@ fn traced(label: &Label, sources: &Sources, secrets: &Secrets<'_>) -> Label {
 
 /// The text of a label where a value gets the `variable`.
 pub(crate) fn used_through(variable: &str) -> String {
-    format!("{USED} through {variable}")
-}
-
-/// Does it only show how a value comes about, and nothing to compare the value with?
-pub fn leads_to_value(label: &Label) -> bool {
-    label.message.starts_with(USED) || label.message.starts_with(PART) || names_variant(label)
-}
-
-/// Is it the label of the values file or the overlay?
-pub(crate) fn names_variant(label: &Label) -> bool {
-    label.message == VARIANT
+    format!("used here through {variable}")
 }
 
 /// A rendered file is not on the disk, so no fix can edit it.

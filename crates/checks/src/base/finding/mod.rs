@@ -10,7 +10,7 @@ pub(crate) mod task;
 use std::borrow::Cow;
 
 use crate::base::diagnostic::{
-    Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Severity, trace,
+    Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Remedy, Severity, add_label, trace,
 };
 pub(crate) use advice::Advice;
 pub(crate) use correction::{Correction, Meant};
@@ -57,6 +57,9 @@ pub(crate) struct Finding {
     pub(crate) precaution: Option<&'static str>,
     pub(crate) primary: Label,
     pub(crate) related: Vec<Label>,
+    /// Those of them that only show how a value comes about.
+    pub(crate) trail: HashSet<Span>,
+    pub(crate) remedy: Option<Remedy>,
     pub(crate) cluster: Option<ClusterRef>,
     pub(crate) client: Option<usize>,
     pub(crate) nodes: Vec<NodeRef>,
@@ -128,6 +131,8 @@ impl Finding {
             precaution: None,
             primary: Label { span, message: Cow::Borrowed("") },
             related: Vec::new(),
+            trail: HashSet::default(),
+            remedy: None,
             cluster: None,
             client: None,
             nodes: Vec::new(),
@@ -173,15 +178,15 @@ impl Finding {
 
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
-            self.push_related(usage.span, trace::used_through(&usage.name));
+            let label = Label { span: usage.span, message: trace::used_through(&usage.name).into() };
+            if add_label(&self.primary, &mut self.related, label) {
+                self.trail.insert(usage.span);
+            }
         }
     }
 
     pub(crate) fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
-        let known = self.related.iter().rev().take(MOST_COMPARED).any(|l| l.span == span);
-        if span != self.primary.span && !known {
-            self.related.push(Label { span, message: message.into() });
-        }
+        add_label(&self.primary, &mut self.related, Label { span, message: message.into() });
     }
 
     /// Sets the text of the primary label.

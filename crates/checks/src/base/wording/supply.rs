@@ -48,16 +48,22 @@ pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> &'stati
 
 /// For a node that may have more settings than the files show.
 pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> &'static str {
-    let Some(image) = cx.process_of(node).and_then(|process| process.image.as_ref()) else {
-        return finished_file(node);
-    };
-    // With another gap, or without the variables of a known image, a name for the image is not enough.
-    let lacks_only_image = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
-    match image.known() {
-        None if lacks_only_image && lacks_only_variables(cx, node, image) => VARIABLES,
-        Some(_) if lacks_only_image && node.settings.get("process.roles").is_some() => IMAGE,
+    match only_unknown_image(cx, node).and_then(Text::known) {
+        None if lacks_only_image_variables(cx, node) => VARIABLES,
+        Some(_) if node.settings.get("process.roles").is_some() => IMAGE,
         _ => finished_file(node),
     }
+}
+
+pub(crate) fn lacks_only_image_variables(cx: &Context<'_>, node: &Node) -> bool {
+    only_unknown_image(cx, node)
+        .is_some_and(|image| image.known().is_none() && lacks_only_variables(cx, node, image))
+}
+
+/// With another gap, or without the variables of a known image, a name for the image is not enough.
+fn only_unknown_image<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Text> {
+    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
+    if is_only_gap { cx.process_of(node)?.image.as_ref() } else { None }
 }
 
 /// For the ports that a container publishes, which are in no property file.

@@ -64,11 +64,11 @@ impl Tools {
 
 fn shell(model: &Model, node: &Node) -> Shell {
     if image_facts(node).is_native {
-        Shell::Beside(node.name.clone())
+        Shell::Beside(node.to_string())
     } else if model.is_pod(node) {
         Shell::Pod
     } else if node.process.is_some() {
-        Shell::Container(node.name.clone())
+        Shell::Container(node.to_string())
     } else {
         Shell::Host
     }

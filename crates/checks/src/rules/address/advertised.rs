@@ -390,7 +390,8 @@ impl<'m> Look<'_, 'm> {
             && entry.is_none()
             && let Some(caller) = self.callers.on_host(port)
         {
-            finding = finding.related_value(caller.asked, format!("{} connects to this port", caller.caller));
+            finding =
+                finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)));
         }
         if entry.is_none() && published.is_none() {
             finding = publish_fix::publish(self.cx, node, process, (port, own), finding);

@@ -133,7 +133,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
 /// The pods of one workload have one text, so no address that is written out can be right for all.
 fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: bool) -> Finding {
     let AdvertisedListener { setting, listener, opened } = &one.advertised;
-    let (entry, workload) = (listener.entry, cx.model.workload_name(one.node));
+    let (entry, workload) = (listener.entry, mention(cx.model.workload_name(one.node)));
     let names = cx.process_of(one.node).into_iter().flat_map(|process| process.instance.aliases());
     let own = format!("{}.", reading::source::path::file_name(&one.node.name));
     let service = names.filter_map(|name| name.as_str().strip_prefix(&own)).next().unwrap_or("<Service>");

@@ -46,7 +46,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     .effect(Effect::DataAtRisk, None)
                     .help(help)
             } else if let Some(caller) = callers.in_containers(node, listener.name) {
-                let name = caller.caller;
+                let name = caller_of(caller);
                 finding(node, listener, format!("but {name} connects to it from another container"))
                     .related_value(caller.asked, format!("{name} connects here"))
                     .help(help)

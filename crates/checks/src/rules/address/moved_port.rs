@@ -35,7 +35,7 @@ pub(super) fn judge<'m>(
         ));
     Some(match callers.on_host(port) {
         Some(caller) => {
-            finding.related_value(caller.asked, format!("{} connects to this port", caller.caller))
+            finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))
         }
         None => finding.severity(Severity::Info),
     })

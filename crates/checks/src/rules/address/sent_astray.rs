@@ -81,7 +81,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         });
         let (caller, onward) = astray.next()?;
 
-        let (name, told) = (caller.caller, advertised.listener.entry.as_str());
+        let (name, told) = (&caller_of(caller), advertised.listener.entry.as_str());
         let address = told.split_once("://").map_or(told, |(_, address)| address);
         let host = advertised.listener.host.as_str();
         let on_host = caller.place != Place::Elsewhere && !matches!(caller.place, Place::Container(_));
@@ -125,8 +125,8 @@ impl<'c, 'm> Callers<'c, 'm> {
             .related_value(advertised.opened.entry, "the listener that answers");
         let mut astray = astray.peekable();
         let has_others = astray.peek().is_some();
-        for (other, _) in astray.filter(|(other, _)| other.caller != name).take(3) {
-            finding = finding.related_value(other.asked, format!("{} is sent there, too", other.caller));
+        for (other, _) in astray.filter(|(other, _)| other.caller != caller.caller).take(3) {
+            finding = finding.related_value(other.asked, format!("{} is sent there, too", caller_of(other)));
         }
 
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
@@ -146,9 +146,8 @@ impl<'c, 'm> Callers<'c, 'm> {
         }
         if onward == Onward::OutOfReach {
             return Some(finding.help(format!(
-                "{ONLY_FIRST} Put {} on a network on which {} has the name {host}.",
-                runner.unwrap_or(name),
-                broker.name
+                "{ONLY_FIRST} Put {} on a network on which {broker} has the name {host}.",
+                runner.unwrap_or(name)
             )));
         }
 

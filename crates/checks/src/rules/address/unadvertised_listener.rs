@@ -64,7 +64,7 @@ fn asked(connection: &Connection<'_>) -> Option<Finding> {
     let address = asked.split_once("://").map_or(asked, |(_, address)| address);
     let message = format!(
         "{} connects to the listener {name}, but {} does not advertise it",
-        connection.caller,
+        caller_of(connection),
         node.title()
     );
     let finding = Finding::at(Code::KL247, connection.asked, message)

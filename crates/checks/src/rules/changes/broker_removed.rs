@@ -171,7 +171,7 @@ fn names(brokers: &[&Node]) -> String {
     }
     let name = |broker: &&Node| match broker.id() {
         Some(id) => format!("broker {id}"),
-        None => broker.name.clone(),
+        None => broker.to_string(),
     };
     join_all(&Vec::from_iter(brokers.iter().map(name)))
 }

@@ -166,7 +166,7 @@ fn joined_quorums(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
     let Pair { old, new } = *pairs.first()?;
     let (setting, _) = new.voters()?;
 
-    let names = join_names(&Vec::from_iter(pairs.iter().map(|pair| pair.new.name.as_str())));
+    let names = join_nodes(pairs.iter().map(|pair| pair.new));
     let message =
         format!("this change repairs the voter list of {names}, which may have run as a separate quorum");
     let mut finding = Finding::at(Code::KL975, setting.place(), message)

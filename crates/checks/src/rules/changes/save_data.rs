@@ -13,6 +13,6 @@ pub(crate) fn save_data(lost: &[Pair<'_>]) -> Option<String> {
     if lost.is_empty() {
         return None;
     }
-    let names = join_names(&Vec::from_iter(lost.iter().map(|pair| pair.old.name.as_str())));
+    let names = join_nodes(lost.iter().map(|pair| pair.old));
     Some(format!("First put the data of {names} on a lasting disk, in a change of its own, or it is lost."))
 }

@@ -106,8 +106,12 @@ fn beyond(rule: &Rule, client: &Side<'_>, node: &Node, limit: Number<'_>) -> Opt
     let is_beyond = if rule.is_minimum { value < limit.value } else { value > limit.value };
     let (word, advice) = if rule.is_minimum { ("at least", "Raise") } else { ("at most", "Lower") };
     is_beyond.then(|| {
-        let message =
-            format!("{} sets {} to {value}, but {node} allows {word} {}", client.name, rule.key, limit.value);
+        let message = format!(
+            "{} sets {} to {value}, but {node} allows {word} {}",
+            mention(&client.name),
+            rule.key,
+            limit.value
+        );
         let finding = Finding::at(Code::KL806, setting.place(), message)
             .label(format!("{word} {} is allowed", limit.value))
             .severity(Severity::Error)

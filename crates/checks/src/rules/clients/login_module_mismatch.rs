@@ -36,7 +36,7 @@ fn of_client(client: &Client) -> Option<(Span, Finding)> {
 
     let mechanism = get("sasl.mechanism")?;
     let name = mechanism.value.known().filter(|name| !name.contains("${"))?.trim();
-    judge(&client.name, Some(mechanism), name, get("sasl.jaas.config")?)
+    judge(&mention(&client.name), Some(mechanism), name, get("sasl.jaas.config")?)
 }
 
 fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {

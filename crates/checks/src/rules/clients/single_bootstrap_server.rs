@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if !is_its_alone(cx, &owners, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
             continue;
         }
-        let (name, broker) = (only.caller, answer.node.title());
+        let (name, broker) = (caller_of(only), answer.node.title());
         let message =
             format!("{name} only knows one of {brokers} brokers, so it cannot start while {broker} is down");
         let finding = Finding::at(Code::KL834, only.asked, message)

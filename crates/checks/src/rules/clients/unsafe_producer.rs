@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let Some(value @ ("0" | "1")) = setting.value.known().map(str::trim) else { continue };
             let waits = if value == "0" { "any broker" } else { "other brokers" };
             out.push(
-                Finding::at(Code::KL805, setting.place(), format!("{} does not wait for {waits}: acks={value}", client.name))
+                Finding::at(Code::KL805, setting.place(), format!("{} does not wait for {waits}: acks={value}", mention(&client.name)))
                     .label("the default is all")
                     .help(
                         "If the leader fails right after it has confirmed a record, the record is lost, although the program counts it as sent. \

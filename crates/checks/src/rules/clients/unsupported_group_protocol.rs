@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         out.extend(newer.map(|setting| {
             let message = format!(
                 "{} joins its group with the newer protocol, but {} {why}",
-                client.name,
+                mention(&client.name),
                 node.title()
             );
             Finding::at(Code::KL824, setting.place(), message)

@@ -104,11 +104,10 @@ impl<'m> Started<'m> {
 
         let (_, process) = off.first()?;
         let profile = process.workload().profiles.first()?;
-        let names: Vec<&str> = off.iter().map(|(node, _)| node.name.as_str()).collect();
         let message = format!(
             "{} of {total} voters are never started, because the profile of {} is switched off",
             off.len(),
-            join_names(&names)
+            join_nodes(off.iter().map(|(node, _)| node))
         );
         let finding = Finding::at(Code::KL637, profile.slice(), message)
                 .label("only started with this profile")

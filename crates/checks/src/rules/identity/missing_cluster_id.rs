@@ -83,10 +83,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let Some(first) = random.first() else { return };
     let variable = variable(first);
-    let names: Vec<&str> = random.iter().map(|n| n.name.as_str()).collect();
     let message = format!(
         "no cluster id is set for {}: the image generates a random one for each node, and the nodes reject each other",
-        join_names(&names)
+        join_nodes(random.iter())
     );
     let mut finding = Finding::new(Code::KL131, first.anchor, message)
         .label(format!("{variable} is not set"))
@@ -140,8 +139,8 @@ fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
 
 fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Finding {
     let name = variable(node);
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, but {} has one", other.name))
-        .related(id.span, format!("the id of {}", other.name))
+    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, but {other} has one"))
+        .related(id.span, format!("the id of {other}"))
         .help(format!("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set {name} to the same id on every node."))
 }
 

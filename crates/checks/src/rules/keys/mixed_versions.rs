@@ -21,11 +21,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         let place = |n: &Node| n.evidence.first().map_or(n.anchor, |e| e.span.unwrap_or(n.anchor));
         let (old, new) = (format!("{major}.{minor}"), format!("{}.{}", level.0, level.1));
-        let message =
-            format!("{node} runs Kafka {old}, but {} formats the cluster for {new}", controller.name);
+        let message = format!("{node} runs Kafka {old}, but {controller} formats the cluster for {new}");
         let finding = Finding::new(Code::KL508, place(node), message)
             .label(format!("cannot read metadata of {new}"))
-            .related(place(controller), format!("{} runs {new}", controller.name))
+            .related(place(controller), format!("{controller} runs {new}"))
             .help(format!(
                 "The older node cannot join (No MetadataVersion with feature level), unless the metadata \
                  version is still {old}, as during an upgrade. Upgrade it: a node with data may not start on \

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 neighbour.get(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
             let port = setting.value.known().and_then(|port| port.trim().parse().ok());
             let Some((process, port)) = neighbour.process.zip(port) else { continue };
-            let (name, place, key) = (neighbour.name.as_str(), setting.place(), setting.name.as_str());
+            let (name, place, key) = (&neighbour.to_string(), setting.place(), setting.name.as_str());
             let caller = Caller { name, process, place, key, port, is_http };
             out.extend(brokers().find_map(|node| finding(cx, &caller, node)));
         }

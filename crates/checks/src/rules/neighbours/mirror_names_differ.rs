@@ -43,7 +43,7 @@ fn name<'n>(link: &Link<'n>) -> &'n str {
 fn into_itself(mirror: &Neighbour, Flow { from, to }: &Flow<'_>) -> Option<Finding> {
     let message = format!(
         "{} mirrors a cluster into itself: {} and {} have the same broker",
-        mirror.name,
+        mirror,
         name(from),
         name(to)
     );
@@ -65,9 +65,7 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
     let pairs = [(&x.to, &y.from), (&x.from, &y.to)];
     let (ours, theirs) = pairs.into_iter().find(|(ours, theirs)| name(ours) != name(theirs))?;
     let message = format!(
-        "{} and {} mirror each other, but call the same cluster {} and {}",
-        a.name,
-        b.name,
+        "{a} and {b} mirror each other, but call the same cluster {} and {}",
         name(ours),
         name(theirs)
     );

@@ -52,7 +52,7 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     let message = format!(
         "{} uses {name} {release}, which is too old for these brokers, which run Kafka 4",
-        client.name
+        mention(&client.name)
     );
     is_old.then(|| {
         Finding::at(Code::KL816, used.text.slice(), message)
@@ -70,8 +70,10 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
 /// Code that tells kafka-python or sarama to speak as Kafka before 0.11 did, whose requests Kafka 4 has dropped (KIP-896).
 fn old_protocol(client: &Client) -> Option<Finding> {
     let place = client.application.old_protocol?;
-    let message =
-        format!("{} speaks a protocol that is too old for these brokers, which run Kafka 4", client.name);
+    let message = format!(
+        "{} speaks a protocol that is too old for these brokers, which run Kafka 4",
+        mention(&client.name)
+    );
     let finding = Finding::new(Code::KL816, place, message)
             .label("older than Kafka 0.11")
             .severity(Severity::Warning)
@@ -92,7 +94,7 @@ fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     (is_old && !lowest.is_empty()).then(|| {
-        let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", client.name);
+        let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", mention(&client.name));
         Finding::at(Code::KL816, used.text.slice(), message)
             .label("joins groups with a request that is too old")
             .severity(Severity::Warning)
@@ -109,7 +111,8 @@ fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Finding> {
 fn scheme(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let (key, scheme) = used.refused_scheme.as_ref()?;
     let (name, key, place, scheme) = (used.facts.name, key.as_str(), scheme.span(), scheme.as_str());
-    let message = format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", client.name);
+    let message =
+        format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", mention(&client.name));
     let finding = Finding::new(Code::KL817, place, message)
             .label("only Kafka's own clients skip a scheme")
             .severity(Severity::Warning)
@@ -149,7 +152,8 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
 
     let message = format!(
         "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
-        client.name, used.text
+        mention(&client.name),
+        used.text
     );
     let finding = Finding::at(Code::KL801, key.slice(), message)
         .label("has no effect from Spring Boot 3.1 on")

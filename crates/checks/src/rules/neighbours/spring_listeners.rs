@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn without_group(application: &Neighbour, listener: &SpringListener) -> Finding {
-    let message = format!("a listener of {} has no consumer group", application.name);
+    let message = format!("a listener of {} has no consumer group", mention(&application.name));
     Finding::at(Code::KL832, listener.annotation.slice(), message)
     .label("no groupId")
     .related(application.anchor, "no group-id here either")
@@ -36,7 +36,7 @@ fn untrusted(application: &Neighbour, listener: &SpringListener) -> Option<Findi
         Finding::at(
             Code::KL833,
             deserializer.place(),
-            format!("{} does not accept messages of the class {name}", application.name),
+            format!("{} does not accept messages of the class {name}", mention(&application.name)),
         )
         .label("only creates classes of trusted packages")
         .related_text(class, "the listener expects this class")

@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let message = format!("{} uses the topic {topic}, which nothing creates", client.name);
+        let message = format!("{} uses the topic {topic}, which nothing creates", mention(&client.name));
         let finding = Finding::at(Code::KL828, *topic, message)
             .label("no command creates it")
             .help(format!(

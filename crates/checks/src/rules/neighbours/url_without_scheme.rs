@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(in_files.filter_map(|s| judge(&neighbour.title(), &s.name, &s.value)));
     }
     for client in cx.model.clients.iter().filter(|c| c.kind != ClientKind::Service) {
-        out.extend(client.settings.iter().filter_map(|s| judge(&client.name, &s.name, &s.value)));
+        out.extend(client.settings.iter().filter_map(|s| judge(&mention(&client.name), &s.name, &s.value)));
     }
 }
 

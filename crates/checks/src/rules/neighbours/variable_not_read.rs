@@ -129,7 +129,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Finding> {
             .any(|name| tool.as_str().ends_with(name))
         && !cx.model.neighbours.iter().any(takes_them);
     is_unread.then(|| {
-        Finding::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", worker.name))
+        Finding::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", mention(&worker.name)))
             .label("only the images of Confluent and Debezium read these")
             .related_text(tool, "reads only its file")
             .help("The worker uses the settings in its property file. Mount a file with these settings there, or use the image confluentinc/cp-kafka-connect.")

@@ -151,9 +151,9 @@ fn out_of_reach(controller: &Node, broker: &Node) -> Option<Finding> {
     let name = own.name();
     let fault = if listeners.names().any(|theirs| theirs == name) {
         let (speaks, expected) = (controller.protocol_of(name)?, broker.protocol_of(name)?);
-        (speaks != expected).then(|| format!("with {speaks}, but {} expects {expected}", broker.name))?
+        (speaks != expected).then(|| format!("with {speaks}, but {broker} expects {expected}"))?
     } else {
-        format!("on the brokers, but {} has no such listener", broker.name)
+        format!("on the brokers, but {broker} has no such listener")
     };
     let message =
         format!("during the migration, {} connects to the listener {name} {fault}", controller.title());
@@ -177,14 +177,13 @@ fn out_of_reach(controller: &Node, broker: &Node) -> Option<Finding> {
         theirs.name(),
         spelled(controller, protocols::MAP)
     );
-    let finding =
-        finding.related_value(setting.place(), format!("the listeners of {}", broker.name)).help(help);
+    let finding = finding.related_value(setting.place(), format!("the listeners of {broker}")).help(help);
     Some(finding.effect(Effect::CannotJoin, None).node(controller).node(broker).key(KEY))
 }
 
 fn same_id(node: &Node, broker: &Node) -> Finding {
     let id = node.id().unwrap_or_default();
-    let message = format!("the controller {node} has the id {id} of the broker {}", broker.name);
+    let message = format!("the controller {node} has the id {id} of the broker {broker}");
     let finding = match node.id_setting() {
         Some(setting) => Finding::at(Code::KL851, setting.place(), message).key(setting.key()),
         None => Finding::new(Code::KL851, node.anchor, message).key("node.id"),

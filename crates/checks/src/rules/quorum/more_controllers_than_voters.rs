@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if let Some(last) = lists.last()
             && controllers as usize > last.voters.len()
         {
-            out.push(finding(cx, name, controllers, last));
+            out.push(finding(cx, &mention(name), controllers, last));
         }
     }
 }

@@ -46,8 +46,8 @@ fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
     };
     let alone: Vec<&Node> = controllers.iter().filter(is_standalone).copied().collect();
     let [first, _, ..] = alone.as_slice() else { return None };
-    let names: Vec<&str> = alone.iter().map(|n| n.name.as_str()).collect();
-    let message = format!("{} are each formatted as the only voter of their own quorum", join_names(&names));
+    let message =
+        format!("{} are each formatted as the only voter of their own quorum", join_nodes(alone.iter()));
     let mut finding = Finding::new(Code::KL128, first.anchor, message)
         .label("the image formats with --standalone")
         .help(
@@ -146,9 +146,10 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         .filter_map(|n| Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.standalone)?)))
         .collect();
     if let [(first, span), _, ..] = alone.as_slice() {
-        let names: Vec<&str> = alone.iter().map(|(n, _)| n.name.as_str()).collect();
-        let message =
-            format!("{} are each formatted as the only voter of their own quorum", join_names(&names));
+        let message = format!(
+            "{} are each formatted as the only voter of their own quorum",
+            join_nodes(alone.iter().map(|(n, _)| n))
+        );
         let finding = Finding::new(Code::KL128, *span, message)
         .label("--standalone makes a one-node quorum")
         .help(
@@ -169,8 +170,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let key = |text: &reading::text::Text| voters_of(text);
     let own = (key(own)?, *own);
     let other = lists.iter().find(|(_, l)| key(l).is_some_and(|k| k != own.0))?;
-    let message =
-        format!("{} and {} are formatted with different initial controllers", first.name, other.0.name);
+    let message = format!("{first} and {} are formatted with different initial controllers", other.0);
     let finding = Finding::at(Code::KL128, other.1.slice(), message)
     .label("differs from the list of the other controllers")
     .help(
@@ -212,8 +212,8 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         return None;
     }
     let span = formats::likely(cx.model, first).first()?.no_initial_controllers?;
-    let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
-    let message = format!("every controller of this quorum waits to be added to it: {}", join_names(&names));
+    let message =
+        format!("every controller of this quorum waits to be added to it: {}", join_nodes(nodes.iter()));
     let finding = Finding::new(Code::KL126, span, message)
     .label("formatted without a voter")
     .help(

@@ -34,7 +34,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
         return None;
     }
     let name = spelled(controller, key);
-    let names = join_names(&controllers.iter().map(|n| n.name.as_str()).collect::<Vec<_>>());
+    let names = join_nodes(controllers.iter());
     let by_default = if has.setting.is_none() { " by default" } else { "" };
     let (code, message, severity, help) = if key != IN_SYNC {
         let (what, option) = if key == FACTOR {

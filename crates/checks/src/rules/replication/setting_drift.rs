@@ -67,16 +67,17 @@ fn difference(key: &str, brokers: &[&Node]) -> Option<Finding> {
     let others = values.values().filter(|all| !std::ptr::eq(*all, odd));
     let message = message(written, [odd].into_iter().chain(others).map(Vec::as_slice).collect());
     let mut finding = match first.setting {
-        Some(setting) => Finding::at(Code::KL314, setting.place(), message)
-            .label(format!("differs on {}", first.node.name)),
+        Some(setting) => {
+            Finding::at(Code::KL314, setting.place(), message).label(format!("differs on {}", first.node))
+        }
         None => Finding::new(Code::KL314, first.node.anchor, message)
-            .label(format!("{} does not set it", first.node.name)),
+            .label(format!("{} does not set it", first.node)),
     };
     finding = finding
         .help("Which value counts depends on the broker that handles a request or leads a partition. Set the same value on every broker.")
         .key(key);
     for value in values.values().flatten() {
-        let (name, text) = (&value.node.name, shown(written, &value.text));
+        let (name, text) = (value.node, shown(written, &value.text));
         finding = match value.setting {
             Some(setting) => {
                 finding.node(value.node).related_value(setting.place(), format!("{text} on {name}"))
@@ -94,7 +95,7 @@ fn message(key: &str, mut groups: Vec<&[Value<'_>]>) -> String {
     groups.order_by_key(|group| group.len());
     let last = groups.len() - 1;
     let said = groups.iter().enumerate().filter_map(|(i, group)| {
-        let names: Vec<&str> = group.iter().map(|value| value.node.name.as_str()).collect();
+        let names = Vec::from_iter(group.iter().map(|value| value.node.to_string()));
         let who = match names.len() {
             1 => format!("{} has", join_names(&names)),
             n if i == last && n > 2 => format!("the other {n} brokers have"),

@@ -56,8 +56,11 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
     };
     let verb = if keys.len() == 1 { "is" } else { "are" };
     let message = format!("{} {verb} 1, although the cluster has {all} brokers", join_names(&keys));
-    let by = |setting: &Setting| {
-        if setting.origin == Origin::Image { "set to 1 by the image" } else { "only one copy" }
+    let samples: HashSet<Span> = brokers.iter().filter_map(|node| node.sample).collect();
+    let by = |setting: &Setting| match setting.origin {
+        Origin::Image if samples.contains(&setting.place().span()) => "set to 1",
+        Origin::Image => "set to 1 by the image",
+        _ => "only one copy",
     };
     let mut finding = Finding::at(Code::KL313, setting.place(), message)
         .label(by(setting))

@@ -70,7 +70,7 @@ fn finding<'m>(
         return None;
     }
     let grant = Task::GrantRights { user: user.to_owned() };
-    let name = connection.caller;
+    let name = caller_of(connection);
     let message = format!("{name} connects as User:{user}, which has no rights: nothing here gives it any");
     let place = setting.map_or(connection.asked, |s| s.place());
     let finding = Finding::at(Code::KL719, place, message)

@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
 
             let Some((_, setting)) = batch.or(cap) else { continue };
-            let mut f = finding(setting, producer.name, bytes, limit, key);
+            let mut f = finding(setting, &mention(producer.name), bytes, limit, key);
             // Only the default batch size exceeds the limit.
             if batch.is_none() {
                 f = f.severity(Severity::Info);
@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         let limit = topics.iter().map(|topic| topic.bytes).chain([l.bytes]).max().unwrap_or(l.bytes);
         if bytes > limit {
-            let f = finding(setting, producer.name, bytes, limit, "message.max.bytes")
+            let f = finding(setting, &mention(producer.name), bytes, limit, "message.max.bytes")
                 .node(node)
                 .related_if(l.setting.map(|s| s.value.slice().trim()), format!("the limit of {node}"));
             out.push(f);

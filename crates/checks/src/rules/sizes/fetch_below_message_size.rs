@@ -68,7 +68,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 setting.value.slice().trim(),
                 format!(
                     "{key} is {bytes} bytes in {}, less than the largest message of {largest}",
-                    consumer.name
+                    mention(consumer.name)
                 ),
             )
             .label("less than one message")

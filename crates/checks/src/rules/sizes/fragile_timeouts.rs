@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             (written(&consumer, "heartbeat.interval.ms")?, written(&consumer, "session.timeout.ms")?);
         // Not less than the session is refused (KL804).
         (beat < session && beat.saturating_mul(2) > session).then(|| {
-            let message = format!("{} sends a heartbeat every {beat} ms, but its session ends after {session} ms", consumer.name);
+            let message = format!("{} sends a heartbeat every {beat} ms, but its session ends after {session} ms", mention(consumer.name));
             Finding::at(Code::KL405, setting.place(), message)
                 .label("more than half of the session")
                 .related_value(other.place(), "the session")
@@ -50,7 +50,7 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Find
     let message = format!(
         "{node} sends a heartbeat every {} ms, but {} waits only {} ms for it",
         beat.value,
-        if node == controller { "as a controller it" } else { &controller.name },
+        if node == controller { "as a controller it".to_owned() } else { controller.to_string() },
         session.value
     );
     let help = if is_sure {

@@ -63,8 +63,7 @@ fn look(channel: &Channel<'_>, found: &mut Sink) {
 
 /// Kafka tests the inter-broker listener against itself before it opens it. On other listeners, only the clients' handshakes fail.
 fn no_key_store(channel: &Channel<'_>) -> Option<Finding> {
-    let message =
-        format!("the listener {} of {} uses TLS, but has no key store", channel.name, channel.node.name);
+    let message = format!("the listener {} of {} uses TLS, but has no key store", channel.name, channel.node);
     let finding = Finding::at(Code::KL703, channel.place, message)
         .label(format!("{} needs a certificate", channel.protocol))
         .help(

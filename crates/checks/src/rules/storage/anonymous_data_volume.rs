@@ -64,7 +64,7 @@ fn finding(cx: &OneCluster<'_>, lost: &[Lost<'_>], kept: Option<&Node>) -> Optio
     let (first, others) = lost.split_first()?;
     let (dir, terms) = (first.dirs.first()?, terms(cx, first.node));
 
-    let names = join_names(&Vec::from_iter(lost.iter().map(|one| &one.node.name)));
+    let names = join_nodes(lost.iter().map(|one| one.node));
     let keep = if others.is_empty() { "keeps its" } else { "keep their" };
     let message = format!("{names} {keep} data {}, so {} loses it", first.place, terms.loss);
     let who = if lost.len() == cx.cluster.nodes.len() { "The whole cluster" } else { "Such a node" };

@@ -37,8 +37,7 @@ fn controller_without(cx: &OneCluster<'_>, broker: &Node, setting: &Setting) -> 
         _ => false,
     };
     let node = cx.members().find(|n| n.is_controller() && !n.is_broker() && is_off(n))?;
-    let message =
-        format!("tiered storage is on for the broker {}, but off on the controller {node}", broker.name);
+    let message = format!("tiered storage is on for the broker {broker}, but off on the controller {node}");
     let finding = match node.settings.get(ENABLE) {
         Some(off) => Finding::at(Code::KL322, off.place(), message).label("off"),
         None => Finding::new(Code::KL322, node.anchor, message).label(format!("{ENABLE} is not set")),

@@ -60,7 +60,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
         .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));
     start_scripts(mount, mount.beside()?)
         .filter(|folder| is_apaches && !is_restored && cx.model.paths.new_folders.contains(folder))?;
-    let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node.name);
+    let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node);
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
             .label("the image has docker/run here")
             .help("The container does not start. Mount a server.properties at /mnt/shared/config, and other files at /etc/kafka/secrets.")

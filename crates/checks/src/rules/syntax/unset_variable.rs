@@ -22,6 +22,8 @@ pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeM
         out.extend(dollar(&slips, name));
         let Some(mut finding) = unset_variable(&plain, name) else { continue };
         if let Some(own) = of_container(deployment, &plain, name) {
+            // The variable is not Compose's, so a value does not help.
+            finding.remedy = None;
             finding = finding.severity(Severity::Warning).related(own, "set only inside the container").help(format!(
                 "Compose replaces ${name} before the container starts, from the shell or .env. Write $${name}, so that the shell in the \
                  container does it."
@@ -186,7 +188,7 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Finding> {
         .help(help)
         .severity(Severity::Info)
         .key(name);
-    Some(with_places(finding, *first, rest))
+    Some(Finding { remedy: Some(Remedy::Variable), ..with_places(finding, *first, rest) })
 }
 
 /// A `$` that was probably meant literally. The message does not quote the text, which may be part of a password.

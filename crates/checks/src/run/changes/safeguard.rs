@@ -23,7 +23,7 @@ struct Safeguard<'s, 'm> {
     /// A node no longer finds a directory that it had.
     leaves_disk: bool,
     /// The nodes that run, but do not start with the later files.
-    broken: Vec<&'m str>,
+    broken: Vec<&'m Node>,
     pairs: HashMap<NodeRef, Pair<'m>>,
 }
 
@@ -36,7 +36,7 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
         cx,
         erased: erased_by_restart(cx),
         leaves_disk: cx.pairs().any(|pair| cx.changed_dirs(pair).lost.iter().any(DataDir::lasts)),
-        broken: cx.pairs().filter(breaks).map(|pair| pair.new.name.as_str()).collect(),
+        broken: cx.pairs().filter(breaks).map(|pair| pair.new).collect(),
         pairs: cx.pairs().map(|pair| (pair.new.at, pair)).collect(),
     };
 
@@ -92,7 +92,7 @@ impl Safeguard<'_, '_> {
 
     fn preconditions(&self, node: NodeRef, step: Apply) -> Result<Vec<String>, Blocker> {
         if !self.broken.is_empty() {
-            let names = join_names(&self.broken);
+            let names = join_nodes(&self.broken);
             return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
         }
 

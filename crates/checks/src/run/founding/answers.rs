@@ -10,7 +10,7 @@ use crate::base::check::Check;
 use crate::base::outcome::{Founding, Judgement, Lack, Missing, Outcome};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
-use crate::rules::files::partly_seen::reported::Reported;
+use crate::rules::files::partly_seen::{reported::Reported, skipped};
 use crate::run::table;
 use crate::run::unparsed::Unparsed;
 use model::{Clusters, Doubt};
@@ -164,22 +164,13 @@ impl Judge<'_> {
         let mut rules = Vec::from_iter(faults.iter().map(|(code, _)| *code));
         rules.dedup();
 
-        // A summary names the fault first, and may explain it after a semicolon.
-        let summary = rules.first().and_then(|code| code.meta().summary.split(';').next());
+        let fault = rules.first().map_or("", |code| code.meta().fault);
         let span = faults.first().map(|(_, span)| self.cx.sources.origin(*span));
-        Answer {
-            check,
-            status: Status::Broken,
-            reason: summary.unwrap_or_default().to_owned(),
-            help: None,
-            span,
-            rules,
-        }
+        Answer { span, rules, ..Answer::new(check, Status::Broken, fault.to_owned()) }
     }
 
     fn answer(&self, check: FoundingCheck, judgement: Judgement) -> Answer {
-        let plain =
-            |status, reason| Answer { check, status, reason, help: None, span: None, rules: Vec::new() };
+        let plain = |status, reason| Answer::new(check, status, reason);
         match judgement {
             Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
             Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
@@ -194,10 +185,7 @@ impl Judge<'_> {
 }
 
 fn gap(missing: &Missing) -> Finding {
-    Finding::new(Code::KL903, missing.place, missing.what.clone())
-        .label("not known")
-        .help("Some checks were skipped.")
-        .advise(missing.help)
+    skipped(missing.place, missing.what.clone(), missing.help).label("not known")
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
 use knowledge::neighbour::Created;
+use model::mention::{marking, unmarked};
 use model::quorum::has_static_voters;
 use reading::source::Sources;
 use reading::state::{Quorum, State};
@@ -16,6 +17,14 @@ const USES: [(&str, &str, &str); 3] = [
 ];
 
 const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
+
+/// A [`MayFail`] as the subject of a sentence.
+#[derive(PartialEq)]
+struct Use {
+    what: String,
+    is_plural: bool,
+    number: usize,
+}
 
 /// `None` if the files do not show the whole cluster.
 pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<Tolerance> {
@@ -40,6 +49,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         return None;
     }
 
+    let _marking = marking();
     let state = cluster.state.as_deref();
     let observers = match state.and_then(|state| state.quorum.as_ref()) {
         Some(quorum) => real_observers(quorum, &controllers),
@@ -69,7 +79,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
                 least = least.min(factor.value);
             }
         }
-        Some(MayFail { what: (*what).to_owned(), number: may_fail(least, known(in_sync)?) })
+        Some(Use { what: (*what).to_owned(), is_plural: true, number: may_fail(least, known(in_sync)?) })
     });
     let topics = cluster.topics.iter().filter_map(|t| model.topics.get(*t)).filter_map(|topic| {
         let replicas = topic.replication.as_ref()?.known()?.trim().parse().ok()?;
@@ -78,30 +88,37 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
             Some((_, value)) => value.number()?,
             None => known("min.insync.replicas")?,
         };
-        Some(MayFail { what: format!("topic {}", topic.name.known()?), number: may_fail(replicas, in_sync) })
+        Some(Use {
+            what: format!("topic {}", topic.name.known()?),
+            is_plural: false,
+            number: may_fail(replicas, in_sync),
+        })
     });
     let programs = cluster.neighbours.iter().filter_map(|n| model.neighbours.get(*n)).filter_map(|program| {
         let number = may_fail(fewest_replicas(program)?, known("min.insync.replicas")?);
-        Some(MayFail { what: format!("the topics of {}", program.name), number })
+        Some(Use { what: format!("the topics of {program}"), is_plural: true, number })
     });
 
-    let mut uses: Vec<MayFail> = uses.chain(topics).chain(programs).collect();
+    let mut uses: Vec<Use> = uses.chain(topics).chain(programs).collect();
     uses.dedup();
     if let Some(state) = state {
         add_real_topics(&mut uses, state, most);
     }
-    Some(Tolerance {
+    let plain = |one: &Use| MayFail { what: unmarked(&one.what).into_owned(), number: one.number };
+    let tolerance = Tolerance {
         nodes: nodes.len(),
         controllers: controllers.len(),
         controllers_may_fail,
-        observers,
+        observers: observers.iter().map(|title| unmarked(title).into_owned()).collect(),
         brokers: brokers.len(),
-        brokers_may_fail: uses,
-    })
+        brokers_may_fail: uses.iter().map(plain).collect(),
+        sentences: Vec::new(),
+    };
+    Some(Tolerance { sentences: sentences(&tolerance, &observers, &uses), ..tolerance })
 }
 
 /// The saved state only makes an answer worse, because it may be old.
-fn add_real_topics(uses: &mut Vec<MayFail>, state: &State, most: usize) {
+fn add_real_topics(uses: &mut Vec<Use>, state: &State, most: usize) {
     let known: HashMap<String, usize> = uses.iter().map(|one| one.what.clone()).zip(0..).collect();
     for (name, topic) in &state.topics {
         let Some(in_sync) = topic.partitions.iter().map(|partition| partition.in_sync.len()).min() else {
@@ -110,14 +127,14 @@ fn add_real_topics(uses: &mut Vec<MayFail>, state: &State, most: usize) {
         let needed = topic.min_in_sync().and_then(|minimum| usize::try_from(minimum.value).ok()).unwrap_or(1);
         let number = in_sync.saturating_sub(needed).min(most);
 
-        let what = match name.as_str() {
-            "__consumer_offsets" => "consumer groups".to_owned(),
-            "__transaction_state" => "transactions".to_owned(),
-            _ => format!("topic {name}"),
+        let (what, is_plural) = match name.as_str() {
+            "__consumer_offsets" => ("consumer groups".to_owned(), true),
+            "__transaction_state" => ("transactions".to_owned(), true),
+            _ => (format!("topic {name}"), false),
         };
         match known.get(&what).and_then(|at| uses.get_mut(*at)) {
             Some(from_files) => from_files.number = from_files.number.min(number),
-            None => uses.push(MayFail { what, number }),
+            None => uses.push(Use { what, is_plural, number }),
         }
     }
 }
@@ -165,4 +182,38 @@ fn fewest_replicas(program: &Neighbour) -> Option<i64> {
         None => None,
     });
     factors.filter(|factor| *factor > 0).min()
+}
+
+/// What still works if nodes fail, a line for each number of them.
+fn sentences(of: &Tolerance, observers: &[String], uses: &[Use]) -> Vec<String> {
+    if of.nodes == 1 {
+        return vec!["It is a single node: if it fails, everything stops.".to_owned()];
+    }
+    let down = |number: usize, all: usize, what: &str| match (number, all) {
+        (_, 1) => format!("If the only {what} fails"),
+        (0 | 1, _) => format!("If 1 of {all} {what}s fails"),
+        _ => format!("If {number} of {all} {what}s fail"),
+    };
+    let quorum = if of.controllers_may_fail == 0 { "stops" } else { "still works" };
+    let voters = of.controllers.saturating_sub(observers.len());
+    let mut lines = Vec::new();
+    if !observers.is_empty() {
+        let (all, observers) = (of.controllers, join_names(observers));
+        let vote = if voters == 1 { "votes" } else { "vote" };
+        lines.push(format!(
+            "Only {voters} of {all} controllers {vote} until `add-controller` has run for {observers}."
+        ));
+    }
+    let noun = if observers.is_empty() { "controller" } else { "voter" };
+    lines.push(format!("{}, the quorum {quorum}.", down(of.controllers_may_fail, voters, noun)));
+
+    let numbers = distinct(uses.iter().map(|m| m.number));
+    for number in numbers.into_iter().rev() {
+        let uses = Vec::from_iter(uses.iter().filter(|m| m.number == number));
+        let s = if matches!(uses.as_slice(), [only] if !only.is_plural) { "s" } else { "" };
+        let result = if number == 0 { format!("stop{s}, all or in part") } else { format!("still work{s}") };
+        let uses = join_nodes(uses.iter().map(|m| &m.what));
+        lines.push(format!("{}, {uses} {result}.", down(number, of.brokers, "broker")));
+    }
+    lines
 }

@@ -41,8 +41,7 @@ impl<'m> Ending<'m> {
         match self {
             Ending::AllJoin => "all nodes join".to_owned(),
             Ending::Without(out) => {
-                let names = Vec::from_iter(out.iter().map(|node| node.name.as_str()));
-                format!("{} {} out", join_names(&names), if out.len() == 1 { "stays" } else { "stay" })
+                format!("{} {} out", join_nodes(out.iter()), if out.len() == 1 { "stays" } else { "stay" })
             }
             Ending::Fails(why) => why.clone(),
         }

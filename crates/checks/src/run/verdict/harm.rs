@@ -116,16 +116,10 @@ impl<'m> Fault<'m> {
             _ if *code == Code::KL101 => "two of its nodes have the same id".to_owned(),
             _ if *code == Code::KL116 => "its voter lists differ".to_owned(),
             (_, Some(image)) if *code == Code::KL606 => format!("the image {image} cannot be pulled"),
-            _ => format!("it has {}", fault_in(code.meta().summary)),
+            _ => format!("it has {}", code.meta().fault),
         };
         format!("{what} ({})", code.id())
     }
-}
-
-/// The summary of a rule names the fault first, and may explain it afterwards.
-fn fault_in(summary: &str) -> &str {
-    let end = summary.find("; ").or_else(|| summary.find(": "));
-    end.and_then(|end| summary.get(..end)).unwrap_or(summary)
 }
 
 fn at_start<'m>(

@@ -21,12 +21,13 @@ use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Formation, Obstacle};
 use election::Ending;
 use harm::{Fault, Harm};
+use model::mention::unmarked;
 use model::{Clusters, Table};
 use roster::Roster;
 use start::Refusals;
 use wiring::Wiring;
 
-/// A verdict, and the sentence that gives its reason.
+/// A verdict, and what it says about the cluster.
 struct Said(ClusterVerdict, String);
 
 /// Gives each cluster that has nodes its formation. It must have its answers.
@@ -49,10 +50,12 @@ pub(crate) fn add(
             Vec::from_iter(own.into_iter().filter_map(|finding| Fault::of(finding, &roster, refusals)));
         faults.order_by_key(|fault| (!fault.is_certain, Reverse(fault.finding.severity), fault.finding.code));
 
-        let Said(verdict, summary) = judge(&roster, &faults, &reported.answers);
+        let Said(verdict, predicate) = judge(&roster, &faults, &reported.answers);
         let obstacles =
             if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults) };
-        let formation = Formation { forms: verdict.forms(), summary, voters: roster.voters(), obstacles };
+        let (forms, voters) = (verdict.forms(), roster.voters());
+        let mut formation = Formation { forms, summary: String::new(), voters, obstacles, predicate };
+        formation.summary = unmarked(&report::marked_summary(&formation, "this cluster")).into_owned();
         debug_assert_eq!(ClusterVerdict::of(&formation), verdict);
         reported.formation = Some(formation);
     }
@@ -64,32 +67,25 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Said 
     }
 
     if let Some(fault) = faults.iter().find(|fault| !matches!(fault.harm, Harm::Unusable(_))) {
-        return Said(
-            ClusterVerdict::AtRisk,
-            format!("This cluster may not form: {}.", fault.describe(roster)),
-        );
+        return Said(ClusterVerdict::AtRisk, format!("may not form: {}", fault.describe(roster)));
     }
     if let Some(why) = unseen::step(roster, answers) {
-        return Said(ClusterVerdict::Unknown, format!("It is not known whether this cluster forms: {why}."));
+        return Said(ClusterVerdict::Unknown, format!("forms: {why}"));
     }
 
     if let Some(fault) = faults.first() {
         let why = fault.describe(roster);
         return match fault.is_certain {
-            true => {
-                Said(ClusterVerdict::Unusable, format!("This cluster starts, but cannot be used: {why}."))
-            }
-            false => {
-                Said(ClusterVerdict::AtRisk, format!("This cluster starts, but may not be usable: {why}."))
-            }
+            true => Said(ClusterVerdict::Unusable, format!("starts, but cannot be used: {why}")),
+            false => Said(ClusterVerdict::AtRisk, format!("starts, but may not be usable: {why}")),
         };
     }
 
     let conditions = unseen::conditions(roster, answers);
     if conditions.is_empty() {
-        return Said(ClusterVerdict::Forms, "This cluster forms, as far as the files show.".to_owned());
+        return Said(ClusterVerdict::Forms, "forms, as far as the files show".to_owned());
     }
-    Said(ClusterVerdict::Forms, format!("This cluster forms, if {}.", conditions.join(", and if ")))
+    Said(ClusterVerdict::Forms, format!("forms, if {}", conditions.join(", and if ")))
 }
 
 /// What the errors lead to. `None` if all nodes join, whoever leads.
@@ -105,26 +101,20 @@ fn who_joins(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Option<Said> {
 
     match (&best.ending, &worst.ending) {
         (_, Ending::AllJoin) => None,
-        (Ending::Fails(why), _) => {
-            Some(Said(ClusterVerdict::Fails, format!("This cluster does not form: {why}.")))
-        }
+        (Ending::Fails(why), _) => Some(Said(ClusterVerdict::Fails, format!("does not form: {why}"))),
         (Ending::Without(_), Ending::Without(_)) => {
             let mut why = best.ending.describe();
             if harms.iter().any(|harm| harm.may_crash_voters()) {
                 why.push_str(", and may crash the others");
             }
-            let sentence = format!("This cluster does not form with all of its nodes: {why}.");
-            Some(Said(ClusterVerdict::Partly, sentence))
+            Some(Said(ClusterVerdict::Partly, format!("does not form with all of its nodes: {why}")))
         }
         _ => {
             let when = match worst.leader {
                 Some(leader) if !worst.is_unlucky => format!("if {leader} is elected"),
                 _ => "if the wrong node starts first".to_owned(),
             };
-            Some(Said(
-                ClusterVerdict::AtRisk,
-                format!("This cluster may not form: {when}, {}.", worst.ending.describe()),
-            ))
+            Some(Said(ClusterVerdict::AtRisk, format!("may not form: {when}, {}", worst.ending.describe())))
         }
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
     }
 
     let hidden = roster.nodes.iter().filter(|node| has_hidden_settings(roster.cx.model, node));
-    let hidden = distinct(hidden.map(|node| node.name.as_str()));
+    let hidden = distinct(hidden.map(ToString::to_string));
     if !hidden.is_empty() {
         return Some(format!("the files do not show all settings of {}", join_names(&hidden)));
     }
@@ -44,12 +44,12 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
         roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
     };
     if let Some(wire) = unclear.chain(blocked).find(|wire| !is_by_operator(wire)) {
-        let to = wire.to.and_then(|at| roster.get(at)).map_or("each controller", |node| node.name.as_str());
+        let to = wire.to.and_then(|at| roster.get(at)).map_or("each controller".to_owned(), Node::to_string);
         return Some(format!("the files do not show a way to the controller listener of {to}"));
     }
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
-    needed.into_iter().find_map(|check| open(answers, check)).map(|answer| answer.reason.clone())
+    needed.into_iter().find_map(|check| open(answers, check)).map(|answer| answer.marked_reason.clone())
 }
 
 /// What must also be true, and is usually in no file.

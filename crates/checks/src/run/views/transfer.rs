@@ -1,7 +1,7 @@
 //! Moves a finding from another view into the model of the run. It is printed first, because its advice may be for a node that
 //! only that view has.
 
-use crate::base::diagnostic::{Diagnostic, HelpPart};
+use crate::base::diagnostic::{Diagnostic, HelpPart, layout};
 use crate::base::prelude::*;
 use model::Loaded;
 use reading::source::{self, Sources};
@@ -58,7 +58,7 @@ impl<'m> Transfer<'m> {
             cluster: self.cluster(&printed),
             nodes,
             program: program.cloned(),
-            advice: printed.help_parts().into_iter().map(advice).collect(),
+            advice: layout::advice(&printed).into_iter().map(advice).collect(),
             // The help already has it.
             precaution: Some(""),
             severity: printed.severity,
@@ -66,6 +66,7 @@ impl<'m> Transfer<'m> {
             refused_by: printed.refused_by,
             refused_in: printed.refused_in,
             fingerprint_file: printed.fingerprint_file.map(|file| self.file(file)),
+            trail: printed.help_layout.trail.iter().map(|place| self.place(*place)).collect(),
             primary: printed.primary,
             related: printed.related,
             keys: printed.keys,

@@ -62,7 +62,7 @@ impl Instructions<'_> {
 
     fn held_back(&self, cluster: Transition<'_>) -> Option<String> {
         let pods = cluster.later().filter(|node| self.ignores(node, Because::Partition));
-        let names = Vec::from_iter(pods.map(|node| node.name.as_str()));
+        let names = Vec::from_iter(pods.map(Node::to_string));
         if names.is_empty() {
             return None;
         }

@@ -65,7 +65,7 @@ fn sign_of_use(
     let mut clients = cx.connections().iter().filter(|connection| connection.call().is_none());
     let client =
         clients.find(|c| c.answer().is_some_and(|answer| answer.listener.name == advertised.listener.name));
-    client.map(|c| (c.asked.span(), format!("{} connects to it", c.caller))).or_else(|| {
+    client.map(|c| (c.asked.span(), format!("{} connects to it", caller_of(c)))).or_else(|| {
         if node.process.is_none() {
             let is_remote = advertised
                 .listener
@@ -87,22 +87,20 @@ fn finding(
     (place, sign): (Span, String),
 ) -> Finding {
     let name = advertised.listener.name;
-    let names: Vec<&str> = without.iter().map(|other| other.name.as_str()).collect();
-    let verb = if names.len() == 1 { "does" } else { "do" };
-    let message = format!("{node} advertises the listener {name}, but {} {verb} not", join_names(&names));
+    let verb = if without.len() == 1 { "does" } else { "do" };
+    let message =
+        format!("{node} advertises the listener {name}, but {} {verb} not", join_nodes(without.iter()));
     let mut finding = Finding::at(Code::KL236, advertised.listener.entry, message)
         .label("not on every broker")
         .related(place, sign)
-        .help(format!(
-            "A client only learns of the brokers that have its listener, so it cannot use the partitions that the others lead. Give every \
-             broker a listener called {name}, each with an advertised address of its own."
-        ))
+        .help("A client only learns of the brokers that have its listener, so it cannot use the partitions that the others lead.")
+        .advise(format!("Give every broker a listener called {name}, each with an advertised address of its own."))
         .node(node)
         .key(name.to_owned());
     for (other, (setting, _)) in
         without.iter().filter_map(|other| Some((other, other.advertised().or_else(|| other.listeners())?)))
     {
-        finding = finding.related_value(setting.place(), format!("no {name} on {}", other.name));
+        finding = finding.related_value(setting.place(), format!("no {name} on {other}"));
     }
     finding
 }

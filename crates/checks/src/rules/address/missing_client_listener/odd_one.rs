@@ -44,25 +44,21 @@ fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> 
     if let Some(odd) = odd(offers, protocol) {
         let message = format!(
             "{name} of {} speaks {}, but on the other brokers it speaks {}",
-            odd.node.name,
+            odd.node,
             odd.own.values.join(""),
             odd.lacking
         );
         return Some(odd.finding(message).help(format!("{SAME} Use the same protocol on all brokers.")));
     }
     if let Some(odd) = odd(offers, mechanisms) {
-        let message = format!(
-            "{name} of {} does not accept {}, although the other brokers do",
-            odd.node.name, odd.lacking
-        );
+        let message =
+            format!("{name} of {} does not accept {}, although the other brokers do", odd.node, odd.lacking);
         return Some(odd.finding(message).help(format!("{SAME} Enable the same mechanisms on all brokers.")));
     }
     if let Some(odd) = odd(offers, users) {
         let user = odd.lacking.split('\n').next()?;
-        let message = format!(
-            "{name} of {} refuses the login of {user}, which the other brokers accept",
-            odd.node.name
-        );
+        let message =
+            format!("{name} of {} refuses the login of {user}, which the other brokers accept", odd.node);
         return Some(
             odd.finding(message).help(format!("{SAME} Give all brokers the same users and passwords.")),
         );
@@ -71,7 +67,7 @@ fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> 
     let odd = odd(offers, |offer| audience(cx, offer)).filter(|odd| odd.own.values != [MACHINES])?;
     let message = format!(
         "{name} of {} is advertised for {}, but the other brokers advertise it for {}",
-        odd.node.name,
+        odd.node,
         odd.own.values.join(""),
         odd.lacking
     );
@@ -104,7 +100,7 @@ impl Odd<'_> {
         let (other, place) = self.other;
         Finding::at(Code::KL236, self.own.place, message)
             .label("differs from the other brokers")
-            .related_value(place, format!("on {}", other.name))
+            .related_value(place, format!("on {other}"))
             .node(self.node)
     }
 }

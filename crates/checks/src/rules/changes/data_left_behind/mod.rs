@@ -148,5 +148,5 @@ fn other_machine(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Fi
 }
 
 fn names(nodes: &[&Node]) -> String {
-    join_names(&Vec::from_iter(nodes.iter().map(|node| node.name.as_str())))
+    join_nodes(nodes.iter())
 }

@@ -52,7 +52,7 @@ fn leaves_data(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
 
 fn finding(cx: &OneChange<'_>, erased: &[Pair<'_>], is_full_stop: bool) -> Option<Finding> {
     let Pair { old, new } = *erased.first()?;
-    let names = join_names(&Vec::from_iter(erased.iter().map(|pair| pair.new.name.as_str())));
+    let names = join_nodes(erased.iter().map(|pair| pair.new));
     let message = match is_full_stop {
         true => format!("this change needs a stop of all nodes, but no lasting disk has the data of {names}"),
         false => format!("this change restarts {names}, whose data is not on a lasting disk"),

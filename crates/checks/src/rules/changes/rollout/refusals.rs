@@ -146,9 +146,9 @@ fn meet<'m>(starting: &Member<'m>, waiting: &Member<'m>) -> Option<Refusal<'m>> 
 /// `once kafka-1 has the change, it cannot connect to kafka-3, because their passwords differ`
 impl fmt::Display for Refusal<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let old = self.old.map_or("the other nodes", |old| &old.name);
+        let old = &*self.old.map_or("the other nodes".to_owned(), Node::to_string);
         let (caller, server) = if self.is_caller_new { ("it", old) } else { (old, "it") };
-        write!(f, "once {} has the change, {caller} cannot connect to {server}, because ", self.new.name)?;
+        write!(f, "once {} has the change, {caller} cannot connect to {server}, because ", self.new)?;
 
         match &self.obstacle {
             Obstacle::Network => f.write_str("their containers share no network"),

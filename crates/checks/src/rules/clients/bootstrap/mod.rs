@@ -85,7 +85,8 @@ fn may_answer(connection: &Connection<'_>, controller: &Node) -> bool {
 
 fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
     let node = answer.node;
-    let message = format!("{} connects to the controller listener of {}", connection.caller, node.title());
+    let message =
+        format!("{} connects to the controller listener of {}", caller_of(connection), node.title());
     let mut finding = Finding::at(Code::KL802, connection.asked, message)
     .label("serves the quorum, not clients")
     .help(
@@ -112,7 +113,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     }
 
     let first = list.first()?;
-    let (name, asked) = (first.caller, first.asked.as_str());
+    let (name, asked) = (caller_of(first), first.asked.as_str());
     if let Some(finding) = itself(cx, first) {
         return Some(finding);
     }
@@ -192,7 +193,7 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
 
     let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
     let message =
-        format!("{} connects to {host}, but no service of its project has this name", connection.caller);
+        format!("{} connects to {host}, but no service of its project has this name", caller_of(connection));
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .key(connection.key)
         .label("only a name in another project")
@@ -253,7 +254,7 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
     };
     let message = format!(
         "{} connects to {}, but {why}, so it cannot resolve the name",
-        connection.caller,
+        caller_of(connection),
         node.title()
     );
     let finding = Finding::at(Code::KL801, connection.asked, message)
@@ -273,7 +274,8 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     if !matches!(connection.route, Route::Nobody) || !address::is_loopback(address::host_of(asked)) {
         return None;
     }
-    let message = format!("{} looks for Kafka at `{asked}`, which is its own container", connection.caller);
+    let message =
+        format!("{} looks for Kafka at `{asked}`, which is its own container", caller_of(connection));
     let (label, verb) = match connection.client.is_some_and(|client| client.asks_default) {
         true => (
             "Spring gets no address of a broker, so it uses its default",

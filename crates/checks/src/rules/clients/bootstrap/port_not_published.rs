@@ -44,7 +44,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     }
     let message = format!(
         "{} connects to {}, but {} only has this port inside its container",
-        connection.caller,
+        caller_of(connection),
         connection.asked,
         node.title()
     );

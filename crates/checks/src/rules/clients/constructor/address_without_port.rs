@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         {
             out.extend(several(neighbour, link.servers));
             out.extend(bare(
-                &neighbour.name,
+                &neighbour.to_string(),
                 neighbour.program.name,
                 &link.servers.name,
                 &link.servers.value,
@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         };
         for (key, value) in client.bootstrap.iter().filter(|(key, _)| !variables::adds_port(key.as_str())) {
-            out.extend(bare(&client.name, program, key, value));
+            out.extend(bare(&mention(&client.name), program, key, value));
         }
     }
 }

@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// One of Kafka's own clients, all of whose settings are known.
 struct Java<'m> {
-    name: &'m str,
+    name: String,
     settings: &'m KafkaSettings,
     /// The program around it, and what the keys begin with there; a later one wins.
     inside: Option<(&'m Neighbour, &'static [&'static str])>,
@@ -44,7 +44,7 @@ struct Java<'m> {
 
 impl<'m> Java<'m> {
     fn of(cx: &OneCluster<'m>, connection: &Connection<'m>) -> Option<Java<'m>> {
-        let name = connection.caller;
+        let name = caller_of(connection);
         let client =
             connection.client.filter(|client| client.kind.scope().is_some() && client.incomplete.is_none());
         if let Some(settings) = connection.tool.and_then(Tool::file).or(client.map(|client| &client.settings))

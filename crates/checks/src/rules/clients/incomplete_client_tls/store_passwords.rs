@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some((at, process)) = at.and_then(|at| Some((at, cx.model.process(at)?))) else { continue };
         out.extend(stores(process, settings).find_map(|(file, password)| {
             let (other, first) = *known.entry((at.deployment, file.clone())).or_insert((name, password));
-            let message = format!("{name} opens {} with another password than {other}", path::file_name(&file));
+            let message = format!("{} opens {} with another password than {}", mention(name), path::file_name(&file), mention(other));
             let finding = Finding::at(Code::KL809, password.name.slice(), message).label("one password").related_text(&first.name, "another one for the same file");
             let help = "A store has only one, so one of them fails with \"Password verification failed\". Use the same in both places.";
             (first.value.as_str().trim() != password.value.as_str().trim()).then(|| finding.severity(Severity::Warning).help(help).key(password.name.as_str()))

@@ -41,7 +41,7 @@ fn without_tls(
     own: &Credentials<'_>,
     speaks: &str,
 ) -> Option<Finding> {
-    let name = connection.caller;
+    let name = caller_of(connection);
     let message = format!("{name} speaks {speaks} to {}, which only accepts TLS at this port", service.name);
     let finding = match &own.protocol {
         Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
@@ -63,7 +63,7 @@ fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentia
         return None;
     }
 
-    let name = connection.caller;
+    let name = caller_of(connection);
     let message = format!("{name} does not log in to {}, which demands SASL at this port", service.name);
     let finding = Finding::at(Code::KL803, by.setting.place(), message)
         .label("TLS without SASL")
@@ -93,7 +93,7 @@ fn other_mechanism(connection: &Connection<'_>, service: &Service, own: &Credent
         None => format!("Set the mechanism to {}.", service.mechanisms.join(" or ")),
     };
     let message =
-        format!("{} logs in to {} with {uses}, but this port {has}", connection.caller, service.name);
+        format!("{} logs in to {} with {uses}, but this port {has}", caller_of(connection), service.name);
     let finding = match &own.mechanism {
         Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("decides the client's mechanism")

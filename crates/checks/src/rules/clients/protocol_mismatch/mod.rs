@@ -75,7 +75,7 @@ fn protocol(
     if speaks == wanted {
         return None;
     }
-    let name = connection.caller;
+    let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
     if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
         && matches!(connection.place, model::connections::Place::Container(_))
@@ -158,7 +158,7 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
     let user = own.user.known();
     let login = Login { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
     let Answer::Refused(Refusal { why, place, .. }) = node.answer(listener, &login) else { return None };
-    let (name, broker) = (connection.caller, node.title());
+    let (name, broker) = (caller_of(connection), node.title());
     Some(match why {
         Misfit::Mechanism(enabled) => {
             let all = join_names(&enabled);

@@ -28,7 +28,7 @@ fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
         Difference::Password => &own.user,
         Difference::Mechanism => &own.mechanism,
     };
-    let message = format!("{} logs in as {user}, who is created {fault}", connection.caller);
+    let message = format!("{} logs in as {user}, who is created {fault}", caller_of(connection));
     let place = used.setting().map_or(connection.asked, |setting| setting.name.slice());
     let finding = Finding::at(Code::KL807, place, message)
         .label("the login of the client")

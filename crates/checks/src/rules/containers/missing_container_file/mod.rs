@@ -51,9 +51,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
     let (secrets, others): (Vec<_>, Vec<_>) =
         needed.partition(|file| names_secrets && file.path.as_str().starts_with("/etc/kafka/secrets/"));
-    let lacking_secrets = lacking(cx, &node.name, process, secrets.into_iter());
+    let lacking_secrets = lacking(cx, &node.to_string(), process, secrets.into_iter());
     out.extend(lacking_secrets.into_iter().map(|finding| finding.severity(Severity::Error)));
-    out.extend(lacking(cx, &node.name, process, others.into_iter()));
+    out.extend(lacking(cx, &node.to_string(), process, others.into_iter()));
 }
 
 /// Do the files show everything that the container has and its image has not?

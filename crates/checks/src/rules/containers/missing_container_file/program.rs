@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .filter_map(|v| Some((&v.name, v.value.as_ref()?)));
         out.extend(lacking(
             cx,
-            &neighbour.name,
+            &neighbour.to_string(),
             process,
             needed.chain(by_options(options, "It does not work without this file.")),
         ));

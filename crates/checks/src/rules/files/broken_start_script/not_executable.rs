@@ -23,11 +23,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         }
     }
-    out.extend(
-        cx.model.nodes.iter().filter_map(|node| {
-            Some(copied(cx, &node.name, node.process?, node.built.as_deref()?)?.node(node))
-        }),
-    );
+    out.extend(cx.model.nodes.iter().filter_map(|node| {
+        Some(copied(cx, &node.to_string(), node.process?, node.built.as_deref()?)?.node(node))
+    }));
     out.extend(
         cx.model
             .processes()

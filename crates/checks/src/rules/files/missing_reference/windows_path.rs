@@ -57,6 +57,7 @@ fn finding(path: WindowsPath<'_>, program: &str) -> Finding {
     let right = path.written.replace('\\', "/");
     Finding::new(Code::KL009, path.span, format!("the path {} only works on Windows", path.written))
         .label("written with backslashes")
-        .help(format!("{WHY}, so {program} does not find it. Write it with /, as `{right}`."))
+        .help(format!("{WHY}, so {program} does not find it."))
+        .advise(format!("Write it with /, as `{right}`."))
         .severity(Severity::Warning)
 }

@@ -13,8 +13,6 @@ use model::is_finished;
 use reading::compose::{Problem, WindowsPath};
 use reading::source::ReadError;
 
-/// How the help of a gap begins.
-pub const SKIPPED: &str = "Some checks were skipped.";
 const OWN_FILE: &str = "To run them, check the finished file, too.";
 
 /// A node, its cluster, and the place to report.
@@ -64,7 +62,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }
-            let message = may_have_more(cx.model.workload_name(node), &gap.why);
+            let message = may_have_more(&mention(cx.model.workload_name(node)), &gap.why);
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
         }
     }
@@ -114,8 +112,9 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
 }
 
 /// A gap, and how to close it.
-fn skipped(span: Span, message: String, advice: &'static str) -> Finding {
-    Finding::new(Code::KL903, span, message).label("not seen").help(SKIPPED).advise(advice)
+pub(crate) fn skipped(span: Span, message: String, advice: &'static str) -> Finding {
+    let gap = Finding::new(Code::KL903, span, message).label("not seen").help("Some checks were skipped.");
+    Finding { remedy: Some(Remedy::Advice(advice)), ..gap.advise(advice) }
 }
 
 /// An unknown image, with the nodes that run it.
@@ -127,16 +126,20 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     };
     let message =
         |names: String| format!("the image of {names} is unknown; kraftlint reads its variables {read_as}");
-    Some(of_nodes(cx, nodes, message)?.label("unknown image"))
+    let mut finding = of_nodes(cx, nodes, message)?.label("unknown image");
+    if supply::lacks_only_image_variables(cx, first) {
+        finding.remedy = Some(Remedy::ImageVariables);
+    }
+    Some(finding)
 }
 
 /// One finding about nodes with the same image: for each, its cluster and the place. `message` gets their names.
 fn of_nodes(cx: &Context<'_>, nodes: &[Place<'_>], message: impl Fn(String) -> String) -> Option<Finding> {
     let ((cluster, first, place), rest) = nodes.split_first()?;
     let names = match rest {
-        [] => first.name.clone(),
-        [(_, other, _)] => format!("{} and {}", first.name, other.name),
-        _ => format!("{} and {} more nodes", first.name, rest.len()),
+        [] => first.to_string(),
+        [(_, other, _)] => format!("{first} and {other}"),
+        _ => format!("{first} and {} more nodes", rest.len()),
     };
     let mut finding = skipped(*place, message(names), supply::settings(cx, first)).node(first);
     for (_, node, place) in rest {

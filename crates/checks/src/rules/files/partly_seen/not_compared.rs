@@ -52,7 +52,7 @@ fn finding(reason: Reason, nodes: &[&Node], output: Span) -> Finding {
         ),
     };
 
-    let names = join_all(&Vec::from_iter(nodes.iter().map(|node| node.name.clone())));
+    let names = join_all(&Vec::from_iter(nodes.iter().map(ToString::to_string)));
     let message = format!("the settings of {names} were not compared: {why}");
     let finding = Finding::new(Code::KL903, output, message).label("only other nodes are here").help(help);
     let finding = finding.key("state");

@@ -6,8 +6,6 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     for flaw in &cx.state.flaws {
         let message = format!("{} {}", path::file_name(cx.sources.name(flaw.span.file)), flaw.what);
-        out.push(
-            Finding::new(Code::KL903, flaw.span, message).help("Some checks were skipped.").advise(flaw.help),
-        );
+        out.push(super::skipped(flaw.span, message, flaw.help).label(""));
     }
 }

@@ -33,7 +33,7 @@ fn occurrence<'m>(given: &'m Given<'_>) -> Option<Occurrence<'m>> {
 
 fn finding(cx: &Context<'_>, deviating: &Occurrence<'_>, expected: &Occurrence<'_>) -> Finding {
     let node = deviating.node;
-    let other = cx.model.workload_name(expected.node);
+    let other = mention(cx.model.workload_name(expected.node));
 
     Finding::new(Code::KL130, deviating.place, format!("{node} and {other} have different cluster ids"))
         .label("gives another id")

@@ -71,7 +71,7 @@ fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
             if !client.is_to_fill(key)
                 && let Some(value) = Value::of(key, found)
             {
-                out.extend(judge(policy, &client.name, client.anchor, value));
+                out.extend(judge(policy, &mention(&client.name), client.anchor, value));
             }
         }
     }

@@ -20,7 +20,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     let (name, release, advice) = of_application(connection).or_else(|| of_kcat(cx, connection))?;
     let message = format!(
         "{} cannot log in to Kafka 4 with {mechanism}, because its {name} is too old",
-        connection.caller
+        caller_of(connection)
     );
     let place = own.mechanism.setting().map_or(connection.asked, |setting| setting.place());
     let finding = Finding::at(Code::KL816, release.slice(), message)

@@ -33,7 +33,7 @@ fn shared((a, first): &(&Neighbour, Reader), (b, second): &(&Neighbour, Reader))
         return None;
     }
     let (key, default) = (first.key, first.default);
-    let message = format!("{} and {} read the same topics in one group, {default}", a.name, b.name);
+    let message = format!("{a} and {b} read the same topics in one group, {default}");
     let finding = Finding::at(Code::KL813, theirs.name.slice(), message)
             .severity(Severity::Warning)
             .label(format!("no {key}: the default is {default}"))

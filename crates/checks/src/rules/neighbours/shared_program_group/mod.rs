@@ -33,7 +33,7 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
         groups.find_map(|setting| {
             let id = setting.value.known()?.trim();
             let (worker, group) = workers.iter().find(|(n, group)| value(n, group.id) == Some(id))?;
-            let message = format!("{} is in the group {id} of {}", client.name, worker.title());
+            let message = format!("{} is in the group {id} of {}", mention(&client.name), worker.title());
             let finding = Finding::at(Code::KL813, setting.place(), message)
                 .label("the group of the Connect workers")
                 .help(

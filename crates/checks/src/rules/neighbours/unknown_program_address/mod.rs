@@ -77,11 +77,10 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Finding> 
         return None;
     }
     let (first, second) = (a.get(group.host)?, b.get(group.host)?);
-    let message =
-        format!("{} and {} both tell the others in their group to reach them at {shared}", a.name, b.name);
+    let message = format!("{a} and {b} both tell the others in their group to reach them at {shared}");
     let finding = Finding::at(Code::KL814, second.place(), message)
         .label("also the address of another member")
-        .related_value(first.place(), format!("the address of {}", a.name))
+        .related_value(first.place(), format!("the address of {a}"))
         .help(format!("{} Give each its own address in {}.", group.unreachable, second.name));
     Some(finding.key(second.name.as_str()))
 }

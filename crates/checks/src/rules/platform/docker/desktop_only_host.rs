@@ -103,7 +103,7 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
         }
         _ => ("the same project", format!("extra_hosts: [\"{HOST}:host-gateway\"] to this service")),
     };
-    let message = format!("{name} connects to {HOST}, a name that does not exist on Linux");
+    let message = format!("{} connects to {HOST}, a name that does not exist on Linux", mention(name));
     let mut finding = Finding::at(Code::KL248, value.slice().range(start..start + HOST.len()), message)
         .label("only Docker Desktop knows it")
         .help(format!("If Kafka runs in {place}, use {}. Otherwise add {entry}.", cx.wording(at).own_name))

@@ -72,7 +72,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         let message = format!(
             "{} looks for Kafka at {name}, a name that Docker's default network does not know",
-            connection.caller
+            caller_of(connection)
         );
         let finding = Finding::at(Code::KL249, connection.asked, message)
                 .label("containers cannot resolve this host")

@@ -271,7 +271,7 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
         for listener in of_quorum.into_iter().chain(as_broker) {
             if seen.insert((name, listener.name)) {
                 callers.push(Caller {
-                    name: name.to_owned(),
+                    name: mention(name),
                     place: other.anchor,
                     end: End::of(cx, other),
                     node: Some(other.at),
@@ -296,7 +296,7 @@ fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = Caller<
             };
             let labels = Some(cx.model.pod_of(at)?.labels.as_slice()).filter(|labels| !labels.is_empty());
             Some(Caller {
-                name: connection.caller.to_owned(),
+                name: caller_of(connection),
                 place: connection.asked.span(),
                 end: End { labels, namespace: cx.model.namespace(at) },
                 node: None,

@@ -58,7 +58,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         None => "Write a number.",
     };
 
-    let message = format!("the node id of {} is the name of its pod, not a number", cx.node.name);
+    let message = format!("the node id of {} is the name of its pod, not a number", cx.node);
     let finding = Finding::new(Code::KL505, place, message)
         .label("gets the whole name")
         .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))

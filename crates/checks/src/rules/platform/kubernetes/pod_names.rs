@@ -254,7 +254,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
     else {
         return None;
     };
-    let (caller, host) = (connection.caller, address::host_port(connection.asked)?.host);
+    let (caller, host) = (caller_of(connection), address::host_port(connection.asked)?.host);
     if let Some(found) = other_namespace(cx, broker, host)
         && connection.answer().is_none()
     {

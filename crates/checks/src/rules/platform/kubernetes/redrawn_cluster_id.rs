@@ -15,7 +15,7 @@ fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         .find(|id| redrawn.iter().any(|place| id.span.contains(*place) || place.contains(id.span)))?;
     let message = format!(
         "the cluster id of {} is random, and another one each time the chart is rendered",
-        cx.model.workload_name(node)
+        mention(cx.model.workload_name(node))
     );
     let finding = Finding::new(Code::KL133, id.span, message)
         .label("a new id at each upgrade or sync")

@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
             let message = format!(
                 "the Service {name} selects {key}: {value}, but the pods of {} have {key}: {own}",
-                cx.model.workload_name(node)
+                mention(cx.model.workload_name(node))
             );
             let finding = Finding::new(Code::KL250, service.selector_place, message)
                 .label("fits no pod")

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if pod.may_change(node) {
             continue;
         }
-        let mut finding = finding(&node.name, *span, written);
+        let mut finding = finding(&node.to_string(), *span, written);
         // Kafka cannot parse an address like this.
         let is_address = |key: &str| node.settings.get(key).is_some_and(|s| s.value.span().contains(*span));
         if ["listeners", "advertised.listeners", "controller.quorum.voters"].into_iter().any(is_address) {

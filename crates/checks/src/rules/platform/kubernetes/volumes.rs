@@ -52,7 +52,7 @@ fn edited_config_map(cx: &OneNode<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let message = format!("a command of {} changes {file}, but that file is read-only", cx.node.name);
+        let message = format!("a command of {} changes {file}, but that file is read-only", cx.node);
         let finding = Finding::at(Code::KL629, file.slice(), message)
             .label("cannot be changed")
             .severity(Severity::Warning)

@@ -87,8 +87,11 @@ fn place_of_id(node: &Node) -> Span {
 }
 
 fn message(id: i32, duplicates: &[&Node]) -> String {
-    let names: Vec<&str> = duplicates.iter().map(|node| node.name.as_str()).collect();
-    format!("node id {id} is used by {} nodes of one cluster: {}", names.len(), join_names(&names))
+    format!(
+        "node id {id} is used by {} nodes of one cluster: {}",
+        duplicates.len(),
+        join_nodes(duplicates.iter())
+    )
 }
 
 /// The node's own mount of a file from which another node gets the id, too.

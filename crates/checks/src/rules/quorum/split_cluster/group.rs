@@ -38,7 +38,7 @@ fn are_meant_as_one(nodes: &[&Node]) -> bool {
 
 fn finding(nodes: &[&Node]) -> Option<Finding> {
     let (voters, _) = nodes.first()?.voters()?;
-    let names = join_names(&Vec::from_iter(nodes.iter().map(|node| node.name.as_str())));
+    let names = join_nodes(nodes.iter());
 
     let message =
         format!("{names} are hosts of one group, but separate clusters, because each is its own only voter");

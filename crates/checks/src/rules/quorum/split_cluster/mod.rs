@@ -134,10 +134,9 @@ fn needs_peers(node: &Node) -> bool {
 
 fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
     let (setting, _) = nodes.first()?.voters()?;
-    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let message = format!(
         "{} {}, but are separate clusters, because each lists only itself in {}",
-        join_names(&names),
+        join_nodes(nodes.iter()),
         if has_one_id { "have one cluster id" } else { "look like nodes of one cluster" },
         setting.key()
     );
@@ -235,13 +234,12 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
         return None;
     }
 
-    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let (setting, _) = first.voters()?;
     let message = format!(
         "{} are separate clusters, because each lists only itself in {}, but {} takes them for one",
-        join_names(&names),
+        join_nodes(nodes.iter()),
         setting.key(),
-        client.name
+        mention(&client.name)
     );
     let list = format!("{key} has one list for all of them");
     Some(each_alone(
@@ -297,7 +295,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         );
         let mut finding = Finding::at(Code::KL140, setting.value.slice().trim(), message)
-            .label(format!("{} lists only itself", first.name))
+            .label(format!("{first} lists only itself"))
             .help(
                 "Each node leads itself and looks healthy, and clients see whichever one they reach. If these nodes belong to one \
                  cluster, give each its own node.id, list all of them in controller.quorum.voters on every host, and format all with \

@@ -60,7 +60,7 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
     }
     let name = process.name.as_str();
     Some(
-        Finding::at(Code::KL119, voter.address.host, format!("{address} is only by chance the address of {}", owner.name))
+        Finding::at(Code::KL119, voter.address.host, format!("{address} is only by chance the address of {owner}"))
             .label("no network has fixed addresses")
             .help(format!(
                 "Docker gives out addresses in the order in which containers start, so the voter is gone after a restart. Write {name} instead."
@@ -115,12 +115,11 @@ fn finding(
     let (list, voter) = entries.first()?;
     let owner = owners.of(voter)?;
     let process = cx.model.process(owner.process?)?;
-    let names: Vec<&str> = entries.iter().map(|(l, _)| l.node.name.as_str()).collect();
     let is_apart = is_apart(cx, list, host);
     let message = format!(
         "{} {} for voter {} at {host}, but {}: node {} is the service {process}",
-        join_names(&names),
-        if names.len() == 1 { "looks" } else { "look" },
+        join_nodes(entries.iter().map(|(l, _)| l.node)),
+        if entries.len() == 1 { "looks" } else { "look" },
         voter.id_text,
         if is_apart {
             "that name is not on a network they share"
@@ -163,7 +162,7 @@ fn finding(
     for (l, v) in entries {
         finding = finding.node(l.node);
         if l.node != list.node {
-            finding = finding.related_value(v.address.host, format!("{} has it too", l.node.name));
+            finding = finding.related_value(v.address.host, format!("{} has it too", l.node));
         }
     }
     Some(finding)

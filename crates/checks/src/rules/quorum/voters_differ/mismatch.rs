@@ -58,7 +58,7 @@ impl<'m> Mismatch<'m> {
         }
 
         if let Some(other) = self.controller_of_other_cluster(cx) {
-            return Outcome::AsksOtherCluster(other.name.clone());
+            return Outcome::AsksOtherCluster(other.to_string());
         }
 
         if self.differences.iter().all(|difference| may_be_alias(cx, node, difference)) {

@@ -58,7 +58,7 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
     let Some(reference) = reference::choose(cx, &lists) else { return out };
 
     let agreeing = lists.iter().filter(|list| agree(list, reference));
-    let agreeing: Vec<&str> = agreeing.map(|list| list.node.name.as_str()).collect();
+    let agreeing = join_nodes(agreeing.map(|list| list.node));
     let controllers_agree =
         agreed_voters(cx.members()).is_some_and(|ids| Some(ids) == reference.node.voter_ids());
 
@@ -73,12 +73,12 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
 }
 
 /// Points at the first entry that must change. If entries are only missing, it points at the whole list.
-fn finding(mismatch: &Mismatch<'_>, agreeing: &[&str]) -> Finding {
+fn finding(mismatch: &Mismatch<'_>, agreeing: &str) -> Finding {
     let Mismatch { list, differences, .. } = mismatch;
     let message = format!(
         "the voter list of {} differs from that of {}: {}",
         list.node.title(),
-        join_names(agreeing),
+        agreeing,
         describe(differences)
     );
 

@@ -244,8 +244,7 @@ fn finding(
     for broker in brokers {
         finding = finding.node(broker.node);
         for other in [broker.in_sync.setting, broker.factor.setting].into_iter().flatten() {
-            finding =
-                finding.related_value(other.place(), format!("{} on {}", other.key(), broker.node.name));
+            finding = finding.related_value(other.place(), format!("{} on {}", other.key(), broker.node));
         }
     }
     Some(finding.key(pair.factor).key(pair.in_sync))
@@ -298,7 +297,7 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
         _ => return None,
     };
 
-    let nodes = join_names(&brokers.iter().map(|n| n.name.as_str()).collect::<Vec<_>>());
+    let nodes = join_nodes(brokers.iter());
     let finding =
         Finding::at(code, place, message).label(label(relation)).severity(severity).help(help).key(KEY);
     if own.is_none()

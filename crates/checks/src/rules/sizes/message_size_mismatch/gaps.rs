@@ -21,6 +21,7 @@ const FOR_TOPIC: &str =
 
 pub(super) fn of_producers(producers: &Producers<'_>) -> Result<(), Missing> {
     let Some((name, unknown)) = producers.unknown.first() else { return Ok(()) };
+    let name = mention(name);
     let what = format!("{MAX_REQUEST_SIZE} of {name} is not known");
     Err(match unknown {
         Unknown::Value(value) => {
@@ -47,7 +48,7 @@ pub(super) fn of_brokers(cx: &Subject<'_>, brokers: &[&Node], limits: &Limits<'_
 
 pub(super) fn of_fit(producer: &Producer<'_>, fit: &Fit<'_>, limits: &Limits<'_>) -> Result<(), Missing> {
     let (bytes, place) = (producer.bytes, producer.place());
-    let sends = format!("{} may send {bytes} bytes", join_names(&producer.names));
+    let sends = format!("{} may send {bytes} bytes", join_nodes(producer.names.iter().copied().map(mention)));
     let (what, place) = match fit {
         Fit::Everywhere => return Ok(()),
         Fit::Partly => (format!("{sends}, and some topics only accept {}", limits.lowest), place),

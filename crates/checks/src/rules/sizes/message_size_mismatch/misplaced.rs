@@ -121,7 +121,7 @@ fn below_producer(
     };
     let producer = producers.iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
 
-    let (names, bytes) = (join_names(&producer.names), producer.bytes);
+    let (names, bytes) = (join_nodes(producer.names.iter().copied().map(mention)), producer.bytes);
     let message = format!(
         "{names} may send requests of {bytes} bytes, but {} has {meant}, which a broker ignores",
         meant.node

@@ -68,6 +68,7 @@ fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Cli
         }
     }
     let Producer { name, anchor, key } = fully_known_producer(cx, clients)?;
+    let name = mention(name);
 
     let message = format!(
         "{MAX_REQUEST_SIZE} is raised on the broker {node}, which does not read it; {name} still stops at \

@@ -147,7 +147,7 @@ fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> F
 }
 
 fn finding(producer: &Producer<'_>, but: &str) -> Finding {
-    let names = join_names(&producer.names);
+    let names = join_nodes(producer.names.iter().copied().map(mention));
     let message = format!("{names} may send requests of {} bytes, but {but}", producer.bytes);
     let finding = match producer.value {
         Some(value) => Finding::at(Code::KL401, value, message).label("more than is accepted"),

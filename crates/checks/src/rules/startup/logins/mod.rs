@@ -168,7 +168,7 @@ fn has_logins(node: &Node) -> bool {
 
 fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, given: Given) -> Finding {
     let mechanisms: Vec<&str> = missing.iter().map(|w| w.mechanism).collect();
-    let node = &channel.node.name;
+    let node = channel.node;
     let message =
         format!("{node} has no {LOGIN} for {} on the listener {}", join_names(&mechanisms), channel.name);
     let key = channel.own_key(&format!("{}.{LOGIN}", first.mechanism.to_lowercase()));

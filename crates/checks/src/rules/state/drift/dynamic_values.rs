@@ -71,7 +71,7 @@ fn finding(cx: &OneState<'_>, all: &[Override<'_>]) -> Option<Finding> {
     let first = all.first()?;
     let Override { node, key, stored, written, .. } = *first;
 
-    let names = join_names(&Vec::from_iter(all.iter().map(|one| one.node.name.as_str())));
+    let names = join_nodes(all.iter().map(|one| one.node));
     let run = if all.len() == 1 { "runs" } else { "run" };
     let message =
         format!("{names} {run} with {}, but the files {}", describe(cx, key, stored), in_words(cx, written));

@@ -102,7 +102,7 @@ pub(super) fn severity(cx: &Context<'_>, node: &Node, key: &str) -> Severity {
 
 fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     let first = all.first()?;
-    let message = message(cx, first, &Vec::from_iter(all.iter().map(|one| one.node.name.as_str())));
+    let message = message(cx, first, &Vec::from_iter(all.iter().map(|one| one.node)));
     let mut finding = match first.written {
         Some(written) => Finding::at(Code::KL940, written.place(), message).label("in the files"),
         None => {
@@ -127,7 +127,7 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     )
 }
 
-fn message(cx: &Context<'_>, one: &Difference<'_>, names: &[&str]) -> String {
+fn message(cx: &Context<'_>, one: &Difference<'_>, nodes: &[&Node]) -> String {
     let key = one.key;
     let real = match (one.real, real_text(cx, one)) {
         (_, Some(text)) => format!("with {key}={text}"),
@@ -144,8 +144,8 @@ fn message(cx: &Context<'_>, one: &Difference<'_>, names: &[&str]) -> String {
         },
     };
 
-    let run = if names.len() == 1 { "runs" } else { "run" };
-    format!("{} {run} {real}, but the files {written}", join_names(names))
+    let run = if nodes.len() == 1 { "runs" } else { "run" };
+    format!("{} {run} {real}, but the files {written}", join_nodes(nodes))
 }
 
 fn real_text<'m>(cx: &Context<'_>, one: &Difference<'m>) -> Option<&'m str> {

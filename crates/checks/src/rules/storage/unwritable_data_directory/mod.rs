@@ -173,8 +173,7 @@ fn kind(
 
 fn finding(same: &[Fault<'_>]) -> Option<Finding> {
     let first = same.first()?;
-    let names: Vec<&str> = same.iter().map(|f| f.node.name.as_str()).collect();
-    let (names, many) = (join_names(&names), same.len() > 1);
+    let (names, many) = (join_nodes(same.iter().map(|f| f.node)), same.len() > 1);
     let (user, dir) = (first.contents.user, first.dir.path);
     let target = first.mount.map_or(dir, Mount::path);
     let mut sources: Vec<&str> = same
@@ -241,7 +240,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
     }
     for fault in same.iter().skip(1) {
         if let Some(mount) = fault.mount {
-            finding = finding.related(mount.target.span(), format!("the same for {}", fault.node.name));
+            finding = finding.related(mount.target.span(), format!("the same for {}", fault.node));
         }
     }
     Some(finding)

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::names::for_workload;
 use crate::base::advice::existing_data;
-use crate::base::diagnostic::{HelpLayout, HelpPart};
+use crate::base::diagnostic::HelpPart;
 use crate::base::prelude::*;
 use crate::base::wording;
 use crate::base::wording::bitnami_keys::key_in_values;
@@ -39,20 +39,14 @@ pub(super) fn complete(cx: &Context<'_>, fault: &mut Fault, is_same_for_all: boo
     }
 }
 
-pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> (Cow<'static, str>, HelpLayout) {
+pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> (Cow<'static, str>, Vec<HelpPart>) {
     if let ([Advice::Text(only)], None) = (finding.advice.as_slice(), finding.precaution) {
-        return (only.clone(), HelpLayout::default());
+        return (only.clone(), Vec::new());
     }
 
     let advice = finding.advice.iter().flat_map(|advice| wording::word(cx, advice));
     let precaution = finding.precaution.map(|text| HelpPart::Text(text.to_owned()));
-    let mut parts = Vec::new();
-    for part in advice.chain(precaution) {
-        match (parts.last_mut(), part) {
-            (_, HelpPart::Text(text)) if text.is_empty() => {}
-            (Some(HelpPart::Text(paragraph)), HelpPart::Text(text)) => paragraph.extend([" ", &text]),
-            (_, part) => parts.push(part),
-        }
-    }
-    (HelpPart::join(&parts).into(), HelpLayout(parts))
+    let mut parts = Vec::from_iter(advice.chain(precaution));
+    parts.retain(|part| !matches!(part, HelpPart::Text(text) if text.is_empty()));
+    (HelpPart::join(&parts).into(), parts)
 }

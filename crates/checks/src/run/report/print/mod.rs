@@ -5,7 +5,7 @@ mod names;
 pub(crate) mod repeats;
 
 use super::merge::{Fault, numbered_node};
-use crate::base::diagnostic::{Diagnostic, Label, Secrets, trace};
+use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
 use crate::run::variants;
 use crate::run::variants::sharing::{Sharing, Users};
@@ -49,8 +49,9 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         let saved = &Finished::of(cx.model).files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
-            if samples.contains(&label.span) {
-                mark_as_sample(label);
+            // Kafka's sample file is in none of the user's files, so a label points at its path, and must say why.
+            if samples.contains(&label.span) && !label.message.is_empty() {
+                label.message = format!("in Kafka's sample file: {}", label.message).into();
             }
         }
 
@@ -79,14 +80,6 @@ fn is_about_one_workload(cx: &Context<'_>, finding: &Finding) -> bool {
     HashSet::from_iter(nodes.map(|node| cx.model.workload_name(node))).len() <= 1
 }
 
-/// Kafka's sample file is in none of the user's files, so a label points at its path, and must say why.
-fn mark_as_sample(label: &mut Label) {
-    if !label.message.is_empty() {
-        let note = label.message.trim_end_matches(" by the image");
-        label.message = format!("in Kafka's sample file: {note}").into();
-    }
-}
-
 /// A fault of a plain unit has the same fingerprint whether or not it is known which hosts get the unit.
 fn is_about_copied_unit(cx: &Context<'_>, finding: &Finding) -> bool {
     let file = cx.sources.file(finding.primary.span.file);
@@ -105,7 +98,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         None => names::message(&fault.first),
     };
     let finding = fault.first;
-    let (help, help_layout) = help::print(cx, &finding);
+    let (help, parts) = help::print(cx, &finding);
 
     let has_no_owner = is_about_copied_unit(cx, &finding);
     let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| cx.model.node(*at)));
@@ -126,7 +119,12 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         quiet: finding.quiet,
         message,
         help,
-        help_layout,
+        help_layout: HelpLayout {
+            parts,
+            marked: HashMap::default(),
+            trail: finding.trail,
+            remedy: finding.remedy,
+        },
         primary: finding.primary,
         related: finding.related,
         cluster: finding.cluster,

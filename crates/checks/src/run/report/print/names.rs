@@ -2,6 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::run::report::merge::{Fault, numbered_node};
+use model::mention::{Mention, names_in, renamed};
 
 /// The message for the finding's own node.
 pub(super) fn message(finding: &Finding) -> String {
@@ -20,10 +21,12 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> S
     let copies = fault.copies.iter().filter_map(|copy| Some((numbered_node(model, copy)?, message(copy))));
     let copies = Vec::from_iter(copies);
 
-    // The only pod keeps its id.
-    let general = |text: &str| match copies.is_empty() {
-        true => renamed(text, &node.name, model.workload_name(node)),
-        false => for_workload(model, text, node),
+    let general = |text: &str| {
+        renamed(text, |one| match as_workload(model, one, node) {
+            // The only pod keeps its id.
+            workload if copies.is_empty() => Mention { id: one.id, ..workload },
+            workload => workload,
+        })
     };
     let for_all = general(&own);
     let reads_the_same = copies.iter().all(|(copy, message)| for_workload(model, message, copy) == for_all);
@@ -38,13 +41,13 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> S
         return for_all;
     }
 
-    let words: HashSet<&str> = own.split([' ', ',', ';', ':']).collect();
-    let names = copies.iter().map(|(copy, _)| copy.name.as_str());
-    let unnamed = Vec::from_iter(names.filter(|name| !words.contains(name)));
+    let named: HashSet<&str> = names_in(&own).collect();
+    let unnamed = copies.iter().map(|(copy, _)| copy).filter(|copy| !named.contains(copy.name.as_str()));
+    let unnamed = Vec::from_iter(unnamed);
     if unnamed.is_empty() || copies.iter().all(|(_, message)| *message == own) {
         return own;
     }
-    format!("{own}; the same goes for {}", join_names(&unnamed))
+    format!("{own}; the same goes for {}", join_nodes(unnamed))
 }
 
 fn is_whole_workload(model: &Model, node: &Node, pods: usize) -> bool {
@@ -57,18 +60,9 @@ fn is_whole_workload(model: &Model, node: &Node, pods: usize) -> bool {
 
 /// `text` with the workload of `node` in place of its name and id.
 pub(super) fn for_workload(model: &Model, text: &str, node: &Node) -> String {
-    let workload = model.workload_name(node);
-    match node.id() {
-        Some(_) => renamed(&text.replace(&node.title(), workload), &node.name, workload),
-        None => renamed(text, &node.name, workload),
-    }
+    renamed(text, |one| as_workload(model, one, node))
 }
 
-/// `text` with `new` for the first word that is `name`. A later one may be a host name.
-fn renamed(text: &str, name: &str, new: &str) -> String {
-    let mut words: Vec<String> = text.split(' ').map(str::to_owned).collect();
-    if let Some(word) = words.iter_mut().find(|word| word.trim_end_matches([',', ':', ';']) == name) {
-        *word = word.replacen(name, new, 1);
-    }
-    words.join(" ")
+fn as_workload<'t>(model: &Model, one: Mention<'t>, node: &'t Node) -> Mention<'t> {
+    if one.name == node.name { Mention { name: model.workload_name(node), id: "" } } else { one }
 }

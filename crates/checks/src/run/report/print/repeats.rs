@@ -3,10 +3,11 @@
 use std::mem;
 
 use super::names;
-use crate::base::diagnostic::{Diagnostic, trace};
+use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
 use crate::run::variants::sharing::short_names;
 use model::Variant;
+use model::mention::{Mention, renamed, unmarked};
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {
@@ -31,13 +32,26 @@ impl Gist {
                 message = names::for_workload(cx.model, &message, node);
             }
             let workload = cx.model.workload_name(node);
-            message = message.replace(workload, workload.rsplit(['/', ':']).next().unwrap_or(workload));
+            let project = workload.trim_end_matches(|c| c != '/' && c != ':');
+            message =
+                renamed(
+                    &message,
+                    |one| if one.name.starts_with(workload) { without(project, one) } else { one },
+                );
             if is_in_variant {
-                message = message.replace(&path::child(path::parent(&node.name), ""), "");
+                message = without_folder(&message, path::parent(&node.name));
             }
         }
         Gist { code: finding.code, place: cx.sources.origin(finding.primary.span), message }
     }
+}
+
+fn without<'t>(prefix: &str, one: Mention<'t>) -> Mention<'t> {
+    Mention { name: one.name.strip_prefix(prefix).unwrap_or(one.name), ..one }
+}
+
+fn without_folder(message: &str, folder: &str) -> String {
+    renamed(message, |one| without(&path::child(folder, ""), one))
 }
 
 /// The variants in which a rule finds something at a place.
@@ -91,11 +105,13 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> Vec<Diagnostic> {
         };
 
         // Baselines know that of the first project in the alphabet.
-        if variants.is_empty() && diagnostic.message < first.message {
+        if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
             mem::swap(first, &mut diagnostic);
         }
         diagnostic.nodes.iter().for_each(|node| first.add_node(node));
-        first.related.retain(|label| !trace::names_variant(label) || diagnostic.related.contains(label));
+        // Only the label of a values file or an overlay leads to a value from a whole file.
+        let names_variant = |span: Span| span.end == 0 && first.help_layout.trail.contains(&span);
+        first.related.retain(|label| !names_variant(label.span) || diagnostic.related.contains(label));
         known.extend(variants);
     }
     kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants))).collect()
@@ -107,7 +123,7 @@ fn naming(mut diagnostic: Diagnostic, variants: &[&Variant]) -> Diagnostic {
     }
     // The pods of all of them have the same names, apart from their folder.
     for variant in variants.iter().filter(|variant| !variant.outputs.is_empty()) {
-        diagnostic.message = diagnostic.message.replace(&path::child(&variant.name, ""), "");
+        diagnostic.message = without_folder(&diagnostic.message, &variant.name);
     }
     diagnostic.message = format!("{} (in {})", diagnostic.message, join_names(&short_names(variants)));
     diagnostic

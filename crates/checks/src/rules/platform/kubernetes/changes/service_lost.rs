@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
             && let Some(place) = still_asked(cx, first)
             && reported.insert(loss.clone())
         {
-            out.push(finding(loss, first.caller, place));
+            out.push(finding(loss, &caller_of(first), place));
         }
     }
 }

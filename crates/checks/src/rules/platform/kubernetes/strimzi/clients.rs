@@ -53,7 +53,7 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         if speaks.eq_ignore_ascii_case(wanted) || cluster.is_patched {
             continue;
         }
-        let (caller, setting) = (connection.caller, own.protocol.setting());
+        let (caller, setting) = (caller_of(connection), own.protocol.setting());
         let message =
             format!("{caller} speaks {speaks}, but the listener at port {port} of {name} speaks {wanted}");
         let finding = Finding::at(Code::KL803, setting.map_or(connection.asked, |s| s.place()), message)

@@ -1,0 +1,39 @@
+//! What outputs know about a finding beside its plain texts. These are no methods, because the library would export them.
+
+use std::borrow::Cow;
+
+use super::{Diagnostic, HelpPart, Label, Remedy};
+use model::mention::unmarked;
+
+/// The message, the help or a label of `d` with its mentions. A text that a program has replaced has none.
+pub fn marked<'d>(d: &'d Diagnostic, text: &'d str) -> &'d str {
+    d.help_layout.marked(text)
+}
+
+/// Each piece of advice in the help of `d`, with its mentions.
+pub fn advice(d: &Diagnostic) -> Vec<HelpPart> {
+    d.help_layout.advice(&d.help)
+}
+
+/// What would close the gap `d`. Without one, all of its help says that.
+pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
+    d.help_layout.remedy
+}
+
+/// Does this label of `d` only show how a value comes about, and nothing to compare the value with?
+pub fn leads_to_value(d: &Diagnostic, label: &Label) -> bool {
+    d.help_layout.trail.contains(&label.span)
+}
+
+/// Makes the public texts plain. They must have been masked.
+pub(crate) fn set_marks_aside(d: &mut Diagnostic) {
+    let labels = [&mut d.primary].into_iter().chain(&mut d.related).map(|label| &mut label.message);
+    let owned = labels.chain([&mut d.help]).filter(|text| matches!(text, Cow::Owned(_))).map(Cow::to_mut);
+    let of_fixes = d.fixes.iter_mut().map(|fix| &mut fix.message);
+
+    for text in owned.chain(of_fixes).chain([&mut d.message]) {
+        if let Cow::Owned(plain) = unmarked(text) {
+            d.help_layout.marked.insert(plain.clone(), std::mem::replace(text, plain));
+        }
+    }
+}
