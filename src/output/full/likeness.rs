@@ -72,8 +72,9 @@ impl Members<'_> {
         out
     }
 
-    /// `text` without its mentions of nodes and clients.
+    /// `text` without its mentions of nodes and clients. One without a name is the node in its own address.
     pub(super) fn without_names(&self, text: &str) -> String {
-        renamed(text, |one| if self.names.contains_key(one.name) { Mention::default() } else { one })
+        let is_member = |name: &str| name.is_empty() || self.names.contains_key(name);
+        renamed(text, |one| if is_member(one.name) { Mention::default() } else { one })
     }
 }

@@ -1,7 +1,8 @@
 //! Numbers, names and lists in sentences.
 
+use model::Node;
 use model::connections::Connection;
-use model::mention::mention;
+use model::mention::{Mention, mention};
 
 /// `1 node`, `3 nodes`.
 pub(crate) fn count(n: usize, what: &str) -> String {
@@ -56,4 +57,11 @@ pub(crate) fn these_lines(lines: &[String]) -> &'static str {
 /// Who connects. Only a client has a name in the report; a tool is called after its service.
 pub(crate) fn caller_of(connection: &Connection<'_>) -> String {
     if connection.client.is_some() { mention(connection.caller) } else { connection.caller.to_owned() }
+}
+
+/// An address from the files of `node`. Its own name in there is never shortened, but findings that differ only in
+/// that name are shown as one.
+pub(crate) fn own_address(node: &Node, address: impl ToString) -> String {
+    let own = node.name.rsplit(['/', ':']).next().unwrap_or_default();
+    address.to_string().replacen(own, &Mention { name: "", id: own }.to_string(), 1)
 }

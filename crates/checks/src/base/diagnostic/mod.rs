@@ -410,7 +410,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
         let same = a.rule() == b.rule()
             && a.primary.span == b.primary.span
             && a.changed_cluster() == b.changed_cluster()
-            && a.message == b.message;
+            && unmarked(&a.message) == unmarked(&b.message);
         if same {
             for node in a.nodes.drain(..) {
                 if !b.nodes.contains(&node) {

@@ -4,6 +4,7 @@
 
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
+use crate::base::english::own_address;
 use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{Projects, in_one_project};
 use crate::base::prelude::*;
@@ -332,7 +333,11 @@ impl<'m> Look<'_, 'm> {
                 peer.title(),
                 node.title()
             ),
-            None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry),
+            None => format!(
+                "{} advertises {}, but {what}",
+                node.title(),
+                own_address(node, advertised.listener.entry)
+            ),
         };
         let mut finding = match (peer, entry, process.instance.ports_key) {
             (Some(_), Some(p), _) => Finding::at(code, p.text.slice(), message)
@@ -484,8 +489,9 @@ impl<'m> Look<'_, 'm> {
         let host = listener.host().filter(|host| address::is_plain(host) && (is_named || is_only(host)))?;
         let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
         let message = format!(
-            "{} advertises {host} on its listener {}, a name that only containers know",
+            "{} advertises {} on its listener {}, a name that only containers know",
             node.title(),
+            own_address(node, host),
             listener.name
         );
         let advice = match is_named {
@@ -541,11 +547,12 @@ impl<'m> Look<'_, 'm> {
         let message = format!(
             "{} advertises {}, but in its container the listener is at port {own}",
             node.title(),
-            advertised.listener.entry
+            own_address(node, advertised.listener.entry)
         );
         let finding = Finding::at(Code::KL226, advertised.listener.entry, message)
             .related_value(advertised.opened.entry, "the listener")
             .related_if(from_host.map(|p| &p.text), format!("{port} is its port on the host only"));
+        let host = own_address(node, host);
         Some(match peer {
             Some(peer) => finding
                 .label("other containers connect here, where nothing listens")
@@ -642,7 +649,8 @@ fn unopened_port(
         return None;
     }
     let entry = advertised.listener.entry;
-    let message = format!("{} advertises {entry}, but listens on port {own}", node.title());
+    let message =
+        format!("{} advertises {}, but listens on port {own}", node.title(), own_address(node, entry));
     let finding = Finding::at(Code::KL226, entry, message)
         .label("clients and other brokers are sent here")
         .related_value(advertised.opened.entry, "the port that is open").help(

@@ -9,6 +9,7 @@ use crate::base::prelude::*;
 use crate::base::wording;
 use crate::base::wording::bitnami_keys::key_in_values;
 use crate::run::report::merge::{Fault, numbered_node};
+use model::mention::unmarked;
 
 /// Do all pods or hosts get the same advice?
 pub(super) fn is_same_for_all(cx: &Context<'_>, fault: &Fault) -> bool {
@@ -17,7 +18,7 @@ pub(super) fn is_same_for_all(cx: &Context<'_>, fault: &Fault) -> bool {
     }
     let general = |finding: &Finding| {
         let (help, _) = print(cx, finding);
-        Some(for_workload(cx.model, &help, numbered_node(cx.model, finding)?))
+        Some(unmarked(&for_workload(cx.model, &help, numbered_node(cx.model, finding)?)).into_owned())
     };
     let first = general(&fault.first);
     fault.copies.iter().all(|copy| general(copy) == first)

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::run::report::merge::{Fault, numbered_node};
-use model::mention::{Mention, names_in, renamed};
+use model::mention::{Mention, names_in, renamed, unmarked};
 
 /// The message for the finding's own node.
 pub(super) fn message(finding: &Finding) -> String {
@@ -29,7 +29,9 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> S
         })
     };
     let for_all = general(&own);
-    let reads_the_same = copies.iter().all(|(copy, message)| for_workload(model, message, copy) == for_all);
+    let reads_the_same = copies
+        .iter()
+        .all(|(copy, message)| unmarked(&for_workload(model, message, copy)) == unmarked(&for_all));
     if reads_the_same && is_whole_workload(model, node, copies.len() + 1) {
         let finding = &mut fault.first;
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
@@ -44,7 +46,7 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> S
     let named: HashSet<&str> = names_in(&own).collect();
     let unnamed = copies.iter().map(|(copy, _)| copy).filter(|copy| !named.contains(copy.name.as_str()));
     let unnamed = Vec::from_iter(unnamed);
-    if unnamed.is_empty() || copies.iter().all(|(_, message)| *message == own) {
+    if unnamed.is_empty() || copies.iter().all(|(_, message)| unmarked(message) == unmarked(&own)) {
         return own;
     }
     format!("{own}; the same goes for {}", join_nodes(unnamed))

@@ -42,6 +42,7 @@ impl Gist {
                 message = without_folder(&message, path::parent(&node.name));
             }
         }
+        let message = unmarked(&message).into_owned();
         Gist { code: finding.code, place: cx.sources.origin(finding.primary.span), message }
     }
 }
