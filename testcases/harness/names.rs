@@ -55,7 +55,7 @@ fn lint(service: &str, (right, wrong): (&str, &str)) -> Report {
 
 fn same_prose(word: &str, complaints: &mut Complaints) {
     // It has the same length and sorts alike, so lines and lists stay as they are.
-    let neutral = format!("{}{}", &word[..1], "Q".repeat(word.len() - 1));
+    let neutral = format!("{}Q", &word[..word.len() - 1]);
     for fault in FAULTS {
         let [expected, found] = [&neutral, word].map(|service| run::render_all(&lint(service, fault)));
         for ((form, expected), (_, found)) in expected.into_iter().zip(found) {
