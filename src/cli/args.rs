@@ -170,7 +170,7 @@ pub(super) struct Changes {
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
-    /// Only name the new findings that `kraftlint check` shows too; for text and concise
+    /// Only name the new findings that `kraftlint check` shows too, and print nothing if nothing changes; for text and concise
     #[arg(long, help_heading = "Output")]
     pub(super) brief: bool,
     /// Show new hints too, not only errors and warnings
@@ -293,6 +293,12 @@ pub(super) struct Explain {
     /// standard input. More log files may follow
     #[arg(value_name = "RULE|KEY|LOG")]
     pub(super) what: String,
+    /// For a log: also look for the cause in the change since this git revision
+    #[arg(long, value_name = "REV")]
+    pub(super) since: Option<String>,
+    /// The same with a copy of the earlier files, without git
+    #[arg(long, value_name = "DIR", conflicts_with = "since")]
+    pub(super) before: Option<String>,
     #[command(flatten)]
     pub(super) reading: Reading,
     /// When to use colours

@@ -10,9 +10,9 @@ use super::{Failure, Outcome, note, print, quick_check, read};
 use crate::key_names::one_key;
 use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, plain};
-use engine::diagnostic::Severity;
+use engine::diagnostic::{Baseline, Severity};
 use engine::report::Report;
-use engine::rules::log::{KnownLine, faults};
+use engine::rules::log::{KnownLine, faults_in};
 use reading::sort::Order as _;
 use reading::source::{Content, Role, path, role_of};
 
@@ -66,10 +66,14 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
         args.reading.paths.iter().cloned().partition(|name| is_another_log(name, &args.what));
     let lacks_quotes = !first.text.trim().contains(char::is_whitespace) && !paths.is_empty();
     let reading = Reading { paths, ..args.reading.clone() };
-    let input = match read::input(&reading, &RuleArgs::default()) {
+    let mut input = match read::input(&reading, &RuleArgs::default()) {
         Err(Failure(why)) if lacks_quotes => Err(Failure(format!("{why}; put a line of a log in quotes"))),
         input => input,
     }?;
+
+    read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
+    // An old finding may be the cause as well as the change.
+    input.known.old = Baseline::default();
 
     let (report, _) = quick_check::run(&input, &reading.paths);
     let options = options(args.color.wanted(), false);
@@ -98,7 +102,7 @@ fn is_another_log(name: &str, first: &str) -> bool {
 
 fn explain_one(log: &str, report: &Report, options: &Options) -> Result<Outcome, Failure> {
     let is_one_line = log.trim().lines().nth(1).is_none();
-    let Some(faults) = faults(log, &report.diagnostics) else {
+    let Some(faults) = faults_in(log, report) else {
         return Err(unknown_log(log, is_one_line, report));
     };
     if faults.is_empty() {
@@ -144,7 +148,7 @@ struct Section {
 
 impl Section {
     fn of(log: &Log, report: &Report, options: &Options) -> Section {
-        let faults = faults(&log.text, &report.diagnostics);
+        let faults = faults_in(&log.text, report);
         let mut text = format!("=== {} ===\n\n", tame(&plain(&log.name), Audience::People)).into_bytes();
         match faults.as_deref() {
             None => text.extend(b"No known lines\n"),

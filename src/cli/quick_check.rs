@@ -17,7 +17,8 @@ const MOST_NAMED: usize = 3;
 
 /// Checks all of the `paths` that the user has named, or else as much of the working directory as is quick.
 pub(super) fn run(input: &Input, paths: &[String]) -> (Report, Model) {
-    if !paths.is_empty() {
+    // In a comparison, what is left out would look deleted.
+    if !paths.is_empty() || input.known.before.is_some() {
         return input.lint();
     }
 

@@ -5,9 +5,9 @@ use std::io;
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
-use engine::diagnostic::Code;
+use engine::diagnostic::{Code, Severity};
 use engine::report::Report;
-use engine::rules::log::{KnownLine, LogMask, without_colours};
+use engine::rules::log::{KnownLine, LogMask, findings_behind, without_colours};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -91,12 +91,8 @@ fn about(
             writeln!(out, "{}  {part}", if i == 0 { "\n" } else { "" })?;
         }
     }
-    let mut found: Vec<_> = report.diagnostics.iter().filter(|d| line.confirmed.contains(&d.code)).collect();
-    let text = log.lines().nth(line.number).unwrap_or_default();
-    found.sort_by_cached_key(|finding| {
-        let is_named = finding.keys.first().is_some_and(|key| text.contains(key));
-        std::cmp::Reverse((is_named, finding.severity))
-    });
+
+    let found = findings_behind(log, line, report);
     let views = Views::new(&report.sources);
     for (i, finding) in found.iter().take(MOST_FINDINGS).enumerate() {
         write!(out, "{}  ", if i == 0 { "\n  In your files:\n\n" } else { "" })?;
@@ -107,12 +103,15 @@ fn about(
     }
     let others: Vec<Code> =
         line.rules.iter().filter(|rule| !line.confirmed.contains(rule)).copied().collect();
+    let only_hints = found.iter().all(|finding| finding.severity == Severity::Info);
     let heading = match (found.is_empty(), line.is_symptom) {
         (true, true) => Some(
             "The cause is not known: neither this line nor your files show it. It is often one of these:",
         ),
         (true, false) => Some("Usual causes:"),
-        (false, false) if !others.is_empty() => Some("Other usual causes:"),
+        (false, is_symptom) if !others.is_empty() && (!is_symptom || only_hints) => {
+            Some("Other usual causes:")
+        }
         (false, _) => None,
     };
     if let Some(heading) = heading {

@@ -49,6 +49,7 @@ mod policies;
 mod procedures;
 pub(crate) mod progress;
 mod projects;
+mod quoted_lines;
 mod quoted_markers;
 mod recorded;
 mod recorded_states;
@@ -115,6 +116,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(shell::trials());
     trials.extend(storage::trials());
     trials.extend(logs::trials());
+    trials.extend(quoted_lines::trials(&pages));
     trials.extend(tolerance::trials());
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());

@@ -1,6 +1,7 @@
 //! `rules` and `explain`.
 
 use std::fs;
+use std::path::Path;
 
 use super::{Test, cluster, empty, piped, refused};
 use crate::harness::{Complaints, run};
@@ -15,6 +16,10 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain several logs", several_logs),
     ("explain prefers what the files confirm", confirmed_causes),
     ("explain the messages of tools and of Kubernetes", other_programs),
+    ("explain follows the address in a line", by_address),
+    ("explain follows the variable or the path in a line", by_variable_or_path),
+    ("explain an error code alone", error_code),
+    ("explain a size that is another protocol", other_protocol),
 ];
 
 fn rules(c: &mut Complaints) {
@@ -221,4 +226,111 @@ fn other_programs(c: &mut Complaints) {
         c.has(&explain(line), &[wanted]);
     }
     c.lacks(&explain(&unformatted("/data")), &["KL301"]);
+}
+
+/// A Compose project with one node, which listens on `bound` and advertises `name`.
+fn single_node(name: &str, bound: &str, port: u16) -> String {
+    format!(
+        "services:
+  events:
+    image: confluentinc/cp-kafka:7.7.1
+    ports: ['{port}:{port}']
+    environment:
+      CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qg
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_LISTENERS: PLAINTEXT://{bound}:{port},CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{name}:{port}
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@events:9093
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+"
+    )
+}
+
+/// The finding that `explain` puts first for a line; empty if there is none.
+fn first_finding(folder: &Path, line: &str) -> String {
+    let out = run::run(folder, &["explain", line]).out;
+    let first = out.split_once("In your files:\n\n").and_then(|(_, rest)| rest.lines().next());
+    first.unwrap_or_default().to_owned()
+}
+
+fn by_address(c: &mut Complaints) {
+    let folder = empty("explain-by-address");
+    run::write(&folder, "a/compose.yml", single_node("localhost", "localhost", 19092));
+    run::write(&folder, "b/compose.yml", single_node("localhost", "localhost", 29092));
+    run::write(&folder, "c/compose.yml", single_node("events", "", 39092));
+    run::write(&folder, "kraftlint.toml", "[severity]\nKL227 = 'info'");
+
+    for (line, wanted) in [
+        ("Bootstrap broker localhost:19092 (id: -1 rack: null) disconnected", ["a/compose.yml", "KL245"]),
+        ("Bootstrap broker localhost:29092 (id: -1 rack: null) disconnected", ["b/compose.yml", "KL245"]),
+        ("Error: read ECONNRESET 127.0.0.1:29092", ["b/compose.yml", "KL245"]),
+        ("Failed to resolve 'events:39092': Try again", ["c/compose.yml", "KL227"]),
+        ("java.net.UnknownHostException: events", ["c/compose.yml", "KL227"]),
+        ("could not dial events:39092", ["c/compose.yml", "KL227"]),
+    ] {
+        c.has(&first_finding(&folder, line), &wanted);
+    }
+    for line in [
+        "Failed to resolve 'db:5432': Try again",
+        "events | UnknownHostException: db",
+        "ERROR No more events",
+    ] {
+        c.equal(line, &String::new(), &first_finding(&folder, line));
+    }
+
+    let passing = "INFO Starting\nWARN UnknownHostException: events\nINFO Connected\n";
+    c.equal(
+        "a hint makes no fault of a healthy log",
+        &String::new(),
+        &piped(&folder, &["explain", "-"], passing).out,
+    );
+}
+
+fn by_variable_or_path(c: &mut Complaints) {
+    let folder = empty("explain-by-variable");
+    let sound = single_node("localhost", "", 9092);
+    let disk = "      KAFKA_LOG_DIRS: /srv/events\n    volumes: ['disk:/srv/events']\nvolumes:\n  disk:\n";
+    run::write(&folder, "a/compose.yml", sound.replace("CLUSTER_ID", "# CLUSTER_ID"));
+    run::write(&folder, "b/compose.yml", sound.replace("KAFKA_ADVERTISED", "# KAFKA_ADVERTISED"));
+    run::write(&folder, "c/compose.yml", sound + disk);
+
+    for (line, wanted) in [
+        ("Error: environment variable \"CLUSTER_ID\" is not set", "KL131"),
+        ("Error: environment variable \"KAFKA_ADVERTISED_LISTENERS\" is not set", "KL603"),
+        ("Command [/usr/local/bin/dub ensure CLUSTER_ID] FAILED !", "KL131"),
+        ("Command [/usr/local/bin/dub ensure KAFKA_ADVERTISED_LISTENERS] FAILED !", "KL603"),
+        ("mkdir: cannot create directory '/srv/events/a': Permission denied", "KL306"),
+        ("touch: /srv/events/.lock: Permission denied", "KL306"),
+    ] {
+        c.has(&first_finding(&folder, line), &[wanted]);
+    }
+    c.lacks(&first_finding(&folder, "touch: /srv/events2/.lock: Permission denied"), &["KL306"]);
+}
+
+fn error_code(c: &mut Complaints) {
+    let folder = cluster("explain-error-code", "KL130");
+    for line in ["INCONSISTENT_CLUSTER_ID", "my node says INCONSISTENT_CLUSTER_ID all day"] {
+        c.has(&first_finding(&folder, line), &["error[KL130]"]);
+    }
+}
+
+fn other_protocol(c: &mut Complaints) {
+    let folder = empty("explain-other-protocol");
+    let line = |start: &[u8; 4]| {
+        format!("Invalid receive (size = {} larger than 524288)", u32::from_be_bytes(*start))
+    };
+    for (start, protocol) in [(b"GET ", "of HTTP"), (b"POST", "of HTTP"), (b"\x16\x03\x01\x02", "of TLS")] {
+        let entry = format!(
+            "WARN Unexpected error from /10.0.0.7; closing connection\nInvalidReceiveException: {}",
+            line(start)
+        );
+        for log in [line(start), entry] {
+            let out = piped(&folder, &["explain", "-"], &log).out;
+            c.has(&out, &[protocol]);
+            c.lacks(&out, &["KL403"]);
+        }
+    }
+    c.has(&piped(&folder, &["explain", "-"], &line(b"\0\x20\0\0")).out, &["KL403"]);
 }

@@ -114,7 +114,7 @@ pub fn without_colours(line: &str) -> Cow<'_, str> {
 }
 
 /// The name that Compose (`kafka-1  | `) or kubectl (`[pod/kafka-0/kafka] `) puts before a line, and the line.
-fn split_name(line: &str) -> Option<(&str, &str)> {
+pub(super) fn split_name(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = line.split_once(if line.starts_with("[pod/") { ']' } else { '|' })?;
     let name = name.trim_end();
     let is_name = !name.is_empty() && !name.starts_with('%') && !name.contains(char::is_whitespace);

@@ -1,56 +1,207 @@
-//! What the findings in the files say about the lines of a log.
+//! Which findings in the files may be behind a line of a log, the most likely first.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
+use super::signs::{Kind, NO_CONTROLLER, NO_START};
+use super::terms::{self, Term};
 use crate::base::diagnostic::code::Near;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
+use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
+use reading::source::Sources;
+
+/// A line of a log, and what is known about it without the files.
+pub(super) struct Clue<'c> {
+    pub(super) text: &'c str,
+    pub(super) kind: Kind,
+    /// The rules that quote it.
+    pub(super) rules: &'c BTreeSet<Code>,
+    /// Those that quote a part of it.
+    pub(super) others: &'c BTreeSet<Code>,
+}
+
+/// A rule with a finding that fits a line.
+#[derive(Clone, Copy)]
+pub(super) struct Suspect {
+    pub(super) rule: Code,
+    pub(super) severity: Severity,
+    tie: Tie,
+    shared: Shared,
+}
+
+/// What connects a rule with a line, the weakest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Tie {
+    /// Only what the line and the finding both name.
+    Terms,
+    /// It quotes a part of the line, has the same effect, or is reported in place of a rule that quotes it.
+    Related,
+    Quoted,
+}
+
+/// The most telling thing that a line and a finding both name.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Shared {
+    Nothing,
+    Port,
+    Host,
+    Address,
+    Path,
+    Setting,
+}
+
+impl Shared {
+    fn of(term: &Term) -> Shared {
+        match term {
+            Term::Setting(_) => Shared::Setting,
+            Term::Path(_) => Shared::Path,
+            Term::Address(..) => Shared::Address,
+            Term::Host(_) => Shared::Host,
+            Term::Port(_) => Shared::Port,
+        }
+    }
+}
+
+/// Of the findings of one rule with one effect, the worst stands for all.
+type Worst<'f> = HashMap<(Code, &'static str), &'f Diagnostic>;
 
 #[derive(Default)]
 pub(super) struct Findings<'f> {
-    /// The worst finding of each rule.
-    pub(super) worst: BTreeMap<Code, Severity>,
-    /// The rules whose errors and warnings keep a node out of its cluster.
-    pub(super) keep_out: BTreeSet<Code>,
-    /// The rules with an error of a node.
-    of_nodes: BTreeSet<Code>,
-    /// The rules with an error or a warning about each setting.
-    by_key: BTreeMap<&'f str, BTreeSet<Code>>,
+    all: Worst<'f>,
+    by_term: HashMap<Term, Worst<'f>>,
 }
 
 impl<'f> Findings<'f> {
-    pub(super) fn new(findings: &'f [Diagnostic]) -> Findings<'f> {
-        let mut all = Findings::default();
+    pub(super) fn new(findings: &'f [Diagnostic], sources: Option<&Sources>) -> Findings<'f> {
+        let mut index = Findings::default();
         for finding in findings {
-            let worst = all.worst.entry(finding.code).or_insert(finding.severity);
-            *worst = finding.severity.max(*worst);
-            if finding.severity == Severity::Info {
-                continue;
-            }
-
-            if finding.effect == Effect::CannotJoin {
-                all.keep_out.insert(finding.code);
-            }
-            if finding.severity == Severity::Error && !finding.nodes.is_empty() {
-                all.of_nodes.insert(finding.code);
-            }
-            // A key such as `listeners` is also an ordinary word.
-            if let Some(key) = finding.keys.first().filter(|key| key.contains(['.', '_'])) {
-                all.by_key.entry(key).or_default().insert(finding.code);
+            keep_worst(&mut index.all, finding);
+            for term in terms::of_finding(finding, sources) {
+                keep_worst(index.by_term.entry(term).or_default(), finding);
             }
         }
-        all
+        index
     }
 
-    /// The rules whose errors are reported in place of one of `rules`.
-    pub(super) fn hiding(&self, rules: &BTreeSet<Code>) -> BTreeSet<Code> {
-        let causes = rules.iter().flat_map(|rule| rule.meta().hidden_by);
-        let of_node = causes.filter(|cause| matches!(cause.near, Near::Node));
-        of_node.map(|cause| cause.code).filter(|code| self.of_nodes.contains(code)).collect()
+    /// Each rule once, the most likely first.
+    pub(super) fn suspects(&self, clue: &Clue<'_>) -> Vec<Suspect> {
+        let terms = terms::of_line(clue.text);
+        let mut candidates = Vec::from_iter(self.all.values().map(|finding| (*finding, Shared::Nothing)));
+        for term in &terms {
+            let named = self.by_term.get(term).into_iter().flat_map(Worst::values);
+            candidates.extend(named.map(|finding| (*finding, Shared::of(term))));
+        }
+
+        let names_host = terms.iter().any(|term| matches!(term, Term::Host(_)));
+        let mut suspects = Vec::new();
+        for (finding, shared) in candidates {
+            let suspect =
+                Suspect { rule: finding.code, severity: finding.severity, tie: clue.tie(finding), shared };
+            if suspect.fits(clue.kind, names_host) {
+                suspects.push(suspect);
+            }
+        }
+
+        // A line that names its cause needs no further guess.
+        if clue.kind == Kind::Cause && suspects.iter().any(|one| one.tie == Tie::Quoted) {
+            suspects.retain(|one| one.tie > Tie::Terms);
+        }
+        suspects.order_by_key(|one| (Reverse(one.rank(clue.kind)), one.rule));
+        let mut seen = BTreeSet::new();
+        suspects.retain(|one| seen.insert(one.rule));
+        suspects
+    }
+}
+
+fn keep_worst<'f>(worst: &mut Worst<'f>, finding: &'f Diagnostic) {
+    let kept = worst.entry((finding.code, finding.effect.name())).or_insert(finding);
+    if finding.severity > kept.severity {
+        *kept = finding;
+    }
+}
+
+impl Clue<'_> {
+    fn tie(&self, finding: &Diagnostic) -> Tie {
+        if self.rules.contains(&finding.code) {
+            return Tie::Quoted;
+        }
+        if self.others.contains(&finding.code) || self.has_effect_of(finding) || self.is_hidden_by(finding) {
+            return Tie::Related;
+        }
+        Tie::Terms
     }
 
-    /// The rules with a finding about a setting that `line` names.
-    pub(super) fn named_in(&self, line: &str) -> impl Iterator<Item = Code> {
-        let words = line.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '_'));
-        words.filter_map(|word| self.by_key.get(word.trim_end_matches('.'))).flatten().copied()
+    fn has_effect_of(&self, finding: &Diagnostic) -> bool {
+        let usual_causes = match finding.effect {
+            Effect::CannotJoin => NO_CONTROLLER,
+            Effect::RefusesStart => NO_START,
+            Effect::DataAtRisk | Effect::Misbehaves | Effect::Hygiene => return false,
+        };
+        usual_causes.iter().all(|rule| self.rules.contains(rule))
     }
+
+    fn is_hidden_by(&self, finding: &Diagnostic) -> bool {
+        if self.kind != Kind::Cause || finding.severity < Severity::Error || finding.nodes.is_empty() {
+            return false;
+        }
+        let mut causes = self.rules.iter().flat_map(|rule| rule.meta().hidden_by);
+        causes.any(|cause| cause.code == finding.code && matches!(cause.near, Near::Node))
+    }
+}
+
+impl Suspect {
+    fn fits(self, kind: Kind, line_names_host: bool) -> bool {
+        if self.tie == Tie::Terms {
+            return self.fits_by_terms(kind);
+        }
+        if self.severity > Severity::Info || self.shared >= Shared::Host {
+            return true;
+        }
+
+        // A hint about one host does not explain trouble with another.
+        let may_be_meant = kind == Kind::Cause || (kind != Kind::Vague && !line_names_host);
+        self.tie == Tie::Quoted && may_be_meant
+    }
+
+    fn fits_by_terms(self, kind: Kind) -> bool {
+        let is_hint = self.severity == Severity::Info;
+        if self.shared == Shared::Setting && !is_hint {
+            return true;
+        }
+
+        // Much advice is about an address or a folder, but never leads to an error.
+        let shows_in_logs = self.severity == Severity::Error || !self.rule.meta().log.is_empty();
+        // Whoever is refused a login has reached that address.
+        let least = if kind == Kind::Cause { Shared::Path } else { Shared::Address };
+        shows_in_logs && self.shared >= least && (!is_hint || kind == Kind::Vague)
+    }
+
+    /// Higher is more likely.
+    fn rank(self, kind: Kind) -> impl Ord {
+        let is_named_cause = kind == Kind::Cause && self.tie == Tie::Quoted;
+        let is_named =
+            self.shared >= Shared::Address || (self.shared == Shared::Host && self.tie > Tie::Terms);
+        (is_named_cause, is_named, self.severity > Severity::Info, self.tie, self.shared, self.severity)
+    }
+}
+
+/// The `findings` of these `rules`, in their order; of one rule, first those that share most with the `line`.
+pub(super) fn of_rules<'f>(
+    rules: &[Code],
+    line: &str,
+    findings: &'f [Diagnostic],
+    sources: &Sources,
+) -> Vec<&'f Diagnostic> {
+    let in_line = HashSet::from_iter(terms::of_line(line));
+    let mut ranked = Vec::new();
+    for finding in findings {
+        let Some(position) = rules.iter().position(|rule| *rule == finding.code) else { continue };
+        let own = terms::of_finding(finding, Some(sources));
+        let shared = own.iter().filter(|term| in_line.contains(*term)).map(Shared::of).max();
+        ranked.push(((position, Reverse((shared, finding.severity))), finding));
+    }
+
+    ranked.order_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, finding)| finding).collect()
 }

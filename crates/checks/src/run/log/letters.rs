@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use super::entries::{Container, push_letters};
-use super::signs::{Kind, SIGNS};
+use super::signs::{ERROR_CODES, Kind, SIGNS};
 use crate::base::diagnostic::code::{Code, META};
 use aho_corasick::AhoCorasick;
 use reading::sort::Order as _;
@@ -35,6 +36,8 @@ pub(super) struct Match<'p> {
 }
 
 /// All known lines.
+pub(super) static PATTERNS: LazyLock<Patterns> = LazyLock::new(Patterns::new);
+
 pub(super) struct Patterns {
     all: Vec<Pattern>,
     /// Finds the first letters of each.
@@ -42,7 +45,7 @@ pub(super) struct Patterns {
 }
 
 impl Patterns {
-    pub(super) fn new() -> Patterns {
+    fn new() -> Patterns {
         let mut lines = BTreeMap::new();
         for sign in SIGNS {
             for line in sign.lines {
@@ -55,6 +58,9 @@ impl Patterns {
         for meta in META {
             for line in meta.log.iter().map(|line| without_package(line)) {
                 add(&mut lines, line, &[meta.code]);
+                for code in ERROR_CODES.iter().filter(|code| line.contains(**code)) {
+                    add(&mut lines, code, &[meta.code]);
+                }
                 // The name of an exception is enough, unless it is known to say little.
                 let name = line.split(':').next();
                 let name = name.filter(|name| name.ends_with("Exception") && !name.contains(' '));

@@ -5,7 +5,9 @@
 mod entries;
 mod findings;
 mod letters;
+mod protocols;
 mod signs;
+mod terms;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,12 +15,13 @@ use std::collections::BTreeSet;
 #[doc(hidden)]
 pub use crate::base::diagnostic::mask::message::LogMask;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
+use crate::base::report::Report;
 pub use entries::without_colours;
 use entries::{Container, Level, seconds};
-use findings::Findings;
-use letters::{Match, Patterns};
+use findings::{Clue, Findings};
+use letters::{Match, PATTERNS};
 use reading::sort::{Groups, Order as _, distinct};
-use signs::{Kind, NO_CONTROLLER};
+use signs::Kind;
 
 /// What a healthy cluster logs too is a fault if it goes on for this many seconds.
 const LASTING: u32 = 5;
@@ -32,7 +35,7 @@ pub struct KnownLine {
     pub number: usize,
     /// The rules that may be behind it, by code; none if it is an error whose cause is not known.
     pub rules: Vec<Code>,
-    /// Those of them that have a finding in the files.
+    /// Those of them that have a finding in the files, the most likely first.
     pub confirmed: Vec<Code>,
     /// What happens, in a sentence; may be empty.
     pub meaning: &'static str,
@@ -52,36 +55,59 @@ pub fn known_lines(log: &str) -> Vec<KnownLine> {
 /// The lines of `log` that show a fault, each kind once. First come those that the `findings` confirm, then causes before symptoms,
 /// errors before warnings, and earlier ones before later ones. `None` if nothing is known about the text, not even that it is a log.
 pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
+    faults_among(log, Findings::new(findings, None))
+}
+
+/// The same with the files of the findings, so that hosts, ports and paths are compared too.
+pub fn faults_in(log: &str, report: &Report) -> Option<Vec<KnownLine>> {
+    faults_among(log, Findings::new(&report.diagnostics, Some(&report.sources)))
+}
+
+/// The findings that confirm a `line` of `log`, the most likely first.
+pub fn findings_behind<'r>(log: &str, line: &KnownLine, report: &'r Report) -> Vec<&'r Diagnostic> {
+    let text = log.lines().nth(line.number).unwrap_or_default();
+    findings::of_rules(&line.confirmed, text, &report.diagnostics, &report.sources)
+}
+
+fn faults_among(log: &str, findings: Findings<'_>) -> Option<Vec<KnownLine>> {
     let containers = entries::containers(log);
     let levels = distinct(containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level));
-    let judge = Judge {
-        patterns: Patterns::new(),
-        findings: Findings::new(findings),
-        lines: log.lines().collect(),
-        is_excerpt: !levels.contains(&Level::Info),
-    };
-    let mut faults: Vec<(Level, KnownLine)> = containers.iter().flat_map(|one| judge.faults(one)).collect();
+    let judge = Judge { findings, lines: log.lines().collect(), is_excerpt: !levels.contains(&Level::Info) };
+    let mut faults: Vec<Fault> = containers.iter().flat_map(|one| judge.faults(one)).collect();
 
     judge.drop_consequences(&mut faults);
-    faults.order_by_key(|(level, line)| {
+    faults.order_by_key(|Fault { level, line, is_sure }| {
         let is_unknown = line.rules.is_empty();
-        (line.is_over, line.confirmed.is_empty(), line.is_symptom || is_unknown, Reverse(*level), line.number)
+        (
+            line.is_over,
+            !is_sure,
+            line.is_symptom || is_unknown,
+            line.confirmed.is_empty(),
+            Reverse(*level),
+            line.number,
+        )
     });
     let (mut numbers, mut causes) = (BTreeSet::new(), BTreeSet::new());
-    let mut lines: Vec<KnownLine> = faults.into_iter().map(|(_, line)| line).collect();
+    let mut lines: Vec<KnownLine> = faults.into_iter().map(|fault| fault.line).collect();
     lines.retain(|line| {
         let rules = if line.confirmed.is_empty() { &line.rules } else { &line.confirmed };
-        numbers.insert(line.number) && causes.insert(rules.clone())
+        numbers.insert(line.number) && causes.insert(distinct(rules.iter().copied()))
     });
     (!lines.is_empty() || !judge.is_excerpt).then_some(lines)
 }
 
 struct Judge<'j> {
-    patterns: Patterns,
     findings: Findings<'j>,
     lines: Vec<&'j str>,
     /// True if the log has no ordinary lines: somebody has picked these, because they worry about them.
     is_excerpt: bool,
+}
+
+struct Fault {
+    level: Level,
+    line: KnownLine,
+    /// The files confirm it. A hint is only enough for a line that names its cause.
+    is_sure: bool,
 }
 
 /// One place in a log with a known line.
@@ -97,8 +123,10 @@ struct Hit {
 }
 
 impl Judge<'_> {
-    fn faults(&self, log: &Container) -> Vec<(Level, KnownLine)> {
-        let hits = self.hits(log);
+    fn faults(&self, log: &Container) -> Vec<Fault> {
+        let mut hits = hits(log);
+        self.name_other_protocols(&mut hits);
+
         let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
         let started = last(Kind::Started);
         let stopping =
@@ -116,19 +144,22 @@ impl Judge<'_> {
         let mut faults = Vec::new();
         for ((kind, _, is_over), all) in kinds {
             let Some(hit) = all.iter().min_by_key(|hit| Reverse(level(hit.entry))) else { continue };
-            let (level, mut confirmed) = (level(hit.entry), self.confirmed(hit));
-            if confirmed.is_empty() && kind == Kind::Cause {
-                confirmed.extend(self.findings.hiding(&hit.rules));
-            }
+            let level = level(hit.entry);
+            let clue = Clue { text: self.line(hit.line), kind, rules: &hit.rules, others: &hit.others };
+            let suspects = self.findings.suspects(&clue);
+            let is_sure = suspects.iter().any(|one| one.severity > Severity::Info || kind == Kind::Cause);
+            let confirmed = Vec::from_iter(suspects.iter().map(|one| one.rule));
+
             let is_fault = match kind {
                 Kind::Cause | Kind::Symptom => true,
                 Kind::Passing => {
                     self.is_excerpt
                         || level == Level::Error
-                        || !confirmed.is_empty() && (level > Level::Info || log.entries.len() == 1)
+                        || is_sure && (level > Level::Info || log.entries.len() == 1)
                         || level > Level::Info && lasts(log, &all)
                 }
-                Kind::Vague => level > Level::Info && !confirmed.is_empty(),
+                Kind::Vague if is_sure => level > Level::Info,
+                Kind::Vague => !confirmed.is_empty() && (self.is_excerpt || level == Level::Error),
                 Kind::Started | Kind::Stopping => false,
             };
             if is_fault {
@@ -136,101 +167,116 @@ impl Judge<'_> {
                 let rules = hit.rules.iter().chain(&confirmed).copied().collect::<BTreeSet<_>>();
                 let (number, meaning, is_symptom) = (hit.line, hit.meaning, kind != Kind::Cause);
                 let rules = rules.into_iter().collect();
-                faults.push((level, KnownLine { number, rules, confirmed, meaning, is_symptom, is_over }));
+                let line = KnownLine { number, rules, confirmed, meaning, is_symptom, is_over };
+                faults.push(Fault { level, line, is_sure });
             }
         }
+
         let mut entries = log.entries.iter().enumerate().take(stopping);
         let unknown =
             entries.find(|(i, entry)| entry.level == Level::Error && !is_over(*i) && !explained.contains(i));
         if let Some((entry, _)) = unknown {
-            faults.push((Level::Error, self.by_settings(log, entry)));
+            faults.push(self.by_terms(log, entry, Level::Error));
         } else if faults.is_empty() && self.is_excerpt && self.lines.len() == 1 {
             // People often copy a message without its level.
-            let line = self.by_settings(log, 0);
-            faults.extend((!line.rules.is_empty()).then_some((level(0), line)));
+            let fault = self.by_terms(log, 0, level(0));
+            if !fault.line.rules.is_empty() {
+                faults.push(fault);
+            }
         }
         faults
     }
 
-    /// An error that no rule knows may still name a setting that has a finding.
-    fn by_settings(&self, log: &Container, entry: usize) -> KnownLine {
+    fn line(&self, number: usize) -> &str {
+        self.lines.get(number).copied().unwrap_or_default()
+    }
+
+    /// An error that no rule knows may still name a setting, an address or a path that has a finding.
+    fn by_terms(&self, log: &Container, entry: usize, level: Level) -> Fault {
         let first = log.entries.get(entry).map_or(0, |entry| entry.line);
+        let none = &BTreeSet::new();
         for number in log.lines_of(entry) {
-            let line = self.lines.get(number).copied().unwrap_or_default();
-            let rules = distinct(self.findings.named_in(line));
+            let text = self.line(number);
             // What else follows an error may be a list of all settings.
-            let is_message = number == first || line.contains("Exception: ");
-            if is_message && !rules.is_empty() {
-                let meaning = "No rule knows this error, but it names a setting that has a finding.";
-                let confirmed = rules.clone();
-                return KnownLine {
-                    rules,
-                    confirmed,
-                    meaning,
-                    is_symptom: true,
-                    ..KnownLine::unknown(number)
-                };
+            if number != first && !text.contains("Exception: ") {
+                continue;
             }
+            let suspects =
+                self.findings.suspects(&Clue { text, kind: Kind::Vague, rules: none, others: none });
+            if suspects.is_empty() {
+                continue;
+            }
+
+            let confirmed = Vec::from_iter(suspects.iter().map(|one| one.rule));
+            let line = KnownLine {
+                rules: distinct(confirmed.iter().copied()),
+                confirmed,
+                meaning: "No rule knows this error, but it names a setting, address or path that has a finding.",
+                is_symptom: true,
+                ..KnownLine::unknown(number)
+            };
+            return Fault { level, line, is_sure: suspects.iter().any(|one| one.severity > Severity::Info) };
         }
-        KnownLine::unknown(first)
+        Fault { level, line: KnownLine::unknown(first), is_sure: false }
     }
 
     /// A cause explains the symptoms that the files do not, and a known error the unknown ones after it.
-    fn drop_consequences(&self, faults: &mut Vec<(Level, KnownLine)>) {
-        let known = || faults.iter().filter(|(_, line)| !line.rules.is_empty() && !line.is_over);
-        let is_sure = |line: &KnownLine| !line.confirmed.is_empty();
-        let has_cause = !self.is_excerpt
-            && known().any(|(level, line)| is_sure(line) || !line.is_symptom && *level > Level::Info);
-        let errors = known().filter(|(level, line)| is_sure(line) || *level == Level::Error);
-        let first = errors.map(|(_, line)| line.number).min().unwrap_or(usize::MAX);
-        faults.retain(|(_, line)| match line.rules.is_empty() {
+    fn drop_consequences(&self, faults: &mut Vec<Fault>) {
+        let known = || faults.iter().filter(|fault| !fault.line.rules.is_empty() && !fault.line.is_over);
+        let is_cause = |fault: &Fault| fault.is_sure || (!fault.line.is_symptom && fault.level > Level::Info);
+        let has_cause = !self.is_excerpt && known().any(is_cause);
+        let errors = known().filter(|fault| fault.is_sure || fault.level == Level::Error);
+        let first = errors.map(|fault| fault.line.number).min().unwrap_or(usize::MAX);
+
+        faults.retain(|Fault { line, is_sure, .. }| match line.rules.is_empty() {
             true => line.number < first,
-            false => !has_cause || !line.is_symptom || is_sure(line),
+            false => !has_cause || !line.is_symptom || *is_sure,
         });
     }
 
-    fn hits(&self, log: &Container) -> Vec<Hit> {
-        let (mut hits, mut longest): (Vec<Hit>, _) = (Vec::new(), (0..0, 0));
-        for Match { range, same, pattern } in self.patterns.find(log) {
-            let enclosing = if range.end <= longest.0.end { hits.last_mut() } else { None };
-            match enclosing {
-                Some(hit) if (&range, same) == (&longest.0, longest.1) => {
-                    hit.rules.extend(&pattern.rules);
-                    if pattern.kind > hit.kind {
-                        (hit.kind, hit.meaning) = (pattern.kind, pattern.meaning);
-                    }
-                }
-                Some(hit) => hit.others.extend(&pattern.rules),
-                None => {
-                    hits.push(Hit {
-                        entry: log.entry_at(range.start),
-                        line: log.line_at(range.start),
-                        kind: pattern.kind,
-                        meaning: pattern.meaning,
-                        rules: pattern.rules.iter().copied().collect(),
-                        others: BTreeSet::new(),
-                    });
-                    longest = (range, same);
-                }
+    /// If a size is the start of HTTP or TLS, that replaces what its entry seems to say about sizes and protocols.
+    fn name_other_protocols(&self, hits: &mut [Hit]) {
+        let is_concerned = |hit: &Hit| hit.rules.contains(&Code::KL403) || hit.rules.contains(&Code::KL803);
+        for entry in hits.chunk_by_mut(|one, next| one.entry == next.entry) {
+            let lines = distinct(entry.iter().filter(|hit| is_concerned(hit)).map(|hit| hit.line));
+            let with_sign = |line| Some((line, protocols::behind_size(self.line(line))?));
+            let Some((line, sign)) = lines.into_iter().find_map(with_sign) else { continue };
+
+            for hit in entry.iter_mut().filter(|hit| is_concerned(hit)) {
+                (hit.line, hit.kind, hit.meaning) = (line, sign.kind, sign.meaning);
+                hit.rules = sign.rules.iter().copied().collect();
+                hit.others.clear();
             }
         }
-        hits
     }
+}
 
-    /// The rules of `hit` that have a finding. A hint is only enough for a line that names its cause.
-    fn confirmed(&self, hit: &Hit) -> Vec<Code> {
-        let is_found = |rule: &&Code| match self.findings.worst.get(rule) {
-            Some(Severity::Info) => hit.kind == Kind::Cause && hit.rules.contains(rule),
-            found => found.is_some(),
-        };
-
-        let is_about_joining = NO_CONTROLLER.iter().all(|rule| hit.rules.contains(rule));
-        let mut rules: Vec<&Code> = hit.rules.union(&hit.others).filter(is_found).collect();
-        if is_about_joining {
-            rules.extend(&self.findings.keep_out);
+fn hits(log: &Container) -> Vec<Hit> {
+    let (mut hits, mut longest): (Vec<Hit>, _) = (Vec::new(), (0..0, 0));
+    for Match { range, same, pattern } in PATTERNS.find(log) {
+        let enclosing = if range.end <= longest.0.end { hits.last_mut() } else { None };
+        match enclosing {
+            Some(hit) if (&range, same) == (&longest.0, longest.1) => {
+                hit.rules.extend(&pattern.rules);
+                if pattern.kind > hit.kind {
+                    (hit.kind, hit.meaning) = (pattern.kind, pattern.meaning);
+                }
+            }
+            Some(hit) => hit.others.extend(&pattern.rules),
+            None => {
+                hits.push(Hit {
+                    entry: log.entry_at(range.start),
+                    line: log.line_at(range.start),
+                    kind: pattern.kind,
+                    meaning: pattern.meaning,
+                    rules: pattern.rules.iter().copied().collect(),
+                    others: BTreeSet::new(),
+                });
+                longest = (range, same);
+            }
         }
-        distinct(rules).into_iter().copied().collect()
     }
+    hits
 }
 
 impl KnownLine {
@@ -305,10 +351,10 @@ mod tests {
 
     #[test]
     fn every_line_of_a_page_leads_to_its_rule() {
-        let (patterns, mut wrong) = (Patterns::new(), Vec::new());
+        let mut wrong = Vec::new();
         for (meta, line) in META.iter().flat_map(|meta| meta.log.iter().map(move |line| (meta, line))) {
             let log = entries::containers(&line.replace('…', " x1 "));
-            let found = patterns.find(log.first().unwrap());
+            let found = PATTERNS.find(log.first().unwrap());
             if !found.iter().any(|found| found.pattern.rules.contains(&meta.code)) {
                 wrong.push(line);
             }

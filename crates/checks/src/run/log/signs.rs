@@ -33,7 +33,21 @@ pub(super) struct Sign {
 /// Any other finding that keeps a node out of its cluster confirms a line with these, too.
 pub(super) const NO_CONTROLLER: &[Code] =
     &[KL116, KL117, KL118, KL119, KL120, KL122, KL124, KL233, KL240, KL245];
-const NO_BROKER: &[Code] = &[KL221, KL226, KL227, KL241, KL801, KL802, KL803];
+/// The same for a finding that stops a node.
+pub(super) const NO_START: &[Code] = &[KL105, KL216, KL505, KL603];
+const NO_BROKER: &[Code] = &[KL221, KL226, KL227, KL241, KL245, KL801, KL802, KL803];
+
+/// Each of these leads to all rules that quote a line with it, whatever the rest of the line says.
+pub(super) const ERROR_CODES: &[&str] = &[
+    "COORDINATOR_NOT_AVAILABLE",
+    "DUPLICATE_BROKER_REGISTRATION",
+    "INCONSISTENT_CLUSTER_ID",
+    "INCONSISTENT_VOTER_SET",
+    "INVALID_REPLICATION_FACTOR",
+    "LEADER_NOT_AVAILABLE",
+    "NOT_LEADER_OR_FOLLOWER",
+    "UNKNOWN_TOPIC_OR_PARTITION",
+];
 
 pub(super) const SIGNS: &[Sign] = &[
     Sign { kind: Kind::Started, lines: &["Kafka Server started"], meaning: "", rules: &[] },
@@ -125,6 +139,47 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "Java takes the first word that is not an option for the name of a class.",
         rules: &[KL014, KL618],
     },
+    Sign { kind: Kind::Cause, lines: &["Invalid receive (size = 1"], meaning: "", rules: &[KL403] },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Unknown endpoint for leader … and listener"],
+        meaning: "",
+        rules: &[KL961],
+    },
+    Sign { kind: Kind::Cause, lines: &["AccessDeniedException"], meaning: "", rules: &[KL304] },
+    Sign { kind: Kind::Cause, lines: &["InconsistentGroupProtocolException"], meaning: "", rules: &[KL813] },
+    Sign { kind: Kind::Cause, lines: &["RecordTooLargeException"], meaning: "", rules: &[KL963] },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["KafkaConnectionError"],
+        meaning: "",
+        rules: &[KL221, KL227, KL801, KL827],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Command [/usr/local/bin/dub ensure …] FAILED"],
+        meaning: "",
+        rules: &[KL603],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["cannot create directory … Permission denied"],
+        meaning: "The user of this program may not write to that folder.",
+        rules: &[KL306],
+    },
+    // People also describe what they see.
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["endless elections", "never registers", "no cluster at all"],
+        meaning: "",
+        rules: NO_CONTROLLER,
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["node does not start", "node that does not start"],
+        meaning: "",
+        rules: NO_START,
+    },
     Sign { kind: Kind::Cause, lines: &["is Denied operation"], meaning: "", rules: &[KL711, KL719] },
     Sign {
         kind: Kind::Cause,
@@ -201,6 +256,8 @@ pub(super) const SIGNS: &[Sign] = &[
             "UnknownHostException",
             "Failed to resolve",
             "getaddrinfo ENOTFOUND",
+            "getaddrinfo EAI_AGAIN",
+            "dial tcp: lookup",
             "DNS lookup failed for",
             "Couldn't resolve server … as DNS resolution failed",
             "No resolvable bootstrap urls",
@@ -220,9 +277,14 @@ pub(super) const SIGNS: &[Sign] = &[
     },
     Sign {
         kind: Kind::Passing,
+        lines: &["Bootstrap broker … disconnected"],
+        meaning: "The client has lost its first connection before it got an answer.",
+        rules: &[KL241, KL245, KL801, KL802],
+    },
+    Sign {
+        kind: Kind::Passing,
         lines: &[
             "Node 1 disconnected",
-            "Bootstrap broker … disconnected",
             "LEADER_NOT_AVAILABLE",
             "NOT_LEADER_OR_FOLLOWER",
             "NotLeaderOrFollowerException",
@@ -244,6 +306,12 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "",
         rules: &[],
+    },
+    Sign {
+        kind: Kind::Vague,
+        lines: &["environment variable … is not set", "environment variable not set"],
+        meaning: "",
+        rules: &[KL131, KL603],
     },
     Sign {
         kind: Kind::Vague,

@@ -1,0 +1,36 @@
+//! Kafka takes the first four bytes of a connection for the size of a request, so that size gives away another protocol.
+
+use super::signs::{Kind, Sign};
+use crate::base::diagnostic::code::Code::{KL233, KL609, KL803};
+
+/// How requests and answers begin.
+const HTTP_STARTS: [&[u8; 4]; 11] =
+    [b"GET ", b"POST", b"PUT ", b"HEAD", b"DELE", b"OPTI", b"PATC", b"CONN", b"TRAC", b"PRI ", b"HTTP"];
+
+const HTTP: Sign = Sign {
+    kind: Kind::Cause,
+    lines: &[],
+    meaning: "This is not a size, but the first letters of HTTP, such as GET or POST. A health check, a metrics scraper or \
+              a browser uses Kafka's port, or a client uses that of a web server. A higher limit does not help.",
+    rules: &[KL609],
+};
+
+const TLS: Sign = Sign {
+    kind: Kind::Cause,
+    lines: &[],
+    meaning: "This is not a size, but the first bytes of TLS: one side of the connection uses TLS, and the other does not. \
+              A higher limit does not help.",
+    rules: &[KL233, KL803],
+};
+
+/// What `Invalid receive (size = …` in this line means, unless a request is really that large.
+pub(super) fn behind_size(line: &str) -> Option<&'static Sign> {
+    let (_, rest) = line.split_once("Invalid receive (size")?;
+    let digits = rest.trim_start_matches([' ', '=']).split(|sign: char| !sign.is_ascii_digit()).next()?;
+    match digits.parse::<u32>().ok()?.to_be_bytes() {
+        // The type of a record, then its version.
+        [0x14..=0x17, 3, 0..=4, _] => Some(&TLS),
+        start if HTTP_STARTS.contains(&&start) => Some(&HTTP),
+        _ => None,
+    }
+}
