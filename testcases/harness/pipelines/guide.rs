@@ -14,6 +14,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("the guide's workflow for GitHub", |c| on_github("workflow", &workflow(COMMIT), c)),
     ("the guide's workflow with the action", |c| on_github("action", &workflow_with_action(), c)),
     ("the guide's workflow for GitHub builds a new revision", new_revision_on_github),
+    ("the guide's comment has the plan", comment),
     ("the guide's pipeline for GitLab", on_gitlab),
     ("the guide's pipeline for GitLab builds a new revision", new_revision_on_gitlab),
 ];
@@ -109,6 +110,17 @@ fn new_revision_on_github(c: &mut Complaints) {
         start_on_github(&runner, &workflow(revision), &Event::PUSH);
     }
     built_in_turn(&runner, &[COMMIT, NEWER_COMMIT], c);
+}
+
+fn comment(c: &mut Complaints) {
+    let runner = repository("comment");
+    runner.check_out("merged-change", 2);
+    let step = printed("A comment on the pull request", COMMIT);
+    let script = step[0]["run"].as_str().unwrap().replace("${{ github.event.number }}", "7");
+
+    // In place of posting a file, `gh` prints it.
+    let programs = r#"kraftlint() { "$BUILT" "$@"; }; gh() { cat "${@: -1}"; }"#;
+    c.has(&runner.ask("clone", &format!("{programs}\n{script}")), &["KL952", "manual steps first"]);
 }
 
 /// GitLab's `if:`, as far as the guide uses it.
