@@ -1,6 +1,7 @@
 # A cluster is more than the staged files, so the whole repository is read. pre-commit does not count a deleted file as a change, so
 # the hooks always run; `files` only counts for those who set `always_run: false`. pre-commit puts unstaged edits aside, and
-# --tracked leaves out untracked files, so the hooks see what is committed.
+# --tracked leaves out untracked files, so the hooks see what is committed. It hides the output of a hook that passes, but a
+# repair passes and has steps to take: hence `verbose`.
 
 # Built by cargo.
 - id: kraftlint
@@ -22,6 +23,7 @@
   name: kraftlint changes
   description: Check what this commit does to the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
+  verbose: true
   language: rust
   always_run: true
   pass_filenames: false
@@ -47,6 +49,7 @@
   name: kraftlint changes
   description: Check what this commit does to the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
+  verbose: true
   language: system
   always_run: true
   pass_filenames: false

@@ -18,6 +18,7 @@
   name: kraftlint changes
   description: Check what this commit does to the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
+  verbose: true
   language: python
   always_run: true
   pass_filenames: false

@@ -8,8 +8,9 @@ use super::{Failure, Outcome, check, note, read, saved_state};
 use crate::input::Input;
 use crate::output::plain;
 use crate::output::text::{Audience, tame};
-use engine::diagnostic::Baseline;
+use engine::diagnostic::{self, Baseline};
 use engine::nested;
+use engine::path_base::PathBase;
 use engine::rules::join_names;
 
 /// The default file.
@@ -28,18 +29,23 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
         BaselineCommand::Create(_) => Baseline::default(),
         _ => read::baseline(path)?,
     };
-    let (report, model) = input.lint();
+    let (mut report, model) = input.lint();
     saved_state::require_use(&input, &model, &report)?;
     // A wrong folder must not empty a baseline.
     if report.nothing_found() {
         return Ok(check::nothing_found(&input, &report));
     }
-    let settings = &input.settings;
-    let found = Baseline::of(&report.diagnostics, &report.sources, &settings.path_base);
+
+    let outer = outer_base(&input, path);
+    if let Some(base) = outer {
+        diagnostic::finish(&mut report.diagnostics, &report.sources, base);
+    }
+    let base = outer.unwrap_or(&input.settings.path_base);
+    let found = Baseline::of(&report.diagnostics, &report.sources, base);
     let folders: Vec<String> = input
         .roots
         .iter()
-        .map(|root| settings.path_base.path(&reading::source::path::normalise(root)).into_owned())
+        .map(|root| base.path(&reading::source::path::normalise(root)).into_owned())
         .collect();
     let mut after = before.pruned(&found, &folders);
     if !matches!(command, BaselineCommand::Prune(_)) {
@@ -52,12 +58,21 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     for line in input.notes.iter().cloned().chain(other_baselines(&input, path)) {
         note(&plain(&format!("note: {line}")));
     }
-    if input.baseline_file.is_none() {
+    if input.baseline_file.is_none() && outer.is_none() {
         note(&format!(
-            "To use it, add `--baseline {path}`, or set it in kraftlint.toml: baseline = \"{path}\""
+            "To use it, add `--baseline {path}`, or set it at the top of kraftlint.toml: baseline = \"{path}\""
         ));
     }
     Ok(Outcome::Clean)
+}
+
+/// If settings further up name this file, its paths are relative to them. Otherwise the entries of other folders would be lost.
+fn outer_base<'i>(input: &'i Input, written: &str) -> Option<&'i PathBase> {
+    let own = &input.settings.path_base;
+    let whole = |name: &str| reading::source::path::join(&own.working_directory, name);
+    let mut outer = nested::folders(&input.settings).values().iter().filter(|folder| folder.is_outer);
+    let owner = outer.rfind(|folder| folder.baseline_file.as_deref().map(whole) == Some(whole(written)))?;
+    Some(&owner.settings.path_base)
 }
 
 /// A run writes one file, with the findings of all folders.

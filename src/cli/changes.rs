@@ -1,7 +1,7 @@
 //! `kraftlint changes`: read two revisions, plan, write.
 
 use super::args::{Changes, ChangesFormat};
-use super::check::{fails_on_hints, nothing_found, only_tracked, options, outcome};
+use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
 use super::{Failure, Outcome, print, read, saved_state};
 use crate::output::plan;
@@ -13,10 +13,8 @@ use engine::rules::Revision;
 use engine::settings::{Detail, Settings};
 
 pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
-    let mut input = read::top(&args.reading, &args.rules, args.before.is_none())?;
-    if args.tracked {
-        only_tracked(&mut input)?;
-    }
+    let git = read::Git { compares: args.before.is_none(), only_tracked: args.tracked };
+    let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
@@ -37,21 +35,30 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     }
     let mut plan = Plan::new(before, &after);
     let remarks = input.remarks(&after.model, &after.report.sources);
+    let has_news = remarks.has_news
+        || !plan.findings.is_empty()
+        || !plan.unknown.is_empty()
+        || !plan.clusters.iter().all(Cluster::is_quiet);
     plan.is_brief = args.brief;
     plan.notes.extend(remarks.notes);
     plan.notes.extend(input.notes.iter().cloned());
     plan.unknown.extend(remarks.unknown);
+
+    // A merge brings many changes at once that were rolled out one by one, so only its own findings count.
+    let outcome = if input.known.merged.is_empty() && fails(&plan, &input.settings, before, &after) {
+        Outcome::Findings
+    } else {
+        outcome(&input, &after.report, &after.model)
+    };
+    // The output of the hook is shown at every commit.
+    let is_silent = args.brief && !has_news && outcome == Outcome::Clean;
     print(|out| match args.format {
+        ChangesFormat::Text | ChangesFormat::Concise if is_silent => Ok(()),
         ChangesFormat::Text => plan::text(&plan, &options(args.color.wanted(), false), out),
         ChangesFormat::Concise => plan::concise(&plan, &options(args.color.wanted(), false), out),
         ChangesFormat::Json => plan::json(&plan, out),
         ChangesFormat::Markdown => plan::markdown(&plan, out),
     })?;
-    let outcome = if fails(&plan, &input.settings, before, &after) {
-        Outcome::Findings
-    } else {
-        outcome(&input, &after.report, &after.model)
-    };
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((after, input));
     Ok(outcome)

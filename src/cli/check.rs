@@ -8,7 +8,7 @@ use super::args::{Check, Color, FormatName};
 use super::mend::mend;
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, note, read, review, saved_state};
+use super::{Failure, Outcome, add_ignore, note, read, review, saved_state, settings_notes};
 use crate::fix;
 use crate::input::Input;
 use crate::output::{self, Format, Options};
@@ -31,19 +31,9 @@ fn detail(format: FormatName) -> Detail {
     }
 }
 
-/// Leaves out the files that the next commit will not have.
-pub(super) fn only_tracked(input: &mut Input) -> Result<(), Failure> {
-    // `git commit --all` and `git commit FILE` give their hooks an index of its own.
-    let named = std::env::var_os("GIT_INDEX_FILE").and_then(|file| std::path::absolute(file).ok());
-    let index_of_hook = named.filter(|file| file.is_file());
-    input.hide_untracked(index_of_hook).map_err(|why| Failure(format!("--tracked: {why}")))
-}
-
 pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
-    let mut input = read::top(&args.reading, &args.rules, args.since.is_some())?;
-    if args.tracked {
-        only_tracked(&mut input)?;
-    }
+    let git = read::Git { compares: args.since.is_some(), only_tracked: args.tracked };
+    let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
@@ -93,6 +83,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         }
     }
     if args.show_files {
+        for line in settings_notes::files(&input.settings) {
+            note(&output::plain(&line));
+        }
         for file in &report.files {
             let used = if file.used { "" } else { "not used: " };
             note(&output::plain(&format!("{}: {used}{}", file.path, file.what)));

@@ -1,6 +1,8 @@
 //! `kraftlint.toml`: found, read and checked. Its paths are relative to the file; here they become relative to the working
 //! directory. Every error names the file and line.
 
+mod extend;
+pub(super) mod find;
 mod policy;
 #[cfg(test)]
 mod schema;
@@ -8,13 +10,12 @@ mod schema;
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::paths::{folder_of, work_tree, working_directory};
-use super::{Failure, paths, releases};
+use super::{Failure, releases};
 use engine::diagnostic::Severity;
 use engine::diagnostic::code::nearest;
 use engine::image::Family;
@@ -33,7 +34,7 @@ pub(super) const NAME: &str = "kraftlint.toml";
 pub(super) struct Config {
     pub(super) kafka_version: Option<VersionSet>,
     pub(super) one_cluster: bool,
-    pub(super) production: bool,
+    pub(super) production: Option<bool>,
     pub(super) projects: Vec<ProjectFiles>,
     pub(super) clusters: Vec<ClusterGroup>,
     pub(super) releases: Vec<Release>,
@@ -45,10 +46,12 @@ pub(super) struct Config {
     pub(super) node_ignores: Vec<Ignore>,
     /// The inner `None` is `never`.
     pub(super) fail_on: Option<Option<Severity>>,
-    pub(super) strict: bool,
-    pub(super) require_reason: bool,
+    pub(super) strict: Option<bool>,
+    pub(super) require_reason: Option<bool>,
     pub(super) baseline: Option<String>,
     pub(super) exclude: Vec<Glob>,
+    /// What is left of the files that it extends, the nearest first: their choice of rules, and all that has paths.
+    pub(super) extended: Vec<Config>,
     /// The file itself; `None` when there is none.
     pub(super) file: Option<SettingsFile>,
 }
@@ -61,6 +64,9 @@ type Word = Spanned<String>;
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 struct Written {
+    /// Another settings file, whose settings count unless this file changes them.
+    #[cfg_attr(test, schemars(with = "String"))]
+    extend: Option<Word>,
     /// The Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1
     #[cfg_attr(test, schemars(with = "String"))]
     kafka_version: Option<Word>,
@@ -73,7 +79,8 @@ struct Written {
     #[cfg_attr(test, schemars(with = "schema::FailOn"))]
     fail_on: Option<Word>,
     /// Fail on what kraftlint could not see (KL903), if you can supply it.
-    strict: bool,
+    #[cfg_attr(test, schemars(with = "bool"))]
+    strict: Option<bool>,
     /// Use only these rules: codes, names, or prefixes of codes.
     #[cfg_attr(test, schemars(with = "Vec<schema::Rule>"))]
     select: Vec<Word>,
@@ -84,7 +91,8 @@ struct Written {
     #[cfg_attr(test, schemars(with = "Vec<schema::Rule>"))]
     ignore: Vec<Word>,
     /// Require a reason in comments that ignore a finding.
-    require_reason: bool,
+    #[cfg_attr(test, schemars(with = "bool"))]
+    require_reason: Option<bool>,
     /// The file of known findings, written by `kraftlint baseline create`.
     #[cfg_attr(test, schemars(with = "String"))]
     baseline: Option<Word>,
@@ -158,37 +166,6 @@ struct WrittenRelease {
     namespace: Option<String>,
 }
 
-/// The settings file for the top of a run: that of all `roots` or, if they have different ones, the nearest one above them all.
-pub(super) fn find(roots: &[String]) -> Option<String> {
-    let mut found: Vec<String> = roots.iter().map(|root| nearest_to(root)).collect::<Option<_>>()?;
-    found.dedup();
-    if found.len() <= 1 {
-        return found.pop();
-    }
-
-    let folders = Vec::from_iter(roots.iter().filter_map(|root| folder_of(root)));
-    let has_all = |above: &&Path| folders.iter().all(|folder| folder.starts_with(above));
-    nearest_to(&folders.first()?.ancestors().find(has_all)?.to_string_lossy())
-}
-
-/// The nearest settings file in the folder of `root` or above it, up to the top of its git work tree, or else up to the working
-/// directory.
-pub(super) fn nearest_to(root: &str) -> Option<String> {
-    let here = working_directory();
-    let file = path::of_real(&find_for(root, here.as_deref())?);
-    Some(match &here {
-        Some(here) => path::relative(&file, &path::of_real(here)),
-        None => file,
-    })
-}
-
-fn find_for(root: &str, here: Option<&Path>) -> Option<PathBuf> {
-    let folder = folder_of(root)?;
-    let top = work_tree(root);
-    let top = top.as_deref().or(here.filter(|h| folder.starts_with(h))).unwrap_or(&folder);
-    folder.ancestors().take_while(|a| a.starts_with(top)).map(|a| a.join(NAME)).find(|p| paths::exists(p))
-}
-
 /// Reads the settings file at `name`.
 pub(super) fn read(name: &str) -> Result<Config, Failure> {
     let text = fs::read_to_string(name).map_err(|e| match e.kind() {
@@ -211,9 +188,20 @@ pub(super) fn patterns(file: &SettingsFile) -> Vec<String> {
 }
 
 fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config, Failure> {
+    parse_extending(name, text, &exists, &[])
+}
+
+/// `chain` has the files that extend this one.
+fn parse_extending(
+    name: &str,
+    text: &str,
+    exists: &dyn Fn(&str) -> bool,
+    chain: &[PathBuf],
+) -> Result<Config, Failure> {
     let document = Document { name, text };
-    let written: Written = toml::from_str(text)
-        .map_err(|e| Failure(format!("{}: {}", document.place(e.span()), say(e.message()))))?;
+    let written: Written = toml::from_str(text).map_err(|e| document.failure(e.span(), &say(e.message())))?;
+    let base = written.extend.as_ref().map(|word| extend::read(word, &document, chain)).transpose()?;
+
     let path_of = |word: &Word| path::join(path::parent(name), word.get_ref());
     let files = |list: &[Word]| -> Result<Vec<String>, Failure> {
         list.iter()
@@ -231,7 +219,12 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
     let mut unknown_rules = Vec::new();
     let mut rule = |word: &Word| {
         let pattern = Pattern::new(word.get_ref().trim());
-        if pattern.codes().is_empty() && !written.policy.iter().any(|p| p.is_called(&pattern)) {
+        let is_inherited =
+            base.iter().flat_map(|base| &base.policies).any(|policy| pattern.names(&policy.name));
+        if pattern.codes().is_empty()
+            && !is_inherited
+            && !written.policy.iter().any(|p| p.is_called(&pattern))
+        {
             unknown_rules.push((document.range(word), word.get_ref().clone()));
         }
         pattern
@@ -252,7 +245,7 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
         config.kafka_version = Some(releases::versions(&document.at(version), version.get_ref())?);
     }
     if let Some(deployment) = &written.deployment {
-        config.production = document.choice(deployment, &[("dev", false), ("prod", true)])?;
+        config.production = Some(document.choice(deployment, &[("dev", false), ("prod", true)])?);
     }
     if let Some(least) = &written.fail_on {
         let never = SEVERITIES.map(|(name, s)| (name, Some(s))).into_iter().chain([("never", None)]);
@@ -268,13 +261,15 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
             .map_err(|why| document.wrong(pattern, &format!("`{}`: {why}", pattern.get_ref())))
     };
     config.exclude = written.exclude.iter().map(glob).collect::<Result<_, _>>()?;
-    for (written, ignores) in [
-        (&written.per_path_ignores, &mut config.path_ignores),
-        (&written.per_node_ignores, &mut config.node_ignores),
-    ] {
-        for (pattern, rules) in written {
-            ignores.push(Ignore { glob: glob(pattern)?, rules: rules.iter().map(&mut rule).collect() });
-        }
+    for (pattern, rules) in &written.per_path_ignores {
+        config
+            .path_ignores
+            .push(Ignore { glob: glob(pattern)?, rules: rules.iter().map(&mut rule).collect() });
+    }
+    for (pattern, rules) in &written.per_node_ignores {
+        let as_written = glob(pattern)?;
+        let glob = at_any_depth(pattern.get_ref()).unwrap_or(as_written);
+        config.node_ignores.push(Ignore { glob, rules: rules.iter().map(&mut rule).collect() });
     }
     for (repository, family) in &written.images {
         let families = Family::NAMED.map(|f| (f.name().unwrap_or_default(), f));
@@ -295,7 +290,27 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
     }
     config.policies = policy::all(&written.policy, &document)?;
     config.file = Some(SettingsFile { name: path::normalise(name), text: text.to_owned(), unknown_rules });
+    if let Some(base) = base {
+        extend::inherit(&mut config, base);
+    }
     Ok(config)
+}
+
+/// The name of a node starts at the PATH, so a pattern may have been written for any folder, unless it begins with `/`.
+fn at_any_depth(pattern: &str) -> Option<Glob> {
+    if pattern.starts_with('/') {
+        return None;
+    }
+    Glob::new(&format!("**/{pattern}")).ok()
+}
+
+/// Is it a setting that belongs above all tables?
+pub(super) fn is_top_level(key: &str) -> bool {
+    let is_plain = key.chars().all(|sign| sign.is_ascii_lowercase() || sign == '-');
+    is_plain
+        && ["''", "['']", "true"]
+            .iter()
+            .any(|value| toml::from_str::<Written>(&format!("{key} = {value}")).is_ok())
 }
 
 const SEVERITIES: [(&str, Severity); 3] =
@@ -326,7 +341,26 @@ impl Document<'_> {
     }
 
     fn wrong(&self, word: &Word, why: &str) -> Failure {
-        Failure(format!("{}: {why}", self.at(word)))
+        self.failure(Some(word.span()), why)
+    }
+
+    fn failure(&self, range: Option<Range<usize>>, why: &str) -> Failure {
+        let misplaced = range.as_ref().and_then(|range| self.misplaced(range.start));
+        Failure(format!("{}: {}", self.place(range), misplaced.as_deref().unwrap_or(why)))
+    }
+
+    /// What to do if the line of this byte is a setting that was appended to a table.
+    fn misplaced(&self, byte: usize) -> Option<String> {
+        let (above, rest) = self.text.split_at(self.text.get(..byte)?.rfind('\n')? + 1);
+        let key = rest.lines().next()?.split_once('=')?.0.trim();
+        let header = above.lines().rfind(|line| line.trim_start().starts_with('['))?;
+        let table = header.split('#').next()?.trim();
+
+        let is_own_key = key == "deployment" && table.contains("policy");
+        if is_own_key || !is_top_level(key) {
+            return None;
+        }
+        Some(format!("this line is part of {table}. Move `{key}` above the first table"))
     }
 
     /// The value that `word` names.

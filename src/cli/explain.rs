@@ -52,7 +52,7 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
 fn is_policy(args: &Explain) -> bool {
     let rules = RuleArgs::default();
     let input = if is_file(&args.what) || is_log(&args.what) {
-        read::top(&args.reading, &rules, false)
+        read::top(&args.reading, &rules, read::Git::default())
     } else {
         read::input(&args.reading, &rules)
     };

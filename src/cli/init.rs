@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::args::{Init, Reading, RuleArgs};
-use super::config::NAME;
+use super::config::{NAME, find};
+use super::paths::folder_of;
 use super::write::{self, Change};
 use super::{Failure, Outcome, note, read};
 use crate::output;
@@ -20,22 +21,40 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     if Path::new(&target).exists() {
         return Err(Failure(format!("{target} exists already")));
     }
+
+    let above = find::nearest_to(&args.folder, None);
     let reading = Reading {
         paths: vec![args.folder.clone()],
-        isolated: true,
+        isolated: above.is_none(),
         render: args.render,
         ..Reading::default()
     };
     let (report, _) = read::input(&reading, &RuleArgs::default())?.lint();
-    let text = text(&report, &path::normalise(&args.folder));
+    let extend = above.as_deref().and_then(|above| seen_from(&args.folder, above));
+    let text = text(&report, &path::normalise(&args.folder), extend.as_deref());
+
     write::files(&[Change { path: &target, old: None, new: text.as_bytes() }])?;
     note(&format!("Wrote {target}: {}", output::summary(&report)));
+    if let Some(above) = above {
+        note(&output::plain(&format!("It extends {above}, so those settings still count here.")));
+    }
     Ok(Outcome::Clean)
 }
 
+/// The way from `folder` up to a settings `file`.
+fn seen_from(folder: &str, file: &str) -> Option<String> {
+    let depth = folder_of(folder)?.strip_prefix(folder_of(path::parent(file))?).ok()?.components().count();
+    Some("../".repeat(depth) + NAME)
+}
+
 /// The file. Keys come before tables, so that each line can be uncommented by itself.
-fn text(report: &Report, folder: &str) -> String {
+fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
     let mut out = "# Settings for kraftlint. Nothing is set yet: remove a `#` to set it.\n".to_owned();
+    if let Some(file) = extend {
+        out.push_str("\n# Without this line, this file replaces the settings above it.\n");
+        out.push_str(&format!("extend = {}\n", quoted(file)));
+    }
+
     let mut part = |comment: &str, lines: &[String]| {
         out.push('\n');
         for line in comment.lines() {

@@ -13,11 +13,13 @@ mod config;
 mod example;
 pub(crate) mod explain;
 mod graph;
+mod hook;
 mod init;
 mod logs;
 mod lsp;
 mod mend;
 mod nested;
+mod outer;
 mod overrides;
 mod paths;
 mod progress;
@@ -26,6 +28,8 @@ mod read;
 mod releases;
 mod review;
 mod saved_state;
+mod settings_notes;
+mod short_help;
 mod show;
 mod signals;
 mod state;
@@ -97,6 +101,9 @@ fn parse(words: Vec<OsString>) -> Result<Args, clap::Error> {
     }
     let mut command = Args::command();
     let words = words::arrange(&command, words, |word| Path::new(word).exists());
+    if short_help::is_wanted(&words) {
+        command = short_help::shorten(command);
+    }
     let mut matches = command.try_get_matches_from_mut(words)?;
     Args::from_arg_matches_mut(&mut matches).map_err(|e| e.format(&mut command))
 }

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use super::args::{Reading, RuleArgs};
-use super::config::{self, Config, NAME};
+use super::config::{self, Config, NAME, find};
 use super::overrides::{self, Overridden};
-use super::{Failure, paths};
+use super::{Failure, outer, paths, settings_notes};
 use crate::input::Input;
 use engine::nested::{self, Folder};
 use engine::rules::join_names;
-use engine::settings::{ClusterGroup, Settings};
+use engine::settings::ClusterGroup;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{DiskFiles, Files as _, exclude_within, path};
@@ -23,8 +23,11 @@ pub(super) fn add(
     rules: &RuleArgs,
     copy: Option<&str>,
 ) -> Result<(), Failure> {
-    if args.isolated || args.config.is_some() {
+    if args.isolated {
         return Ok(());
+    }
+    if args.config.is_some() {
+        return outer::add(input, args, rules);
     }
 
     let roots = Vec::from_iter(input.roots.iter().map(|root| path::normalise(root)));
@@ -41,11 +44,11 @@ pub(super) fn add(
             .notes
             .push(format!("{names}: not used in test data; to use such a file, pass its folder as PATH"));
     }
-    input.notes.extend(overruled_patterns(&input.settings));
+    input.notes.extend(settings_notes::idle_patterns(&input.settings));
     if !args.one_cluster {
         leave_nodes_to_nearer_clusters(input, roots);
     }
-    Ok(())
+    outer::add(input, args, rules)
 }
 
 struct Search<'s> {
@@ -68,7 +71,9 @@ impl Search<'_> {
             return Ok(());
         }
 
-        let nearest = Vec::from_iter(self.roots.iter().map(|root| (root.clone(), config::nearest_to(root))));
+        let untracked = self.input.untracked.as_deref();
+        let nearest =
+            Vec::from_iter(self.roots.iter().map(|root| (root.clone(), find::nearest_to(root, untracked))));
         for name in nearest.iter().filter_map(|(_, name)| name.as_ref()) {
             if !real_folder(name).is_some_and(|folder| self.seen.insert(folder)) {
                 continue;
@@ -150,7 +155,7 @@ impl Search<'_> {
 
         self.input.allowed.extend(overrides::named_paths(&settings));
         exclude_within(&mut self.input.excluded, folders, excluded);
-        let folder = Folder { settings, name_start, baseline_file, baseline: None };
+        let folder = Folder { settings, name_start, is_outer: false, baseline_file, baseline: None };
         nested::folders_mut(&mut self.input.settings).add(folders, folder);
         Ok(())
     }
@@ -158,26 +163,6 @@ impl Search<'_> {
 
 fn real_folder(file: &str) -> Option<PathBuf> {
     paths::folder_of(path::parent(file))
-}
-
-/// Files are not merged, so a pattern that leads into a folder with its own file does nothing.
-fn overruled_patterns(top: &Settings) -> Vec<String> {
-    let mut notes = Vec::new();
-    if nested::folders(top).values().is_empty() {
-        return notes;
-    }
-
-    for file in nested::all(top).filter_map(|settings| settings.file.as_ref()) {
-        for pattern in config::patterns(file) {
-            let place = path::join(path::parent(&file.name), pattern.trim_start_matches('/'));
-            let nearest = nested::at(top, [place.as_str()]).file.as_ref();
-            if let Some(nearest) = nearest.filter(|nearest| nearest.name != file.name) {
-                let (own, nearest) = (&file.name, &nearest.name);
-                notes.push(format!("{own}: `{pattern}` has no effect where {nearest} counts; move it there"));
-            }
-        }
-    }
-    notes
 }
 
 /// `one-cluster` at the top takes the nodes of all folders, apart from those that a nearer file gives a cluster.

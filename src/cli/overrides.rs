@@ -11,7 +11,7 @@ use super::releases::versions;
 use super::tools::{self, Tools};
 use super::{Failure, nearest_rule, paths};
 use engine::diagnostic::Severity;
-use engine::nested;
+use engine::nested::{self, Extended, Surroundings};
 use engine::path_base::PathBase;
 use engine::settings::{Choice, Detail, Pattern, Settings};
 use reading::compose;
@@ -48,7 +48,7 @@ pub(super) fn apply(
         detail: Detail::Verdicts,
         kafka_version,
         one_cluster: args.one_cluster || config.one_cluster,
-        production: args.deployment.map_or(config.production, |d| d == Deployment::Prod),
+        production: args.deployment.map_or(config.production == Some(true), |d| d == Deployment::Prod),
         compose: compose::Options {
             files: slashes(&args.file),
             profiles: args.compose_profile.clone(),
@@ -66,14 +66,26 @@ pub(super) fn apply(
         severity: config.severity,
         path_ignores: config.path_ignores,
         node_ignores: config.node_ignores,
-        require_reason: rules.require_reason || config.require_reason,
-        strict: rules.strict || config.strict,
+        require_reason: rules.require_reason || config.require_reason == Some(true),
+        strict: rules.strict || config.strict == Some(true),
         fail_on: rules.fail_on.map_or(config.fail_on.unwrap_or(Some(Severity::Warning)), FailOn::severity),
         file: config.file,
         path_base,
         ..Settings::default()
     };
+    for base in config.extended.iter().rev() {
+        settings.choose(&base.choice);
+    }
     settings.choose(&config.choice);
+
+    let mut extended = Vec::new();
+    for Config { file, exclude, path_ignores, node_ignores, .. } in config.extended {
+        let Some(file) = file else { continue };
+        let path_base = base_of_extended(&file.name, &settings.path_base);
+        excluded.add(&path_base.folder, exclude);
+        extended.push(Extended { file, path_base, path_ignores, node_ignores });
+    }
+    nested::set_surroundings(&mut settings, Surroundings { name_root: name_root(roots), extended });
 
     let of_projects =
         settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));
@@ -113,6 +125,19 @@ fn path_base(settings_file: Option<&str>, roots: &[String]) -> PathBase {
         folder: path::of_real(folder.as_ref().unwrap_or(&here)),
         working_directory: path::of_real(&here),
     }
+}
+
+/// The patterns of a file above keep their meaning. Those of one elsewhere could match nothing here, so they count as our `own`.
+fn base_of_extended(name: &str, own: &PathBase) -> PathBase {
+    let theirs = path_base(Some(name), &[]);
+    if path::is_below(&own.folder, &theirs.folder) { theirs } else { own.clone() }
+}
+
+/// The folder that has all `roots`.
+fn name_root(roots: &[String]) -> Option<String> {
+    let roots = Vec::from_iter(roots.iter().map(|root| path::normalise(root)));
+    let common = roots.iter().map(String::as_str).reduce(path::common)?;
+    Some(path::of_real(&paths::folder_of(common)?))
 }
 
 /// The rules that the command line selects.

@@ -8,7 +8,7 @@ use super::args::{Reading, RuleArgs};
 use super::config::{self, Config};
 use super::overrides::{self, Overridden};
 use super::paths::slashes;
-use super::{Failure, nested, paths, stdin};
+use super::{Failure, hook, nested, paths, stdin};
 use crate::input::{Input, Known};
 use engine::diagnostic::Baseline;
 use engine::path_base::PathBase;
@@ -23,25 +23,35 @@ pub(super) fn repository(input: &Input) -> Option<PathBase> {
 
 /// The input for `args` and the settings files, without known findings.
 pub(super) fn input(args: &Reading, rules: &RuleArgs) -> Result<Input, Failure> {
-    let mut input = top(args, rules, false)?;
+    let mut input = top(args, rules, Git::default())?;
     complete(&mut input, args, rules, None)?;
     Ok(input)
 }
 
-/// The part of it that needs no search through the folders; [`complete`] adds the rest. If the run compares with a revision `of_git`, a
-/// PATH may have been deleted since.
-pub(super) fn top(args: &Reading, rules: &RuleArgs, of_git: bool) -> Result<Input, Failure> {
+/// What a run asks of git.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Git {
+    /// It compares with a revision, so a PATH may have been deleted since.
+    pub(super) compares: bool,
+    /// `--tracked`
+    pub(super) only_tracked: bool,
+}
+
+/// The part of the input that needs no search through the folders; [`complete`] adds the rest.
+pub(super) fn top(args: &Reading, rules: &RuleArgs, git: Git) -> Result<Input, Failure> {
     let mut roots = if args.paths.is_empty() { vec![".".to_owned()] } else { slashes(&args.paths) };
     let stdin = stdin::read(args, &mut roots)?;
     for root in roots.iter().filter(|root| stdin.as_ref().is_none_or(|stdin| stdin.name != **root)) {
-        if !of_git || Path::new(root).try_exists().unwrap_or(true) {
+        if !git.compares || Path::new(root).try_exists().unwrap_or(true) {
             openable(root)?;
         }
     }
+
+    let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
     let config = match (&args.config, args.isolated) {
         (_, true) => Config::default(),
         (Some(path), _) => config::read(path)?,
-        (None, _) => match config::find(&roots) {
+        (None, _) => match config::find::for_top(&roots, untracked.as_ref()) {
             Some(path) => config::read(&path)?,
             None => Config::default(),
         },
@@ -78,7 +88,7 @@ pub(super) fn top(args: &Reading, rules: &RuleArgs, of_git: bool) -> Result<Inpu
         reads: Arc::default(),
         stdin,
         excluded,
-        untracked: None,
+        untracked: untracked.map(Arc::new),
         notes: Vec::new(),
         walked: Mutex::default(),
     })
@@ -104,7 +114,13 @@ pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&st
             let folder = slashes(&[folder.to_owned()]).concat();
             input.before(&folder).map_err(|why| Failure(format!("--before: {why}")))
         }
-        (Some(revision), None) => input.since(revision).map_err(Failure),
+        (Some(revision), None) => {
+            input.since(revision).map_err(Failure)?;
+            if revision == "HEAD" && input.untracked.is_some() {
+                input.merging(&hook::merged_revisions());
+            }
+            Ok(())
+        }
         (None, None) => Ok(()),
     }
 }
@@ -112,11 +128,18 @@ pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&st
 /// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
 pub(super) fn use_baseline(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
     input.known.baseline = named.or(input.baseline_file.as_deref()).map(baseline).transpose()?;
-    if named.is_some() {
-        return Ok(());
-    }
     for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
-        folder.baseline = folder.baseline_file.as_deref().map(baseline).transpose()?;
+        let own = folder.baseline_file.as_deref();
+        folder.baseline = match (named, folder.is_outer) {
+            // It may have been written further up.
+            (Some(_), true) => input.known.baseline.clone(),
+            (Some(_), false) => None,
+            (None, true) => own.map(baseline).transpose().unwrap_or_else(|Failure(why)| {
+                input.notes.push(why);
+                None
+            }),
+            (None, false) => own.map(baseline).transpose()?,
+        };
     }
     Ok(())
 }

@@ -17,7 +17,7 @@ use reading::source::{Glob, Sources};
 
 pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     if args.compose {
-        return show_compose(args, &read::top(&args.reading, &RuleArgs::default(), false)?);
+        return show_compose(args, &read::top(&args.reading, &RuleArgs::default(), read::Git::default())?);
     }
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.notes.iter().for_each(|line| note(&output::plain(&format!("note: {line}"))));

@@ -1,17 +1,16 @@
 //! The earlier files that a run compares with: a revision of git, or a copy.
 
 use std::path::Path;
-use std::sync::Mutex;
 
-use super::Input;
 use super::remarks::Since;
+use super::{Input, first_folder};
 use engine::diagnostic::Baseline;
 use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, path};
 
 impl Input {
     /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
     pub(crate) fn since(&mut self, revision: &str) -> Result<(), String> {
-        let folder = self.first_folder();
+        let folder = first_folder(&self.roots);
         let mut files = GitFiles::at(revision, &folder, self.only_disk()).map_err(|why| {
             let other_way = if why.contains("not a git repository") || why.starts_with("cannot run git") {
                 "; without git, use --before DIR"
@@ -29,7 +28,7 @@ impl Input {
         if !self.known.deleted_roots.is_empty() {
             // The list that accepts the deletion is in a folder that is left.
             self.allowed.push(folder);
-            self.walked = Mutex::default();
+            self.forget_walked();
         }
         let roots = files.follow(&self.roots);
         self.compare_with(&files, &roots);
@@ -59,7 +58,7 @@ impl Input {
         let files = Elsewhere::new(&disk, copy, root, &excluded);
         if let Some(folder) = inside(root, copy) {
             self.excluded.add_folder(&folder);
-            self.walked = Mutex::default();
+            self.forget_walked();
         }
         self.compare_with(&files, &self.roots.clone());
         Ok(())

@@ -1,13 +1,14 @@
 //! What a run reads, and with which settings. The command line and the language server both check through it.
 
 mod earlier;
+mod merge;
 mod moved;
 mod node_files;
 mod remarks;
 mod stdin;
 
 use std::borrow::Cow;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -20,9 +21,7 @@ use engine::rules::rollout::has_data_at_stake;
 use engine::rules::{Health, Revision};
 use engine::settings::Settings;
 use reading::hash::HashSet;
-use reading::source::{
-    DiskFiles, Excluded, Files, Sources, Untracked, path, untracked_around, without_untracked,
-};
+use reading::source::{DiskFiles, Excluded, Files, Sources, Untracked, path, without_untracked};
 use remarks::{Remarks, Since};
 
 pub(crate) use stdin::{Given, Stdin};
@@ -60,6 +59,8 @@ pub(crate) struct Known {
     pub(crate) old: Baseline,
     /// That revision.
     pub(crate) before: Option<Revision>,
+    /// During a merge, the other parents of the commit.
+    pub(crate) merged: Vec<Revision>,
     /// The roots that only exist there.
     pub(crate) deleted_roots: Vec<String>,
     /// Where git has it from.
@@ -87,27 +88,35 @@ impl Input {
     /// The same, with all that it takes to compare it with the earlier revision.
     pub(crate) fn revision(&self, files: &dyn Files) -> Revision {
         let Known { baseline, old, before, .. } = &self.known;
-        let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.with_restarts(files));
+        let mut now = self.compared_with(before.as_ref(), files);
         let moved = before.as_ref().map(|before| moved::findings(before, &now)).unwrap_or_default();
         let report = &mut now.report;
         let owners = Owners::new(&self.settings, &now.model, &report.sources);
-        let in_own_baseline = HashSet::from_iter(owners.in_own_baseline(&report.diagnostics));
+        let in_other_baseline = HashSet::from_iter(owners.in_baselines(&report.diagnostics));
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
             let in_baseline =
-                in_own_baseline.contains(&d.fingerprint) || baseline.as_ref().is_some_and(|b| b.knows(d));
+                in_other_baseline.contains(&d.fingerprint) || baseline.as_ref().is_some_and(|b| b.knows(d));
             let is_old = !in_baseline && (old.knows(d) || moved.contains(&d.fingerprint));
             left_out.by_baseline += usize::from(in_baseline);
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
         });
+
+        for parent in &self.known.merged {
+            self.leave_out_merged(parent, files, &mut now);
+        }
         now
     }
 
+    fn compared_with(&self, before: Option<&Revision>, files: &dyn Files) -> Revision {
+        engine::lint_since(before, files, &self.roots, &self.with_restarts(before, files))
+    }
+
     /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.
-    fn with_restarts(&self, files: &dyn Files) -> Cow<'_, Settings> {
+    fn with_restarts(&self, before: Option<&Revision>, files: &dyn Files) -> Cow<'_, Settings> {
         let is_needed = |before: &&Revision| !self.settings.states.is_empty() || has_data_at_stake(before);
-        let Some(before) = self.known.before.as_ref().filter(is_needed) else {
+        let Some(before) = before.filter(is_needed) else {
             return Cow::Borrowed(&self.settings);
         };
         let without_states = Settings { states: Vec::new(), ..self.settings.clone() };
@@ -148,20 +157,19 @@ impl Input {
         self.walked = Mutex::new(Some(disk));
     }
 
-    /// From now on, files that git neither tracks nor ignores count as missing.
-    pub(crate) fn hide_untracked(&mut self, index_of_hook: Option<PathBuf>) -> Result<(), String> {
-        self.untracked = Some(Arc::new(untracked_around(&self.first_folder(), index_of_hook)?));
-        Ok(())
+    /// Needed whenever more or less may be read.
+    pub(crate) fn forget_walked(&mut self) {
+        self.walked = Mutex::default();
     }
 
     fn only_disk(&self) -> DiskFiles {
         let disk = DiskFiles::below(&self.allowed).counted(&self.reads).excluding(&self.excluded);
         without_untracked(disk, self.untracked.clone())
     }
+}
 
-    /// Where git is asked: the first root, or the nearest folder above it that exists.
-    fn first_folder(&self) -> String {
-        let root = path::normalise(self.roots.first().map_or(".", String::as_str));
-        path::upwards(&root).find(|folder| Path::new(folder).is_dir()).unwrap_or(".").to_owned()
-    }
+/// Where git is asked: the first root, or the nearest folder above it that exists.
+pub(crate) fn first_folder(roots: &[String]) -> String {
+    let root = path::normalise(roots.first().map_or(".", String::as_str));
+    path::upwards(&root).find(|folder| Path::new(folder).is_dir()).unwrap_or(".").to_owned()
 }

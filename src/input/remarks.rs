@@ -20,6 +20,8 @@ pub(crate) struct Remarks {
     pub(crate) notes: Vec<String>,
     /// What could not be compared.
     pub(crate) unknown: Vec<String>,
+    /// One of them is about this change. That a file is not in git is said of every change.
+    pub(crate) has_news: bool,
 }
 
 impl Since {
@@ -31,7 +33,9 @@ impl Since {
         later: &BTreeSet<String>,
     ) -> Remarks {
         let notes = [self.behind(), self.staged(roots, earlier | later), self.moved_out(roots, earlier)];
-        Remarks { notes: notes.into_iter().flatten().collect(), unknown: self.unknown(roots, later) }
+        let notes = Vec::from_iter(notes.into_iter().flatten());
+        let has_news = !notes.is_empty() || !self.files.unread_submodules(roots).is_empty();
+        Remarks { notes, unknown: self.unknown(roots, later), has_news }
     }
 
     fn behind(&self) -> Option<String> {

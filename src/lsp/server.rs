@@ -421,7 +421,9 @@ pub(crate) fn crash(output: &mut dyn Write, why: &str) -> io::Result<()> {
 }
 
 fn is_setting(name: &str) -> bool {
-    matches!(path::file_name(name), "kraftlint.toml" | "kraftlint-baseline.json" | ".gitignore" | ".ignore")
+    // `extend` may name any TOML file.
+    name.ends_with(".toml")
+        || matches!(path::file_name(name), "kraftlint-baseline.json" | ".gitignore" | ".ignore")
 }
 
 fn parsed<T: DeserializeOwned>(params: Value) -> Result<T, (Fault, String)> {

@@ -377,8 +377,9 @@ fn settings(c: &mut Complaints) {
     for page in guides() {
         for block in page.blocks.iter().filter(|b| b.is("toml")) {
             blocks += 1;
-            let folder = copy("docs-settings", block.folder());
-            // A baseline in the settings must exist.
+            let folder = copy("docs-settings/team", block.folder());
+            // A baseline in the settings must exist, and so must a file that they extend.
+            run::write(&folder, "../kraftlint.toml", "");
             run::run(&folder, &["baseline", "create", "--isolated"]);
             fs::write(folder.join("kraftlint.toml"), block.lines.join("\n")).unwrap();
             let ran = run::run(&folder, &["--config", "kraftlint.toml", "--format", "json"]);

@@ -4,6 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use serde_yaml::Value;
+
 use super::{Test, commit, edit, git, told};
 use crate::harness::cli::{empty, refused};
 use crate::harness::run::{self, Ran};
@@ -16,6 +18,13 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("hooks, the index of a partial commit counts", partial_commit),
     ("hooks, a finding is printed once", printed_once),
     ("hooks, --tracked needs git", without_git),
+    ("hooks, a repair is shown and nothing else", repair),
+    ("hooks, what a merge brings is known", merge),
+    ("hooks, what a merge breaks is new", harmful_merge),
+    ("hooks, a file that is only announced blocks nothing", announced),
+    ("hooks, untracked settings do not count", untracked_settings),
+    ("hooks, a submodule is read as it is checked out", submodule),
+    ("hooks, the guide begins with local copies of them", guide),
 ];
 
 const CHECK: usize = 0;
@@ -58,11 +67,13 @@ fn three_hosts(name: &str) -> PathBuf {
     folder
 }
 
-/// The arguments of a hook, as it is published.
-fn arguments(hook: usize) -> Vec<String> {
+fn published(hook: usize) -> Value {
     let hooks = fs::read_to_string(case::root().join(".pre-commit-hooks.yaml")).unwrap();
-    let hooks: serde_yaml::Value = serde_yaml::from_str(&hooks).unwrap();
-    hooks[hook]["entry"].as_str().unwrap().split(' ').skip(1).map(str::to_owned).collect()
+    serde_yaml::from_str::<Value>(&hooks).unwrap()[hook].clone()
+}
+
+fn arguments(hook: usize) -> Vec<String> {
+    published(hook)["entry"].as_str().unwrap().split(' ').skip(1).map(str::to_owned).collect()
 }
 
 fn run_hook(folder: &Path, hook: usize) -> Ran {
@@ -168,4 +179,111 @@ fn without_git(c: &mut Complaints) {
     // The folder of the tests may be in a work tree itself.
     write(&folder, ".git", "gitdir: nowhere\n");
     refused(&run_hook(&folder, CHECK), "--tracked: ", c);
+}
+
+fn repair(c: &mut Complaints) {
+    let folder = three_hosts("hooks-repair");
+    write(&folder, ".gitignore", ".env\n");
+    write(&folder, "vm1/.env", "ID=1\n");
+    edit(&folder.join("vm1/compose.yml"), "NODE_ID: 1", "NODE_ID: ${ID}");
+    edit(&folder.join("vm3/compose.yml"), "NODE_ID: 3", "NODE_ID: 2");
+    commit(&folder);
+    let unchanged = run_hook(&folder, CHANGES);
+    c.equal("without a change", &String::new(), &(unchanged.out + &unchanged.err));
+
+    write(&folder, "vm3/compose.yml", &compose(3));
+    c.equal("exit codes", &[0, 0], &exit_codes(&folder));
+    c.has(&run_hook(&folder, CHANGES).out, &["[KL975]"]);
+    c.equal("pre-commit shows that", &Some(true), &published(CHANGES)["verbose"].as_bool());
+}
+
+/// Makes one commit on `main` and one on `topic`, and merges `main` without committing.
+fn merging(name: &str, on_main: (&str, &str), on_topic: (&str, &str)) -> PathBuf {
+    let folder = three_hosts(name);
+    git(&folder, &["branch", "topic"]);
+    for (branch, (file, text)) in [("main", on_main), ("topic", on_topic)] {
+        git(&folder, &["checkout", "--quiet", branch]);
+        write(&folder, file, text);
+        commit(&folder);
+    }
+    git(&folder, &["merge", "--quiet", "--no-commit", "main"]);
+    folder
+}
+
+fn merge(c: &mut Complaints) {
+    let with_new_volume = |host| compose(host).replace("data:", "fresh:");
+    let folder = merging("hooks-merge", ("vm1/compose.yml", &with_new_volume(1)), ("notes.txt", "x"));
+    c.equal("exit codes", &[0, 0], &exit_codes(&folder));
+    c.has(&run_hook(&folder, CHANGES).out, &["KL952", "this is a merge"]);
+    c.equal("outside of a hook", &1, &run::run(&folder, &["changes"]).code);
+
+    write(&folder, "vm2/compose.yml", &with_new_volume(2));
+    c.equal("with a change of its own", &[0, 1], &exit_codes(&folder));
+    write(&folder, "vm2/compose.yml", &compose(2));
+
+    let merge_head = folder.join(".git/MERGE_HEAD");
+    let variable = format!("GITHEAD_{}", fs::read_to_string(&merge_head).unwrap().trim());
+    fs::remove_file(merge_head).unwrap();
+    c.equal("without a merge", &[0, 1], &exit_codes(&folder));
+    let ran = run::finish(run::command(&folder).args(arguments(CHANGES)).env(variable, "main"));
+    c.equal("as pre-merge-commit", &0, &ran.code);
+}
+
+fn harmful_merge(c: &mut Complaints) {
+    let broker = compose(4).replace("broker,controller", "broker").replace(",CONTROLLER://:9093", "");
+    let twin = broker.replace("10.0.0.4", "10.0.0.5");
+    let folder = merging("hooks-harmful-merge", ("vm4/compose.yml", &broker), ("vm5/compose.yml", &twin));
+    c.equal("exit codes", &[1, 1], &exit_codes(&folder));
+    c.has(&run_hook(&folder, CHANGES).out, &["KL101"]);
+}
+
+fn announced(c: &mut Complaints) {
+    let folder = three_hosts("hooks-announced");
+    write(&folder, "vm4/compose.yml", &compose(3));
+    git(&folder, &["add", "--intent-to-add", "vm4"]);
+    c.equal("announced", &[0, 0], &exit_codes(&folder));
+
+    write(&folder, "vm1/kraftlint.toml", "");
+    git(&folder, &["add", "vm1", "vm4"]);
+    c.equal("added", &[1, 1], &exit_codes(&folder));
+    c.has(&run::run(&folder, &["--tracked", "--show-files"]).err, &["vm1/kraftlint.toml: settings"]);
+}
+
+fn untracked_settings(c: &mut Complaints) {
+    let folder = three_hosts("hooks-untracked-settings");
+    edit(&folder.join("vm3/compose.yml"), "NODE_ID: 3", "NODE_ID: 2");
+    write(&folder, "kraftlint.toml", "fail-on = 'never'");
+    c.equal("untracked", &[1, 1], &exit_codes(&folder));
+    git(&folder, &["add", "kraftlint.toml"]);
+    c.equal("added", &[0, 0], &exit_codes(&folder));
+}
+
+fn text_of_guide() -> String {
+    fs::read_to_string(case::root().join("docs/src/pre-commit.md")).unwrap()
+}
+
+fn submodule(c: &mut Complaints) {
+    let (inner, folder) = (three_hosts("hooks-submodule-inner"), empty("hooks-submodule"));
+    git(&folder, &["init", "--quiet"]);
+    fs::rename(inner, folder.join("kafka")).unwrap();
+    git(&folder, &["submodule", "--quiet", "add", "./kafka", "kafka"]);
+    commit(&folder);
+    c.equal("as committed", &[0, 0], &exit_codes(&folder));
+
+    edit(&folder.join("kafka/vm3/compose.yml"), "NODE_ID: 3", "NODE_ID: 2");
+    c.equal("edited", &[1, 1], &exit_codes(&folder));
+    c.has(&text_of_guide(), &["A submodule is read as it is checked out"]);
+}
+
+fn guide(c: &mut Complaints) {
+    let text = text_of_guide();
+    let block = text.split("```").nth(1).unwrap().strip_prefix("yaml").unwrap();
+    c.has(block, &["repo: local", "pre-merge-commit"]);
+
+    let config: Value = serde_yaml::from_str(block).unwrap();
+    for hook in [CHECK, CHANGES] {
+        for key in ["id", "entry", "verbose", "always_run", "pass_filenames"] {
+            c.equal(key, &published(hook)[key], &config["repos"][0]["hooks"][hook][key]);
+        }
+    }
 }

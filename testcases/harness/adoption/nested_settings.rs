@@ -20,6 +20,12 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("nested settings: a mistake", mistake),
     ("nested settings: --tracked, --since and changes", with_git),
     ("nested settings: --fix and upgrade", other_commands),
+    ("nested settings: a baseline above counts for any PATH", baseline_above),
+    ("nested settings: clusters and projects above count for any PATH", declared_above),
+    ("nested settings: a pattern for nodes means the same for any PATH", node_patterns),
+    ("nested settings: extend keeps the settings above", extend_keeps),
+    ("nested settings: extend lets a file change them", extend_changes),
+    ("nested settings: init extends the file above", init_extends),
 ];
 
 /// Node `number` of three, with the id `id`.
@@ -300,4 +306,129 @@ fn other_commands(c: &mut Complaints) {
 
     write(&folder, "a/kraftlint.toml", "require-reason = true");
     refused(&run::run(&folder, &["--add-ignore"]), "the settings require a reason", c);
+}
+
+fn baseline_above(c: &mut Complaints) {
+    let folder = teams("baseline-above", 2);
+    write(&folder, "kraftlint.toml", "baseline = 'kraftlint-baseline.json'");
+    write(&folder, "a/kraftlint.toml", "");
+    c.has(&run::run(&folder, &["a"]).err, &["note: kraftlint-baseline.json: it does not exist"]);
+
+    run::run(&folder, &["baseline", "create"]);
+    for args in [&[][..], &["a"], &["a", "b"], &["a", "--baseline", "kraftlint-baseline.json"]] {
+        c.equal(&format!("{args:?}"), &String::new(), &told(&folder, args));
+    }
+    c.equal("from inside", &String::new(), &told(&folder.join("a"), &[]));
+    c.has(&told(&folder, &["a", "--config", "a/kraftlint.toml"]), &["KL101"]);
+
+    c.has(&run::run(&folder, &["baseline", "update", "a"]).err, &["(0 added, 0 removed)"]);
+    edit(&folder.join("a/host1/compose.yml"), "ID: 1", "ID: x");
+    c.equal("a new finding", &1, &run::run(&folder, &["a"]).code);
+}
+
+fn declared_above(c: &mut Complaints) {
+    let folder = teams("declared-above", 3);
+    write(&folder, "a/kraftlint.toml", "");
+    edit(&folder.join("a/host1/compose.yml"), "ID: 1", "ID: ${ID:-1}");
+    write(&folder, "a/host1/ids.txt", "ID=x\n");
+    let plain = findings(&folder, &["a"], "a/");
+
+    for settings in [
+        "[[cluster]]\npaths = ['a/host1', 'a/host3']",
+        "[[project]]\nfiles = ['a/host1/compose.yml']\nenv_files = ['a/host1/ids.txt']",
+    ] {
+        write(&folder, "kraftlint.toml", settings);
+        let from_top = findings(&folder, &[], "a/");
+        c.check(from_top != plain, || format!("{settings} changes nothing"));
+        c.equal(settings, &from_top, &findings(&folder, &["a"], "a/"));
+    }
+}
+
+fn node_patterns(c: &mut Complaints) {
+    let folder = teams("node-patterns", 2);
+    for (pattern, is_reported) in [
+        ("a/host3/kafka", [false, true]),
+        ("/a/host3", [false, true]),
+        ("host3/kafka", [false, false]),
+        ("a/host1/kafka", [true, true]),
+    ] {
+        write(&folder, "kraftlint.toml", format!("[per-node-ignores]\n'{pattern}' = ['KL101']"));
+        c.equal(pattern, &is_reported, &["a", "b"].map(|team| has_duplicate(&folder, &[], team)));
+        c.equal(pattern, &is_reported, &["a", "b"].map(|team| has_duplicate(&folder, &[team], team)));
+        c.equal(pattern, &is_reported, &["a", "b"].map(|team| has_duplicate(&folder.join(team), &[], "")));
+    }
+
+    write(&folder, "kraftlint.toml", "[per-node-ignores]\n'/host3' = ['KL101']");
+    c.equal("the name in this run", &false, &has_duplicate(&folder, &["a"], "a"));
+}
+
+const POLICY: &str = "[[policy]]\nname = 'many'\nkey = 'num.partitions'\nis = '> 5'";
+const EXTEND: &str = "extend = '../kraftlint.toml'";
+
+fn extend_keeps(c: &mut Complaints) {
+    let folder = teams("extend-keeps", 2);
+    edit(&folder.join("a/host1/compose.yml"), "apache/kafka", "corp/broker");
+    edit(&folder.join("a/host2/compose.yml"), "    environment:\n", OLD_KEY);
+    write(&folder, "a/kraftlint.toml", EXTEND);
+    let plain = findings(&folder, &["--isolated"], "a/");
+
+    for settings in [
+        "select = ['KL2']",
+        "deployment = 'prod'",
+        "kafka-version = '4.0'",
+        "strict = true",
+        "exclude = ['/a/host2/']",
+        "[severity]\nKL101 = 'info'",
+        "[per-path-ignores]\n'/a/host2/' = ['KL101']",
+        "[per-node-ignores]\n'/a/host2' = ['KL101']",
+        "[images]\n'corp/broker' = 'apache'",
+        POLICY,
+    ] {
+        write(&folder, "kraftlint.toml", settings);
+        let wanted = findings(&folder, &["--config", "kraftlint.toml"], "a/");
+        c.check(wanted != plain, || format!("{settings} changes nothing"));
+        for args in [&[][..], &["a"]] {
+            c.equal(&format!("{settings} with {args:?}"), &wanted, &findings(&folder, args, "a/"));
+        }
+    }
+
+    write(&folder, "kraftlint.toml", "ignore = ['KL9999']\nexclude = ['/a/old/']");
+    for args in [&[][..], &["a"]] {
+        c.equal("an unknown rule", &1, &told(&folder, args).matches("KL902").count());
+        c.lacks(&run::run(&folder, args).err, &["has no effect"]);
+    }
+}
+
+fn extend_changes(c: &mut Complaints) {
+    let folder = teams("extend-changes", 2);
+    write(&folder, "kraftlint.toml", format!("ignore = ['KL101']\ndeployment = 'prod'\n{POLICY}"));
+    let own = "extend-select = ['KL101']\nignore = ['many']\ndeployment = 'dev'";
+    write(&folder, "a/kraftlint.toml", format!("{EXTEND}\n{own}"));
+    c.equal("all is undone", &told(&folder, &["a", "--isolated"]), &told(&folder, &["a"]));
+
+    for (file, why) in [
+        ("gone.toml", "kraftlint.toml:1: cannot extend gone.toml: it does not exist"),
+        ("b/host1/compose.yml", "it is not a .toml file"),
+        ("a/kraftlint.toml", "it leads back to this file"),
+    ] {
+        write(&folder, "kraftlint.toml", format!("extend = '{file}'"));
+        refused(&run::run(&folder, &["a"]), why, c);
+    }
+}
+
+fn init_extends(c: &mut Complaints) {
+    let folder = teams("init-extends", 3);
+    write(&folder, "kraftlint.toml", format!("deployment = 'prod'\n{POLICY}"));
+    let before = told(&folder, &["a"]);
+    c.has(&run::run(&folder.join("a"), &["init"]).err, &["It extends ../kraftlint.toml"]);
+    c.equal("the findings", &before, &told(&folder, &["a"]));
+
+    write(&folder, "b/kraftlint.toml", "");
+    let replaces = "b/kraftlint.toml: settings, in place of those in kraftlint.toml";
+    let shown = run::run(&folder, &["--show-files"]).err;
+    c.has(
+        &shown,
+        &["kraftlint.toml: settings\n", "a/kraftlint.toml: settings, on top of kraftlint.toml", replaces],
+    );
+    c.has(&run::run(&folder, &["--show-files", "b"]).err, &[replaces]);
 }

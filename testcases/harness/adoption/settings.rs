@@ -16,6 +16,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("a rule that the settings invent", unknown_rule),
     ("two settings files", two_settings),
     ("init", init),
+    ("a setting below a table", below_table),
+    ("a comment in the style of another linter", malformed_comment),
 ];
 
 fn strict(c: &mut Complaints) {
@@ -185,4 +187,62 @@ fn init(c: &mut Complaints) {
     let nothing = empty("init-nothing");
     c.equal("exit code where nothing is", &0, &run::run(&nothing, &["init"]).code);
     c.equal("its settings hold", &3, &run::run(&nothing, &[""; 0]).code);
+}
+
+fn below_table(c: &mut Complaints) {
+    let folder = cluster("below-table", "correct");
+    let with = |settings: &str| {
+        run::write(&folder, "kraftlint.toml", settings);
+        run::run(&folder, &[""; 0])
+    };
+    for table in ["[severity]\nKL5 = 'info'", "[images]", "[per-path-ignores]", "[[cluster]]\npaths = ['.']"]
+    {
+        refused(
+            &with(&format!("{table}\nbaseline = 'known.json'\n")),
+            "Move `baseline` above the first table",
+            c,
+        );
+        refused(&with(&format!("{table}\nstrict = true\n")), "Move `strict` above the first table", c);
+    }
+    c.has(
+        &with("[per-path-ignores]\nignore = ['KL5']").err,
+        &["note: ", "Move `ignore` above the first table"],
+    );
+
+    refused(&with("[severity]\nKL5 = 'low'"), "must be one of error", c);
+    refused(
+        &with("[[policy]]\nname = 'x'\nkey = 'acks'\nis = 1\ndeployment = 'live'"),
+        "must be one of dev",
+        c,
+    );
+}
+
+fn malformed_comment(c: &mut Complaints) {
+    let with = |slip: &str, comment: &str| {
+        let folder = cluster("malformed-comment", slip);
+        let file = folder.join("host2/docker-compose.yml");
+        let text = fs::read_to_string(&file).unwrap();
+        let line = text.lines().find(|line| line.contains("KAFKA_NODE_ID")).unwrap();
+        edit(&file, line, &format!("{line} # {comment}"));
+        run::run(&folder, &["--hints"])
+    };
+    for comment in [
+        "kraftlint: ignore KL101 for now",
+        "kraftlint: ignore [KL101]",
+        "kraftlint: disable=KL101",
+        "kraftlint disable=KL101",
+        "kraftlint-disable-line KL101",
+    ] {
+        c.has(
+            &with("KL101", comment).out,
+            &["error[KL101]", "no effect; write", "[KL901]", "Write `ignore[KL101]`"],
+        );
+    }
+    for comment in ["kraftlint ignores nothing", "kraftlint --ignore KL101", "kraftlint: ignore[KL101]"] {
+        c.lacks(&with("KL101", comment).out, &["KL901"]);
+    }
+
+    let idle = with("correct", "kraftlint: noqa");
+    c.has(&idle.out, &["Write `ignore[<rule>]`"]);
+    c.equal("it fails nothing by itself", &0, &idle.code);
 }

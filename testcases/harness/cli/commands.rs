@@ -16,6 +16,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("example", example),
     ("--version", version),
     ("--help", help),
+    ("-h fits on one screen", short_help),
 ];
 
 fn default_command(c: &mut Complaints) {
@@ -147,4 +148,16 @@ fn help(c: &mut Complaints) {
     }
     let settings = run::snapshots_in(&case::root().join("testcases/cli"));
     settings.bind(|| insta::assert_snapshot!("help", out));
+}
+
+fn short_help(c: &mut Complaints) {
+    let folder = empty("short-help");
+    for (args, wanted) in
+        [(&["-h"][..], "--fix"), (&["changes", "-h"], "--before"), (&["upgrade", "-h"], "--to")]
+    {
+        let ran = run::run(&folder, args);
+        c.check(ran.code == 0 && ran.out.lines().count() <= 24, || format!("{}{}", ran.out, ran.err));
+        c.has(&ran.out, &[wanted, "--help` lists all"]);
+        c.lacks(&ran.out, &["--stdin-filename"]);
+    }
 }

@@ -5,10 +5,10 @@
 use std::sync::Arc;
 
 use crate::base::diagnostic::{Diagnostic, Fingerprints};
-pub use crate::base::settings::Folder;
-use crate::base::settings::Settings;
+pub use crate::base::settings::{Extended, Folder, Surroundings};
+use crate::base::settings::{Settings, SettingsFile};
 use model::{Model, Node, homes};
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Nearest, Sources, path};
 
 /// The folders with settings of their own.
@@ -24,6 +24,32 @@ pub fn folders_mut(top: &mut Settings) -> &mut Nearest<Folder> {
 /// The settings of the top, then those of each folder.
 pub fn all(top: &Settings) -> impl Iterator<Item = &Settings> {
     [top].into_iter().chain(folders(top).values().iter().map(|folder| &folder.settings))
+}
+
+/// See [`Surroundings`].
+pub fn surroundings(settings: &Settings) -> &Surroundings {
+    &settings.selection.surroundings
+}
+
+/// Replaces them.
+pub fn set_surroundings(settings: &mut Settings, surroundings: Surroundings) {
+    settings.selection.surroundings = Arc::new(surroundings);
+}
+
+/// The settings files that have entries for no rule, each once.
+pub(crate) fn with_unknown_rules(top: &Settings) -> Vec<&SettingsFile> {
+    let mut files = Vec::new();
+    for settings in all(top) {
+        files.extend(&settings.file);
+        files.extend(surroundings(settings).extended.iter().map(|extended| &extended.file));
+    }
+
+    let mut seen = HashSet::default();
+    files.retain(|file: &&SettingsFile| {
+        !file.unknown_rules.is_empty()
+            && seen.insert(path::join(&top.path_base.working_directory, &file.name))
+    });
+    files
 }
 
 /// The settings for something with these [`homes`].
@@ -90,19 +116,29 @@ impl<'r> Owners<'r> {
         of_finding(self.top, self.sources, finding.primary.span.file, nodes)
     }
 
-    /// The fingerprints of the `findings` that the baseline of their own folder knows. It has paths relative to that folder, while
-    /// the fingerprints of a run are relative to its top, so that two folders never have the same one.
-    pub fn in_own_baseline(&self, findings: &[Diagnostic]) -> Vec<u64> {
-        let mut of_folders: HashMap<*const Folder, Fingerprints> = HashMap::default();
-        let mut known = Vec::new();
-        for finding in findings {
-            let Some(folder) = self.folder(finding) else { continue };
+    /// The fingerprints of the `findings` that the baseline of their own folder knows, or that of one above it. Each has paths relative
+    /// to its folder, while the fingerprints of a run are relative to its top, so that two folders never have the same one.
+    pub fn in_baselines(&self, findings: &[Diagnostic]) -> Vec<u64> {
+        let mut by_folder: HashMap<&str, Vec<_>> = HashMap::default();
+        for folder in folders(self.top).values() {
             let Some(baseline) = &folder.baseline else { continue };
-            let fingerprints = of_folders.entry(std::ptr::from_ref(folder)).or_default();
-            let path = Fingerprints::path(finding, self.sources, &folder.settings.path_base);
-            let fingerprint = fingerprints.next(finding, &path, &finding.keys);
-            if baseline.knows(&Diagnostic { fingerprint, ..finding.clone() }) {
-                known.push(finding.fingerprint);
+            let base = &folder.settings.path_base;
+            by_folder.entry(&base.folder).or_default().push((baseline, base, Fingerprints::default()));
+        }
+
+        let mut known = Vec::new();
+        if by_folder.is_empty() {
+            return known;
+        }
+        for finding in findings {
+            for folder in path::upwards(&self.settings(finding).path_base.folder) {
+                for (baseline, base, fingerprints) in by_folder.get_mut(folder).into_iter().flatten() {
+                    let path = Fingerprints::path(finding, self.sources, base);
+                    let fingerprint = fingerprints.next(finding, &path, &finding.keys);
+                    if baseline.knows(&Diagnostic { fingerprint, ..finding.clone() }) {
+                        known.push(finding.fingerprint);
+                    }
+                }
             }
         }
         known

@@ -178,15 +178,41 @@ pub struct Selection {
     left_out: BTreeSet<Code>,
     /// The folders that make their own choice. They are kept here because [`Settings`] is released, and cannot gain a private field.
     pub(crate) nested: Arc<Nearest<Folder>>,
+    /// Kept here for the same reason.
+    pub(crate) surroundings: Arc<Surroundings>,
 }
 
-/// A folder further down with a settings file of its own.
+/// What it takes to apply the patterns of a settings file, beside the [`Settings`].
+#[derive(Debug, Default)]
+pub struct Surroundings {
+    /// The absolute folder from which the names of nodes start in this run.
+    pub name_root: Option<String>,
+    /// The files that it extends, the nearest first.
+    pub extended: Vec<Extended>,
+}
+
+/// The patterns of a settings file that another one extends.
+#[derive(Debug)]
+pub struct Extended {
+    /// That file.
+    pub file: SettingsFile,
+    /// What its patterns are relative to.
+    pub path_base: PathBase,
+    /// Its `[per-path-ignores]`.
+    pub path_ignores: Vec<Ignore>,
+    /// Its `[per-node-ignores]`.
+    pub node_ignores: Vec<Ignore>,
+}
+
+/// Another folder with a settings file of its own.
 #[derive(Debug, Clone)]
 pub struct Folder {
     /// Those that it has when it is checked by itself. What no settings file can set is only read from those of the top.
     pub settings: Settings,
     /// What the names of its nodes begin with in this run.
     pub name_start: String,
+    /// Its file is not the nearest for anything in this run, so only its baseline, clusters, projects and releases count.
+    pub is_outer: bool,
     /// The baseline that its settings name.
     pub baseline_file: Option<String>,
     /// Its contents, if the run leaves out known findings.

@@ -7,7 +7,7 @@
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
-use crate::base::diagnostic::{Code, Diagnostic};
+use crate::base::diagnostic::{Code, Diagnostic, Label};
 use crate::base::settings::Pattern;
 use model::Model;
 use reading::hash::{HashMap, HashSet};
@@ -16,6 +16,9 @@ use reading::source::{File, FileId, MARK, Sources, Span};
 
 /// The maximum number of comments between a suppression and its line.
 const MOST_BETWEEN: usize = 50;
+
+/// How the word after `kraftlint` begins if somebody writes the comment of another linter.
+const VERBS: [&str; 7] = ["ignore", "disable", "noqa", "nolint", "skip", "allow", "suppress"];
 
 /// The suppressions in the comments of a run.
 #[derive(Debug, Default)]
@@ -36,6 +39,8 @@ pub(crate) struct Suppression {
     pub(crate) rules: Vec<Named>,
     /// It gives a reason.
     pub(crate) has_reason: bool,
+    /// It is not written as `kraftlint: ignore[…]`, so it has no effect.
+    pub(crate) is_malformed: bool,
     /// The earlier revision does not have it.
     is_new: bool,
 }
@@ -62,7 +67,8 @@ impl Suppressions {
         comments.order();
         comments.dedup();
         for comment in comments {
-            if let Some(suppression) = suppression(&sources.text(comment), comment) {
+            let text = sources.text(comment);
+            if let Some(suppression) = suppression(&text, comment).or_else(|| malformed(&text, comment)) {
                 found.need_reasons.extend(needs_reason(comment.file).then_some(comment.file));
                 let line = spoken_of(sources.file(comment.file), comment.start);
                 found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
@@ -95,26 +101,41 @@ impl Suppressions {
 
         let mut lines = HashSet::default();
         for (label, _) in finding.labels() {
-            let file = sources.file(label.span.file);
-            // For a whole file, the comment is at its top.
-            let line = if sources.is_whole_file(label.span) {
-                spoken_of(file, 0)
-            } else {
-                file.line_of(label.span.start)
-            };
-            for i in self.by_line.get(&(label.span.file, line)).into_iter().flatten() {
-                let suppression = self.all.get_mut(*i).filter(|s| match finding.code.is_about_change() {
-                    true => s.has_reason && s.is_new,
-                    false => s.has_reason || !self.need_reasons.contains(&s.comment.file),
-                });
-                let rules = suppression.map_or(&mut [][..], |s| &mut s.rules);
-                for named in rules.iter_mut().filter(|named| named.rules.covers(finding)) {
+            let line = line_of(label, sources);
+            for i in self.by_line.get(&line).into_iter().flatten() {
+                let Some(comment) = self.all.get_mut(*i) else { continue };
+                let counts = if finding.code.is_about_change() {
+                    comment.has_reason && comment.is_new
+                } else {
+                    comment.has_reason || !self.need_reasons.contains(&label.span.file)
+                };
+                if comment.is_malformed || !counts {
+                    continue;
+                }
+
+                for named in comment.rules.iter_mut().filter(|named| named.rules.covers(finding)) {
                     named.is_used = true;
-                    lines.insert((label.span.file, line));
+                    lines.insert(line);
                 }
             }
         }
         !lines.is_empty() && lines.len() >= comments_needed(finding, model, sources)
+    }
+
+    /// Shows a malformed comment in the finding that it was meant for. By itself it is only a hint, which few people read.
+    pub(crate) fn label_malformed(&self, finding: &mut Diagnostic, sources: &Sources) {
+        if self.all.is_empty() {
+            return;
+        }
+
+        let near = finding.labels().filter_map(|(label, _)| self.by_line.get(&line_of(label, sources)));
+        let is_meant = |one: &&Suppression| {
+            one.is_malformed && one.rules.iter().any(|named| named.rules.covers(finding))
+        };
+        let Some(meant) = near.flatten().filter_map(|i| self.all.get(*i)).find(is_meant) else { return };
+
+        let message = format!("no effect; write `kraftlint: ignore[{}]`", finding.rule());
+        finding.related.push(Label { span: meant.comment, message: message.into() });
     }
 
     /// Every suppression, by place.
@@ -129,6 +150,14 @@ impl Suppression {
         [Some(sources.name(self.comment.file)), None]
             .map(|file| (file, sources.text(self.comment).trim().to_owned()))
     }
+}
+
+/// The line that a comment for this label must apply to. For a whole file, the comment is at its top.
+fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
+    if sources.is_whole_file(label.span) {
+        return (label.span.file, spoken_of(sources.file(label.span.file), 0));
+    }
+    sources.line(label.span)
 }
 
 /// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.
@@ -159,7 +188,49 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
         rules.push(Named { span, rules: Pattern::new(name), is_used: false });
         at += part.len() + 1;
     }
-    Some(Suppression { comment, rules, has_reason: !behind.trim().is_empty(), is_new: false })
+    Some(Suppression {
+        comment,
+        rules,
+        has_reason: !behind.trim().is_empty(),
+        is_malformed: false,
+        is_new: false,
+    })
+}
+
+/// A comment that tries to ignore rules in another way, such as `# kraftlint disable=KL101`.
+fn malformed(text: &str, comment: Span) -> Option<Suppression> {
+    let rest = text.trim_start_matches(['#', '!']).trim_start().strip_prefix(MARK.trim_end_matches(':'))?;
+    // `kraftlint --ignore KL101` is a command.
+    let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start_matches([':', ' ', '\t']);
+    let verb = rest.split(|sign: char| !sign.is_ascii_alphabetic()).next()?;
+    if !VERBS.iter().any(|known| known.eq_ignore_ascii_case(verb)) {
+        return None;
+    }
+
+    let is_separator = |sign: char| !sign.is_ascii_alphanumeric() && sign != '-';
+    let mut start = comment.range().start + text.len() - rest.len();
+    let mut rules = Vec::new();
+    for piece in rest.split_inclusive(is_separator) {
+        let name = piece.trim_end_matches(is_separator);
+        let named = Named {
+            span: Span::new(comment.file, start..start + name.len()),
+            rules: Pattern::new(name),
+            is_used: false,
+        };
+        if !named.rules.codes().is_empty() {
+            rules.push(named);
+        }
+        start += piece.len();
+    }
+    if rules.is_empty() {
+        // Other linters take that for all rules.
+        rules.push(Named {
+            span: Span { end: comment.start, ..comment },
+            rules: Pattern::new("KL"),
+            is_used: false,
+        });
+    }
+    Some(Suppression { comment, rules, has_reason: false, is_malformed: true, is_new: false })
 }
 
 /// The 0-based line that a comment at byte `start` applies to.

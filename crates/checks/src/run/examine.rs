@@ -8,14 +8,13 @@ use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
 use super::unparsed::Unparsed;
-use super::{consequences, filled_in, stakes, suppression, unfilled, views, weigh};
+use super::{consequences, filled_in, ignored, stakes, suppression, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::deletion::real_name;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Sink, refusal};
-use crate::base::nested::{self, Folder, Owners};
+use crate::base::nested::{self, Owners};
 use crate::base::report::{Report, Suppressed};
 use crate::base::settings::{Detail, Settings};
 use crate::rules::changes::cluster_id_changed::advise_earlier_id;
@@ -145,8 +144,7 @@ struct Chosen {
 
 fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, settings: &Settings) -> Chosen {
     let mut about_ignoring = Sink::new();
-    let files = nested::all(settings).filter_map(|one| one.file.as_ref());
-    for file in files.filter(|file| !file.unknown_rules.is_empty()) {
+    for file in nested::with_unknown_rules(settings) {
         let id = loaded.sources.add(&file.name, file.text.as_str());
         suppression::unknown_in_settings(id, file, &mut about_ignoring);
     }
@@ -173,6 +171,9 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
             suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
         });
 
+    for one in &mut shown {
+        suppressions.label_malformed(&mut one.diagnostic, cx.sources);
+    }
     suppression::check(&suppressions, &cx, &mut about_ignoring);
     about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));
     shown.extend(not_ignored(&cx, &owners, about_ignoring));
@@ -184,7 +185,7 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
 
 fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {
     let mut printed = print::all(cx, merge::faults(cx, found));
-    printed.retain(|one| !ignored_here(&one.diagnostic, cx, owners.folder(&one.diagnostic)));
+    printed.retain(|one| !ignored::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic)));
     printed
 }
 
@@ -194,16 +195,6 @@ fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
     diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);
     diagnostics
-}
-
-/// Do the settings ignore this finding for one of its files or nodes?
-fn ignored_here(d: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {
-    let settings = folder.map_or(cx.settings, |folder| &folder.settings);
-    let path = |file| settings.path_base.path(real_name(cx.sources.file(file)));
-    let nodes =
-        || d.nodes.iter().chain(&d.workloads).map(|name| folder.map_or(name.as_str(), |f| f.own_name(name)));
-    settings.node_ignores.iter().any(|i| nodes().any(|node| i.covers(d, node)))
-        || settings.path_ignores.iter().any(|i| d.labels().any(|(l, _)| i.covers(d, &path(l.span.file))))
 }
 
 /// The severity from the settings, or else the finding's own.

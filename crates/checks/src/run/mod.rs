@@ -9,6 +9,7 @@ mod directives;
 pub(crate) mod examine;
 pub(crate) mod filled_in;
 pub(crate) mod founding;
+mod ignored;
 mod joined_lines;
 pub mod log;
 pub(crate) mod passed_secrets;

@@ -7,7 +7,7 @@ use crate::base::diagnostic::code::Code;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
-use reading::source::File;
+use reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
 const LONGEST_SHOWN: usize = 60;
@@ -33,6 +33,10 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                 out.push(finding);
             }
         };
+        if suppression.is_malformed {
+            add(malformed(suppression, sources));
+            continue;
+        }
         if settings.require_reason && !suppression.has_reason {
             add(unreasoned(suppression));
             continue;
@@ -77,6 +81,16 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
             }
         }
     }
+}
+
+fn malformed(suppression: &Suppression, sources: &Sources) -> Finding {
+    let names = Vec::from_iter(suppression.rules.iter().map(|named| sources.text(named.span))).join(", ");
+    let names = if names.is_empty() { "<rule>" } else { &names };
+
+    let message = format!("this comment has no effect: kraftlint only reads `kraftlint: ignore[{names}]`");
+    Finding::new(Code::KL901, suppression.comment, message)
+        .label("not understood")
+        .help(format!("Write `ignore[{names}]` after `kraftlint:`, and then the reason."))
 }
 
 fn unreasoned(suppression: &Suppression) -> Finding {

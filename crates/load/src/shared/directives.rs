@@ -10,5 +10,5 @@ pub(crate) fn directives(sources: &Sources, file: FileId) -> Vec<Span> {
         let length = bytes.get(start..)?.iter().take_while(|byte| !matches!(byte, b'\r' | b'\n')).count();
         Some(Span::new(file, start..start + length))
     };
-    memchr::memmem::find_iter(bytes, MARK).filter_map(comment).collect()
+    memchr::memmem::find_iter(bytes, MARK.trim_end_matches(':')).filter_map(comment).collect()
 }

@@ -250,7 +250,8 @@ impl File {
 
     /// False if no comment in it can be for kraftlint, as in nearly every file.
     pub fn may_have_directive(&self) -> bool {
-        static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(MARK));
+        // A comment that lacks the colon is reported.
+        static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(MARK.trim_end_matches(':')));
         FINDER.find(self.bytes()).is_some()
     }
 

@@ -12,14 +12,14 @@ pub struct Untracked {
     pub(super) top: String,
     /// The index that git has prepared for this commit, if it is not the usual one.
     pub(super) index_file: Option<PathBuf>,
-    /// What `git add` would add.
+    /// What `git add` would add, even after `git add -N`.
     pub(super) new: BTreeSet<String>,
     pub(super) ignored: BTreeSet<String>,
 }
 
 impl Untracked {
     /// Does it count as missing? What git ignores, such as a `.env`, is deployed beside the commit, so it can still be read.
-    pub(super) fn hides(&self, name: &str) -> bool {
+    pub fn hides(&self, name: &str) -> bool {
         let whole = self.whole(name);
         covers(&self.new, &whole) && !covers(&self.ignored, &whole) && !has_any_below(&self.ignored, &whole)
     }

@@ -18,8 +18,14 @@ pub(super) const NEW: &[&str] =
 pub(super) const IGNORED: &[&str] =
     &["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
 
+/// Lists the files in which the next commit differs from the tree that follows.
+const STAGED: &[&str] = &["diff-index", "-z", "--cached", "--name-only", "--ita-invisible-in-index"];
+
 /// The files whose line ends git converts even without `core.autocrlf`.
 const MARKED_AS_TEXT: &[&str] = &[":(attr:text)", ":(attr:text=auto)", ":(attr:eol=lf)", ":(attr:eol=crlf)"];
+
+/// How the id of an empty file begins, with SHA-1 and with SHA-256.
+const EMPTY_IDS: [&str; 2] = ["e69de29bb2d1", "473a0f4c3be8"];
 
 /// Few runs need more than the index, so git is asked for the rest on first use.
 #[derive(Debug, Default)]
@@ -98,21 +104,28 @@ impl WorkTree {
     /// The content of a file in the index, if it differs from that in the last commit.
     pub(super) fn staged(&self, path: &str) -> Option<Vec<u8>> {
         let (tree, path) = self.owner(path);
-        let staged = tree.staged.get_or_init(|| {
-            tree.list(&[
-                "diff-index",
-                "-z",
-                "--cached",
-                "--name-only",
-                "--ita-invisible-in-index",
-                "HEAD",
-                "--",
-            ])
-        });
+        let staged = tree.staged.get_or_init(|| tree.list(&[STAGED, &["HEAD", "--"]].concat()));
         let file = tree.index.get(staged.get(path)?)?;
 
         let reader = tree.reader.get_or_init(|| CatFile::start(command(&tree.top)).ok().map(Mutex::new));
         reader.as_ref()?.lock().ok()?.read(&file.id).ok()??.ok()
+    }
+
+    /// The files of `git add -N`. The index lists them as empty, but a commit leaves them out.
+    pub(super) fn only_announced(&self) -> Result<HashSet<&str>, String> {
+        let empty = self.index.iter().filter(|(_, file)| EMPTY_IDS.iter().any(|id| file.id.starts_with(id)));
+        let mut paths = HashSet::from_iter(empty.map(|(path, _)| path.as_str()));
+        if paths.is_empty() {
+            return Ok(paths);
+        }
+
+        // A comparison with the work tree could run filters, and there may be no commit yet.
+        let empty_tree = line(&self.git(&["hash-object", "-t", "tree", "--stdin"])?);
+        let committed = self.git(&[STAGED, &[empty_tree.as_str(), "--"]].concat())?;
+        for path in records(&committed) {
+            paths.remove(path);
+        }
+        Ok(paths)
     }
 
     /// The paths in its own index.

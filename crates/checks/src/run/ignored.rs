@@ -1,0 +1,41 @@
+//! `[per-path-ignores]` and `[per-node-ignores]`.
+
+use crate::base::context::Context;
+use crate::base::diagnostic::Diagnostic;
+use crate::base::diagnostic::deletion::real_name;
+use crate::base::nested::{self, Folder};
+use crate::base::path_base::PathBase;
+use crate::base::settings::Ignore;
+use reading::source::path;
+
+/// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
+pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {
+    let settings = folder.map_or(cx.settings, |folder| &folder.settings);
+    let mut names_in_run = nodes(finding).map(|name| folder.map_or(name, |folder| folder.own_name(name)));
+    if names_in_run.any(|name| settings.node_ignores.iter().any(|ignore| ignore.covers(finding, name))) {
+        return true;
+    }
+
+    let covers = |base: &PathBase, of_paths: &[Ignore], of_nodes: &[Ignore]| {
+        of_paths.iter().any(|ignore| covers_file(ignore, base, finding, cx))
+            || of_nodes.iter().any(|ignore| covers_node(ignore, base, finding, cx))
+    };
+    let mut extended = nested::surroundings(settings).extended.iter();
+    covers(&settings.path_base, &settings.path_ignores, &settings.node_ignores)
+        || extended.any(|file| covers(&file.path_base, &file.path_ignores, &file.node_ignores))
+}
+
+fn covers_file(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Context<'_>) -> bool {
+    let mut files = finding.labels().map(|(label, _)| real_name(cx.sources.file(label.span.file)));
+    files.any(|file| ignore.covers(finding, &base.path(file)))
+}
+
+/// By the name that a node has from the folder of the settings, which is the same for any PATH.
+fn covers_node(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Context<'_>) -> bool {
+    let Some(root) = &nested::surroundings(cx.settings).name_root else { return false };
+    nodes(finding).any(|name| ignore.covers(finding, &base.path(&path::join(root, name))))
+}
+
+fn nodes(finding: &Diagnostic) -> impl Iterator<Item = &str> {
+    finding.nodes.iter().chain(&finding.workloads).map(String::as_str)
+}

@@ -1,0 +1,76 @@
+//! The settings files that are above the nearest one, or that are extended. Their baselines, clusters, projects and releases cover all
+//! paths that they name, so they also count if the PATH is a folder with its own file.
+
+use std::fs;
+
+use super::Failure;
+use super::args::{Reading, RuleArgs};
+use super::config::{self, Config, find};
+use super::overrides::{self, Overridden};
+use crate::input::Input;
+use engine::nested::{self, Folder};
+use engine::settings::{ClusterGroup, SettingsFile};
+use reading::hash::HashSet;
+use reading::source::path;
+
+pub(super) fn add(input: &mut Input, args: &Reading, rules: &RuleArgs) -> Result<(), Failure> {
+    for name in names(input, args) {
+        // A mistake in it must not stop a team that has its own file.
+        let config = match config::read(&name) {
+            Ok(config) => for_roots(config, &name, input),
+            Err(Failure(why)) => {
+                input.notes.push(format!("{why}; that file is not used"));
+                continue;
+            }
+        };
+
+        let Overridden { settings, baseline_file, .. } = overrides::apply(config, args, rules, &input.roots)?;
+        input.allowed.extend(overrides::named_paths(&settings));
+        if overrides::named_paths(&settings).next().is_some() {
+            input.forget_walked();
+        }
+        let folder =
+            Folder { settings, name_start: String::new(), is_outer: true, baseline_file, baseline: None };
+        nested::folders_mut(&mut input.settings).add(&[], folder);
+    }
+    Ok(())
+}
+
+/// Those that the run does not have yet.
+fn names(input: &Input, args: &Reading) -> Vec<String> {
+    let extended = nested::all(&input.settings).flat_map(|one| &nested::surroundings(one).extended);
+    let mut names = Vec::from_iter(extended.map(|one| one.file.name.clone()));
+    let used = nested::all(&input.settings).filter_map(|one| one.file.as_ref());
+    let mut seen = HashSet::from_iter(used.filter_map(|file| fs::canonicalize(&file.name).ok()));
+    if args.config.is_none() && !seen.is_empty() {
+        names.extend(input.roots.iter().flat_map(|root| find::all_above(root, input.untracked.as_deref())));
+    }
+
+    names.retain(|name| fs::canonicalize(name).is_ok_and(|real| seen.insert(real)));
+    names
+}
+
+/// The part of the file at `name` that counts for the roots.
+fn for_roots(config: Config, name: &str, input: &Input) -> Config {
+    let whole = |name: &str| path::join(&input.settings.path_base.working_directory, name);
+    let roots = Vec::from_iter(input.roots.iter().map(|root| whole(root)));
+    let is_met = |name: &String| {
+        let name = whole(name);
+        roots.iter().any(|root| path::is_below(&name, root) || path::is_below(root, &name))
+    };
+
+    let Config { mut clusters, mut projects, mut releases, one_cluster, baseline, file, .. } = config;
+    if one_cluster {
+        let folder = whole(path::parent(name));
+        let inside = input.roots.iter().filter(|root| path::is_below(&whole(root), &folder));
+        clusters =
+            vec![ClusterGroup { name: None, paths: inside.map(|root| path::normalise(root)).collect() }];
+    }
+    clusters.retain(|cluster| cluster.paths.iter().any(is_met));
+    projects.retain(|project| project.files.iter().chain(&project.env_files).any(is_met));
+    releases.retain(|release| release.values.iter().chain([&release.chart]).any(is_met));
+
+    let file =
+        file.map(|file| SettingsFile { name: file.name, text: String::new(), unknown_rules: Vec::new() });
+    Config { clusters, projects, releases, baseline, file, fail_on: Some(None), ..Config::default() }
+}

@@ -1,0 +1,67 @@
+//! What the user is told about the settings files of a run: which ones count, and what has no effect in them.
+
+use std::path::Path;
+
+use super::config;
+use engine::nested;
+use engine::rules::join_names;
+use engine::settings::Settings;
+use reading::source::path;
+
+/// One line for each file, for `--show-files`.
+pub(super) fn files(top: &Settings) -> Vec<String> {
+    let folders = nested::folders(top).values();
+    let used = folders.iter().filter(|folder| !folder.is_outer).map(|folder| &folder.settings);
+
+    let mut lines = Vec::new();
+    for settings in [top].into_iter().chain(used) {
+        let Some(file) = &settings.file else { continue };
+        let extended = Vec::from_iter(extended_by(settings));
+        let what = if !extended.is_empty() {
+            format!("settings, on top of {}", join_names(&extended))
+        } else if let Some(above) = file_above(top, &file.name) {
+            format!("settings, in place of those in {above}; `extend` would keep them")
+        } else {
+            "settings".to_owned()
+        };
+        lines.push(format!("{}: {what}", file.name));
+    }
+    lines
+}
+
+/// The nearest settings file above that at `name`.
+fn file_above(top: &Settings, name: &str) -> Option<String> {
+    if nested::folders(top).values().is_empty() {
+        return None;
+    }
+    config::find::all_above(name, None).into_iter().nth(1)
+}
+
+fn extended_by(settings: &Settings) -> impl Iterator<Item = &str> {
+    nested::surroundings(settings).extended.iter().map(|extended| extended.file.name.as_str())
+}
+
+/// One line for each pattern that does not do what it seems to.
+pub(super) fn idle_patterns(top: &Settings) -> Vec<String> {
+    let whole = |name: &str| path::join(&top.path_base.working_directory, name);
+    let mut notes = Vec::new();
+    for file in nested::all(top).filter_map(|settings| settings.file.as_ref()) {
+        let own = &file.name;
+        for pattern in config::patterns(file) {
+            let place = path::join(path::parent(own), pattern.trim_start_matches('/'));
+            let is_bare_key = || file.text.contains(&format!("\n{pattern} ="));
+            if config::is_top_level(&pattern) && is_bare_key() && !Path::new(&place).exists() {
+                notes.push(format!(
+                    "{own}: in a table, `{pattern}` is a pattern. Move `{pattern}` above the first table"
+                ));
+            }
+
+            let settings = nested::at(top, [place.as_str()]);
+            let Some(nearest) = settings.file.as_ref().map(|nearest| &nearest.name) else { continue };
+            if nearest != own && !extended_by(settings).any(|name| whole(name) == whole(own)) {
+                notes.push(format!("{own}: `{pattern}` has no effect where {nearest} counts; move it there, or set `extend` there"));
+            }
+        }
+    }
+    notes
+}

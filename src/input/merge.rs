@@ -1,0 +1,67 @@
+//! In the commit of a merge, a finding is only new if it is new to each of the parents.
+
+use super::{Input, first_folder, moved};
+use engine::diagnostic::{Baseline, Code, Diagnostic};
+use engine::rules::Revision;
+use reading::hash::HashSet;
+use reading::source::{Files, GitFiles};
+
+impl Input {
+    /// From now on, what these `revisions` have counts as known. Those that do not exist are not being merged.
+    pub(crate) fn merging(&mut self, revisions: &[String]) {
+        let folder = first_folder(&self.roots);
+        for revision in revisions {
+            let Ok(mut files) = GitFiles::at(revision, &folder, self.only_disk()) else { continue };
+            let roots = files.follow(&self.roots);
+            let parent = engine::earlier(&files, &roots, &self.settings);
+            if files.missing() > 0 {
+                self.notes.push(format!("this clone lacks files of {revision}, so its changes count as new"));
+                continue;
+            }
+            self.known.merged.push(parent);
+        }
+
+        if !self.known.merged.is_empty() {
+            let note = "this is a merge, so the changes of the other branch count as accepted, also without a comment";
+            self.notes.push(note.to_owned());
+        }
+    }
+
+    /// Takes from `now` the findings that come with `parent`. Those about a change stay in the plan, as accepted.
+    pub(super) fn leave_out_merged(&self, parent: &Revision, files: &dyn Files, now: &mut Revision) {
+        if now.report.diagnostics.is_empty() {
+            return;
+        }
+
+        let since_parent = self.compared_with(Some(parent), files);
+        let changed = HashSet::from_iter(since_parent.report.diagnostics.iter().flat_map(subjects));
+        let old = Baseline::of(&parent.report.diagnostics, &parent.report.sources, &self.settings.path_base);
+        let moved = moved::findings(parent, &since_parent);
+
+        for finding in std::mem::take(&mut now.report.diagnostics) {
+            let is_change = finding.code.is_about_change();
+            let is_new = if is_change {
+                subjects(&finding).iter().any(|subject| changed.contains(subject))
+            } else {
+                !old.knows(&finding) && !moved.contains(&finding.fingerprint)
+            };
+            if is_new {
+                now.report.diagnostics.push(finding);
+                continue;
+            }
+
+            now.report.suppressed.not_new += 1;
+            if is_change {
+                now.accepted.push(finding);
+            }
+        }
+    }
+}
+
+/// Its rule with each of its nodes. A fingerprint would not do, because it only has the first node that has changed.
+fn subjects(finding: &Diagnostic) -> Vec<(Code, Option<String>)> {
+    if finding.nodes.is_empty() {
+        return vec![(finding.code, None)];
+    }
+    finding.nodes.iter().map(|node| (finding.code, Some(node.clone()))).collect()
+}
