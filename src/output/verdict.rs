@@ -6,7 +6,7 @@ use crate::members::Members;
 use crate::names::{ClusterNames, Names, UNNAMED};
 use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::{Code, Severity};
-use engine::report::{Cluster, ClusterVerdict, Obstacle, Report, marked_sentences, marked_summary};
+use engine::report::{Cluster, ClusterVerdict, Obstacle, Report, marked_summary, marked_tolerance};
 use engine::rules::join_names;
 use std::collections::BTreeSet;
 
@@ -48,7 +48,7 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
     }
     // What is broken today survives no failure.
     if obstacles.is_empty() && others.is_empty() {
-        lines.extend(cluster.tolerance.iter().flat_map(marked_sentences).map(|line| names.shorten(line)));
+        lines.extend(marked_tolerance(cluster).iter().map(|line| names.shorten(line)));
     }
     let severity = match verdict {
         ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Some(Severity::Error),
@@ -58,7 +58,7 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
         ClusterVerdict::Forms => None,
     };
     Some(Verdict {
-        summary: names.shorten(&marked_summary(formation, "this cluster")),
+        summary: names.shorten(&marked_summary(cluster, "this cluster")?),
         severity,
         obstacles,
         lines,
@@ -76,8 +76,7 @@ pub(super) fn sentence(cluster: &Cluster, name: &str) -> String {
         _ => format!("cluster {name} ({nodes})"),
     };
 
-    let Some(formation) = &cluster.formation else { return capital(&title) };
-    names.shorten(&marked_summary(formation, &title))
+    marked_summary(cluster, &title).map_or_else(|| capital(&title), |summary| names.shorten(&summary))
 }
 
 /// The verdict in one word.

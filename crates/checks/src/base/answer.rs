@@ -93,12 +93,32 @@ pub struct Answer {
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,
     pub(crate) marked_reason: String,
+    /// Only the first answer has it. Other programs can build a `Cluster`, a `Formation` and a `Tolerance`, so
+    /// these cannot gain a field.
+    pub(crate) of_cluster: Option<Box<Sentences>>,
+}
+
+/// What is said about a cluster as a whole, with its mentions.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Sentences {
+    /// The verdict without its subject: `does not form: …`.
+    pub(crate) predicate: String,
+    pub(crate) tolerance: Vec<String>,
 }
 
 impl Answer {
     pub(crate) fn new(check: FoundingCheck, status: Status, marked_reason: String) -> Answer {
         let reason = unmarked(&marked_reason).into_owned();
-        Answer { check, status, reason, help: None, span: None, rules: Vec::new(), marked_reason }
+        Answer {
+            check,
+            status,
+            reason,
+            help: None,
+            span: None,
+            rules: Vec::new(),
+            marked_reason,
+            of_cluster: None,
+        }
     }
 }
 

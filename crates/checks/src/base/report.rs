@@ -1,11 +1,14 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
+use crate::base::answer::Sentences;
 pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle, marked_summary};
+use crate::base::verdict::summary;
+pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
+use model::mention::unmarked;
 use model::{ClusterRef, Doubt, Model, Table};
 use reading::source::{Sources, Span};
 
@@ -151,12 +154,27 @@ pub struct Tolerance {
     pub brokers: usize,
     /// For each use, as long as no more brokers fail, it works.
     pub brokers_may_fail: Vec<MayFail>,
-    pub(crate) sentences: Vec<String>,
 }
 
-/// `tolerance` in sentences, with their mentions.
-pub fn marked_sentences(tolerance: &Tolerance) -> &[String] {
-    &tolerance.sentences
+/// The verdict on `cluster` with its mentions, unless a program has replaced it. `subject` is what it calls the cluster.
+pub fn marked_summary(cluster: &Cluster, subject: &str) -> Option<String> {
+    let formation = cluster.formation.as_ref()?;
+    let verdict = ClusterVerdict::of(formation);
+    match sentences(cluster) {
+        Some(own) if unmarked(&summary(verdict, "this cluster", &own.predicate)) == formation.summary => {
+            Some(summary(verdict, subject, &own.predicate))
+        }
+        _ => Some(formation.summary.clone()),
+    }
+}
+
+/// Its tolerance in sentences, with their mentions.
+pub fn marked_tolerance(cluster: &Cluster) -> &[String] {
+    sentences(cluster).map_or(&[], |own| &own.tolerance)
+}
+
+fn sentences(cluster: &Cluster) -> Option<&Sentences> {
+    cluster.answers.first()?.of_cluster.as_deref()
 }
 
 /// What works as long as no more than this number of brokers fail.

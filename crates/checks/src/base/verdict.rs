@@ -66,15 +66,12 @@ pub struct Formation {
     pub voters: Option<usize>,
     /// Errors first. They include those that the user ignores.
     pub obstacles: Vec<Obstacle>,
-    /// What the summary says about the cluster, with its mentions: `does not form: …`.
-    pub(crate) predicate: String,
 }
 
-/// The summary of `formation` with its mentions. `subject` is what it calls the cluster.
-pub fn marked_summary(formation: &Formation, subject: &str) -> String {
-    let is_known = ClusterVerdict::of(formation) != ClusterVerdict::Unknown;
-    let lead = if is_known { "" } else { "It is not known whether" };
-    sentence(lead, &format!("{subject} {}.", formation.predicate))
+/// The sentence about a cluster that is called `subject`.
+pub(crate) fn summary(verdict: ClusterVerdict, subject: &str, predicate: &str) -> String {
+    let lead = if verdict == ClusterVerdict::Unknown { "It is not known whether" } else { "" };
+    sentence(lead, &format!("{subject} {predicate}."))
 }
 
 /// Does a cluster form?

@@ -7,9 +7,9 @@ use crate::base::report::{self, Config, Verdict};
 use crate::base::settings::Detail;
 use crate::rules::clients::constructor;
 use crate::rules::startup::values::undecided;
+use crate::run::report::attendance;
 use crate::run::report::outside::depends_on_more;
 use crate::run::report::routes::Routes;
-use crate::run::report::{attendance, tolerance};
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::version::Release;
 use model::links::Links;
@@ -101,7 +101,7 @@ pub(crate) fn clusters(
             tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
             answers: Vec::new(),
             formation: None,
-            tolerance: (wanted >= Detail::Settings).then(|| tolerance::of(model, sources, cluster)).flatten(),
+            tolerance: None,
             doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
         })
         .collect()

@@ -27,7 +27,7 @@ struct Use {
 }
 
 /// `None` if the files do not show the whole cluster.
-pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<Tolerance> {
+pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<(Tolerance, Vec<String>)> {
     if !cluster.complete && !cluster.declared {
         return None;
     }
@@ -112,9 +112,9 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         observers: observers.iter().map(|title| unmarked(title).into_owned()).collect(),
         brokers: brokers.len(),
         brokers_may_fail: uses.iter().map(plain).collect(),
-        sentences: Vec::new(),
     };
-    Some(Tolerance { sentences: sentences(&tolerance, &observers, &uses), ..tolerance })
+    let sentences = sentences(&tolerance, &observers, &uses);
+    Some((tolerance, sentences))
 }
 
 /// The saved state only makes an answer worse, because it may be old.

@@ -17,8 +17,12 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::answer::Sentences;
 use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Formation, Obstacle};
+use crate::base::settings::Detail;
+use crate::base::verdict::summary;
+use crate::run::report::tolerance;
 use election::Ending;
 use harm::{Fault, Harm};
 use model::mention::unmarked;
@@ -30,7 +34,7 @@ use wiring::Wiring;
 /// A verdict, and what it says about the cluster.
 struct Said(ClusterVerdict, String);
 
-/// Gives each cluster that has nodes its formation. It must have its answers.
+/// Gives each cluster that has nodes its formation and its tolerance. It must have its answers.
 pub(crate) fn add(
     reported: &mut Table<ClusterRef, report::Cluster>,
     cx: &Context<'_>,
@@ -54,10 +58,20 @@ pub(crate) fn add(
         let obstacles =
             if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults) };
         let (forms, voters) = (verdict.forms(), roster.voters());
-        let mut formation = Formation { forms, summary: String::new(), voters, obstacles, predicate };
-        formation.summary = unmarked(&report::marked_summary(&formation, "this cluster")).into_owned();
+        let summary = unmarked(&summary(verdict, "this cluster", &predicate)).into_owned();
+        let formation = Formation { forms, summary, voters, obstacles };
         debug_assert_eq!(ClusterVerdict::of(&formation), verdict);
         reported.formation = Some(formation);
+
+        let mut sentences = Sentences { predicate, tolerance: Vec::new() };
+        if cx.settings.detail >= Detail::Settings
+            && let Some((own, lines)) = tolerance::of(cx.model, cx.sources, cluster)
+        {
+            (reported.tolerance, sentences.tolerance) = (Some(own), lines);
+        }
+        if let Some(first) = reported.answers.first_mut() {
+            first.of_cluster = Some(Box::new(sentences));
+        }
     }
 }
 
