@@ -92,6 +92,4 @@ pub(crate) enum Apply {
     StopNode,
     /// Start it again, with the change.
     StartNode,
-    /// Stop a node that is no longer in the files.
-    RemoveNode,
 }

@@ -21,8 +21,6 @@ use reading::source::Sources;
 
 const STOP_CONTAINER: &str = "Stop the node's container with `docker stop`.";
 const STOP_ON_HOST: &str = "Stop Kafka on the node's host.";
-const REMOVE_CONTAINER: &str =
-    "Remove the container of the node that leaves with `docker stop` and `docker rm`.";
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
@@ -37,7 +35,7 @@ pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: A
         Form::Compose => with_compose(step),
         Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
         Form::Host => on_hosts(step).to_owned(),
-        Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode | Apply::RemoveNode) => {
+        Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
             with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
         }
         Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
@@ -63,7 +61,6 @@ fn with_compose(step: Apply) -> String {
         // Compose no longer finds the container if the change renames the project or the service.
         Apply::StopNode => STOP_CONTAINER.to_owned(),
         Apply::StartNode => format!("Start it from the new files: {up}."),
-        Apply::RemoveNode => REMOVE_CONTAINER.to_owned(),
     }
 }
 
@@ -75,7 +72,6 @@ fn with_swarm(step: Apply) -> &'static str {
         Apply::WithoutRestart => "Apply this change with `docker stack deploy`.",
         Apply::StopNode => "Stop the node with `docker service scale SERVICE=0`.",
         Apply::StartNode => "Apply this change with `docker stack deploy`, and scale the service back up.",
-        Apply::RemoveNode => "Remove the service of the node that leaves with `docker service rm`.",
     }
 }
 
@@ -85,7 +81,6 @@ fn with_docker(step: Apply) -> &'static str {
         Apply::WithoutRestart => "Start the new containers, and stop those that are no longer in the files.",
         Apply::StopNode => STOP_CONTAINER,
         Apply::StartNode => "Remove the old container, and start the node with the new `docker run`.",
-        Apply::RemoveNode => REMOVE_CONTAINER,
     }
 }
 
@@ -95,7 +90,6 @@ fn on_hosts(step: Apply) -> &'static str {
         Apply::WithoutRestart => "Install the new files.",
         Apply::StopNode => STOP_ON_HOST,
         Apply::StartNode => "Install the new files, and start Kafka.",
-        Apply::RemoveNode => "Stop Kafka on the host that leaves, and disable its service.",
     }
 }
 
@@ -105,9 +99,6 @@ fn with_ansible(step: Apply) -> &'static str {
         Apply::WithoutRestart => "Run the playbook.",
         Apply::StopNode => STOP_ON_HOST,
         Apply::StartNode => "Run the playbook with `--limit HOST`, and check that the node starts.",
-        Apply::RemoveNode => {
-            "Stop and disable Kafka on the host that leaves: the playbook no longer manages it."
-        }
     }
 }
 
@@ -150,7 +141,7 @@ fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
              a temporary pod."
         ),
         Apply::StartNode => format!("{apply_stopped}, and scale the workload back up."),
-        Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),
+        Apply::WithoutRestart => format!("{apply}."),
     })
 }
 
@@ -161,7 +152,7 @@ fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
         Apply::StartNode => {
             format!("{apply}, and wait until the operator has rolled it out.")
         }
-        Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),
+        Apply::WithoutRestart => format!("{apply}."),
         Apply::AllAtOnce | Apply::StopNode => format!(
             "all pods must stop before any starts with this change. The operator does not do that by itself, \
              and kraftlint has no tested way (see {manual})."

@@ -105,24 +105,6 @@ pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option
     }
 }
 
-/// How to leave ZooKeeper, if the platform has a way of its own.
-pub(crate) fn migration(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
-    match Form::of(cx, node) {
-        Form::BitnamiValues => Some(
-            "Migrate instead, with version 31 of the chart: keep ZooKeeper, and follow the steps for \
-             broker.zookeeperMigrationMode in the chart's README.",
-        ),
-        Form::CpAnsible => Some(
-            "Migrate instead, on Confluent 7.9: keep ZooKeeper, set `kraft_migration: true`, and run the \
-             playbook ZKtoKraftMigration.yml.",
-        ),
-        Form::ConfluentOperator => {
-            Some("Migrate instead, on Confluent 7.9: keep ZooKeeper, and create a KRaftMigrationJob.")
-        }
-        _ => None,
-    }
-}
-
 /// What gives the StatefulSet of a node its name, and so its claims.
 pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
     match Form::of(cx, node) {

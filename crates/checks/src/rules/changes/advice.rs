@@ -37,6 +37,12 @@ pub(super) fn full_stop(new: &Node) -> Advice {
     Advice::Apply(new.at, Apply::AllAtOnce)
 }
 
+pub(super) fn remove_voter(tools: &Tools, lead: &'static str) -> Advice {
+    let arguments = "remove-controller --controller-id ID --controller-directory-id DIRECTORY_ID";
+    let remove = tools.run_after(lead, Task::command("metadata-quorum", arguments));
+    remove.then("`describe --status` shows both ids.")
+}
+
 /// Lets the cluster forget the brokers that were removed.
 pub(super) fn unregister(tools: &Tools, brokers: &[&Node]) -> Advice {
     if let [only] = brokers

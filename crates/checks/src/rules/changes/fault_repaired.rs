@@ -1,6 +1,6 @@
 //! KL975: the change repairs the ids or the voters of a node, but its disk may still have the wrong ones.
 
-use super::advice::{LEAVE_SHARED_DIR, full_stop, tools_after, tools_before};
+use super::advice::{LEAVE_SHARED_DIR, full_stop, remove_voter, tools_after, tools_before};
 use super::cluster_ids::format_id;
 use super::repairs::{Repairs, stores_voters};
 use crate::base::changes::view::Pair;
@@ -151,11 +151,8 @@ fn is_dynamic_voter(node: &Node) -> bool {
 
 /// Formatting gives the directory another id, and the quorum refuses a second voter with the same node id.
 fn vote_again(tools: &Tools) -> [Advice; 2] {
-    let arguments = "remove-controller --controller-id ID --controller-directory-id DIRECTORY_ID";
-    let lead = "If the quorum still has its old directory as a voter,";
-    let remove = tools.run_after(lead, Task::command("metadata-quorum", arguments));
     [
-        remove.then("`describe --status` shows both ids."),
+        remove_voter(tools, "If the quorum still has its old directory as a voter,"),
         tools.run_after("When the node has caught up, and unless it votes already,", Task::AddController),
     ]
 }

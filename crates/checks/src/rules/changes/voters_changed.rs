@@ -1,6 +1,6 @@
 //! KL956: the voters of a quorum that has data change.
 
-use super::advice::{NEW_CLUSTER, roll_out, tools_before};
+use super::advice::{NEW_CLUSTER, remove_voter, roll_out, tools_before};
 use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic};
 use super::repairs::{Repairs, stores_voters};
 use crate::base::lookups::dynamic_quorum::SERVERS;
@@ -195,6 +195,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
     }
 
     let (new, servers) = cx.later().find_map(|new| Some((new, new.settings.get(SERVERS)?)))?;
+    let remove = remove_voter(&tools_before(cx, old), "For one old controller at a time, while it is up,");
     let stop = Advice::from("Only then stop these controllers.").then(roll_out());
 
     let gone = join_names(&gone);
@@ -212,7 +213,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
 
     let help =
         "A voter that is gone counts as one that has failed, and without a majority the cluster stops.";
-    Some(finding.help(help).advise(Advice::Steps(vec![remove_controllers(&tools_before(cx, old)), stop])))
+    Some(finding.help(help).advise(Advice::Steps(vec![remove, stop])))
 }
 
 /// The titles of the dynamic voters that are removed, or lose their role.
@@ -226,14 +227,6 @@ fn former_controllers(cx: &OneChange<'_>) -> Vec<String> {
         }
     }
     titles
-}
-
-fn remove_controllers(tools: &Tools) -> Advice {
-    let arguments = "remove-controller --controller-id ID --controller-directory-id DIRECTORY_ID";
-    let remove = Task::command("metadata-quorum", arguments);
-    tools
-        .run_after("For one old controller at a time, while it is up,", remove)
-        .then("`describe --status` shows both ids.")
 }
 
 /// `1, 2 and 3`

@@ -4,7 +4,6 @@ use super::image_family_changed;
 use super::together::once;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
-use crate::base::wording::generated;
 
 const MIGRATION: &str = "zookeeper.metadata.migration.enable";
 
@@ -56,7 +55,7 @@ fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .label("was in ZooKeeper mode")
         .severity(if keeps_disk { Severity::Error } else { Severity::Warning })
         .help(outcome)
-        .advise(generated::migration(cx, pair.new).unwrap_or(MIGRATE))
+        .advise(MIGRATE)
         .key(roles.key());
     Some(finding)
 }

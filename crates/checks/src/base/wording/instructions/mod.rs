@@ -54,10 +54,13 @@ impl Instructions<'_> {
     /// For a node whose service, host or workload is no longer in the files.
     fn retire(&self, old: &Node) -> String {
         let model = &self.before.model;
-        match owner(model, old) {
-            Some(owner) => format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
-            None => format!("Retire {}. {}", old.title(), general(self.before, old, Apply::RemoveNode)),
-        }
+        let how = match owner(model, old) {
+            Some(owner) => return format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
+            None if old.process.is_none() => "Stop Kafka on the host that leaves, and disable its service.",
+            None if apply::is_in_swarm(model, old) => "Remove its service with `docker service rm`.",
+            None => "Remove the container of the node that leaves with `docker stop` and `docker rm`.",
+        };
+        format!("Retire {}. {how}", old.title())
     }
 
     fn ignores(&self, node: &Node, because: Because) -> bool {
