@@ -34,6 +34,7 @@ const C: Syntax = Syntax {
     long_quotes: &["\"\"\"", "`"],
 };
 const PHP: Syntax = Syntax { anywhere: &["//", "#"], ..C };
+const POWERSHELL: Syntax = Syntax { block: Some(("<#", "#>")), ..SHELL };
 const SQL: Syntax = Syntax { anywhere: &["--"], long_quotes: &[], ..C };
 
 /// Go's tools write this comment, and read it.
@@ -52,6 +53,7 @@ impl Syntax {
             "php" | "hcl" | "tf" | "alloy" => &PHP,
             "py" | "rb" | "ex" | "exs" => &PYTHON,
             "sql" | "ksql" => &SQL,
+            "ps1" => &POWERSHELL,
             "xml" => &XML,
             "properties" => &PROPERTIES,
             "conf" | "config" | "cfg" | "ini" | "service" | "container" => &CONFIG,

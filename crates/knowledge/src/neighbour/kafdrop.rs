@@ -5,12 +5,18 @@ use super::{Change, Connection, Demand, Program, UNKNOWN, Without, demand};
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KAFKA_BROKERCONNECT";
 
+/// Spring Boot also binds `kafka.brokerConnect` to a name with an underscore between its words.
+pub(super) const SERVERS_IN_WORDS: &str = "KAFKA_BROKER_CONNECT";
+
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
     name: "Kafdrop",
     images: &["kafdrop"],
     variables: &[
+        (SERVERS, "kafka.brokerconnect"),
+        (SERVERS_IN_WORDS, "kafka.brokerconnect"),
         ("KAFKA_SECURITYPROTOCOL", "kafka.properties.security.protocol"),
+        ("KAFKA_SECURITY_PROTOCOL", "kafka.properties.security.protocol"),
         ("KAFKA_", "kafka."),
         ("SERVER_PORT", "port"),
     ],

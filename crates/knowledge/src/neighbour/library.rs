@@ -206,7 +206,15 @@ static MISPLACED: [Misplaced; 7] = [
         says: "Java TrustStores are not supported",
         ..unknown_to_librdkafka("ssl.truststore.location", "Use ssl.ca.location, with a file in PEM format.")
     },
-    unknown_to_librdkafka("max.poll.records", "Give the number of messages to the call that reads them."),
+    // confluent-kafka 2.14.0 for Python refuses it, and 2.15.0 accepts it.
+    Misplaced {
+        client: "librdkafka before 2.15",
+        unless: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient(", "ShareConsumer"],
+        ..unknown_to_librdkafka(
+            "max.poll.records",
+            "Give the number of messages to the call that reads them.",
+        )
+    },
     Misplaced {
         client: "ClickHouse",
         signs: &["<kafka>"],
@@ -254,9 +262,31 @@ pub fn misplaced(text: &str) -> impl Iterator<Item = (&'static Misplaced, std::o
         };
         let places = text.match_indices(row.key).map(|(start, _)| start);
         let mut places = places.filter(|start| row.key != UNDERSCORED || !is_own(*start));
-        let start = places.find(|start| is_quoted(*start) == Some(true))?;
+        let start =
+            places.find(|start| is_quoted(*start) == Some(true) && is_given_value(text, *start, row.key))?;
         Some((row, start..start + row.key.len()))
     })
+}
+
+/// Does the code give a value to the quoted `key` at `start`? It may also look it up, remove it, or offer a setter for it.
+fn is_given_value(code: &str, start: usize, key: &str) -> bool {
+    const READERS: [&str; 7] = ["get", "tryget", "pop", "remove", "delete", "contains", "has"];
+    let before = code.get(..start.saturating_sub(1)).unwrap_or_default().trim_end();
+    let after = code.get(start + key.len() + 1..).unwrap_or_default().trim_start();
+
+    if let Some(rest) = after.strip_prefix(']').map(str::trim_start) {
+        return rest.starts_with('=') && !rest.starts_with("==");
+    }
+    if before.ends_with("==")
+        || [")", "==", "!=", "in ", "not in "].iter().any(|sign| after.starts_with(sign))
+    {
+        return false;
+    }
+
+    let Some(call) = before.strip_suffix('(') else { return true };
+    let function = call.rsplit(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_lowercase();
+    let is_setter = after.trim_start_matches([',', ' ']).starts_with("value)");
+    !is_setter && !READERS.iter().any(|reader| function.starts_with(reader))
 }
 
 /// Does this code use librdkafka? It then often passes on all settings of a file.

@@ -8,7 +8,7 @@ use reading::words::{contains_any, ends_with_any};
 const OF_BINDER: &str = "KAFKA_BINDER_BROKERS";
 
 /// Variables whose names end like this contain bootstrap servers.
-const SERVERS: [&str; 10] = [
+const SERVERS: [&str; 11] = [
     // Kafka's own name, in nearly every program.
     "BOOTSTRAP_SERVERS",
     // kafka-ui, Conduktor, Spring.
@@ -23,6 +23,7 @@ const SERVERS: [&str; 10] = [
     "KAFKA_BROKER_LIST",
     "METADATA_BROKER_LIST",
     kafdrop::SERVERS,
+    kafdrop::SERVERS_IN_WORDS,
     karapace::SERVERS,
 ];
 

@@ -247,7 +247,16 @@ pub(super) fn behind_any<T>(
     if command.delegates || others.contains(&program(&first.text)) {
         return None;
     }
+    if command.texts().take(at + 1).any(starts_comment) {
+        return None;
+    }
     command.words.get(at..)?.split_first().map(|(word, rest)| (found, word, rest))
+}
+
+/// A comment that no shell has removed: in a batch file, or in a command of Compose. What follows it does not run.
+fn starts_comment(word: &str) -> bool {
+    let word = word.trim_start_matches('@');
+    word.starts_with('#') || word.starts_with("::") || word == "//" || word.eq_ignore_ascii_case("rem")
 }
 
 fn is_open(words: &[Word]) -> bool {

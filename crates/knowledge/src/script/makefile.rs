@@ -11,9 +11,13 @@ pub(super) fn script(makefile: Slice<'_>) -> Text {
     let variables = variables(makefile);
     let mut script = Text::at(makefile.span());
     let mut continues = false;
+    let mut is_in_comment = false;
     for line in makefile.split(b'\n') {
         let text = line.as_str();
-        if continues || text.starts_with('\t') {
+        // Unlike in a shell, a backslash continues a comment.
+        if is_in_comment || (!continues && text.trim_start_matches(' ').starts_with('#')) {
+            is_in_comment = text.trim_end_matches('\r').ends_with('\\');
+        } else if continues || text.starts_with('\t') {
             let command = text.trim_start_matches('\t');
             // Prefixes: do not print the command, ignore its failure, always run it.
             let command = if continues { command } else { command.trim_start_matches(['@', '-', '+', ' ']) };

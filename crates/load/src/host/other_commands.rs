@@ -42,7 +42,12 @@ pub(crate) fn find(
         found.extend(scripts.into_iter().map(|script| (folder.clone(), script)));
     }
     for name in reader.files.listed(&by_name::is_for_windows) {
-        let Some(all) = reader.text(&name) else { continue };
+        let Ok(file) = reader.open(&name) else { continue };
+        if !reader.mentions(file, &[TOOL]) {
+            continue;
+        }
+
+        let all = reader.code(file);
         let lines = all.slice().split(b'\n').filter(|line| line.as_str().contains(TOOL));
         let folder = path::parent(&name).to_owned();
         found.extend(lines.map(|line| (folder.clone(), script::parse_words(line))));

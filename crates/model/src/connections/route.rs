@@ -139,7 +139,7 @@ impl<'m> Search<'m> {
         if claimed.is_empty() {
             if client.map_or_else(
                 || from.is_some_and(|at| model.is_unknown_to(at, host)),
-                |client| self.may_judge(client),
+                |client| self.may_judge(client) && !self.nodes().any(|node| self.may_be_called(node, host)),
             ) {
                 return (Route::Nobody, place);
             }
@@ -256,6 +256,21 @@ impl<'m> Search<'m> {
     fn may_judge(&self, client: &Client) -> bool {
         let containers = self.nodes().any(|n| n.process.is_some());
         self.all_known() && client.bootstrap.len() == 1 && !(client.process.is_none() && containers)
+    }
+
+    /// A machine with a name also has an IP address, and a short name. The files show neither.
+    fn may_be_called(&self, node: &'m Node, host: &str) -> bool {
+        let Route::Broker(answer) = self.published(node) else { return false };
+        if node.process.is_some() || answer.listener.host().is_some_and(address::is_loopback) {
+            return false;
+        }
+
+        let advertised = node.advertised_listeners();
+        let mut names = advertised.iter().filter_map(|one| one.listener.host());
+        if address::is_ip(host) {
+            return !names.any(address::is_ip);
+        }
+        names.any(|name| name.split_once('.').is_some_and(|(short, _)| short.eq_ignore_ascii_case(host)))
     }
 
     /// Are the addresses of all brokers known, so that an unclaimed address certainly leads to none of them?

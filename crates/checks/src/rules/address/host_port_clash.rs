@@ -117,6 +117,11 @@ fn publishes<'m>(ports: &mut Ports<'m>, port: &'m Port, who: Who<'m>, unsure: bo
     let Some(published) = port.published.filter(|r| r.start == r.end && !port.host_ip_unknown) else {
         return;
     };
+    // Docker chooses a free port for each.
+    if published.start == 0 {
+        return;
+    }
+
     let bind = port.host_ip.as_deref().map_or(Bind::All, Bind::new);
     let in_doubt = unsure || is_in_host_mode(port);
     let claim = Claim { who, bind, value: port.text.slice(), published: true, in_doubt };

@@ -164,15 +164,23 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec
         }
     }
     let words = process.actions().operands().flat_map(|w| w.as_str().split_whitespace());
-    // `confluent-hub install --no-prompt confluentinc/kafka-connect-jdbc:10.7.4`
-    let is_plugin = |word: &&str| {
-        word.contains('/') && word.contains(':') && !word.contains("//") && !word.starts_with(['/', '.'])
-    };
-    found.extend(words.filter(is_plugin).map(str::to_owned));
+    found.extend(words.filter(|word| is_plugin(word)).map(str::to_owned));
     found.push(match &process.build {
         Some(build) => format!("{:?} {:?}", build.folder, build.dockerfile.as_ref().map(|d| d.as_str())),
         None => Reference::parse(process.image.as_ref()?.known()?).name.to_owned(),
     });
     found.order();
     Some(found)
+}
+
+/// `owner/name:version`, as in `confluent-hub install confluentinc/kafka-connect-jdbc:10.7.4`.
+fn is_plugin(word: &str) -> bool {
+    let Some((owner, rest)) = word.split_once('/') else { return false };
+    let Some((name, _)) = rest.split_once(':') else { return false };
+
+    let is_name = |part: &str| {
+        part.starts_with(char::is_alphanumeric)
+            && part.chars().all(|c| c.is_alphanumeric() || "._-".contains(c))
+    };
+    is_name(owner) && is_name(name)
 }

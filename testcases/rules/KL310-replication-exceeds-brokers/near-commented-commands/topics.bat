@@ -1,0 +1,2 @@
+@REM kafka-topics.sh --bootstrap-server events:9092 --create --topic orders --replication-factor 3
+:: kafka-topics.sh --bootstrap-server events:9092 --create --topic orders --replication-factor 3

@@ -1,0 +1,30 @@
+services:
+  events:
+    image: apache/kafka:4.1.0
+    environment:
+      - KAFKA_NODE_ID=1
+      - KAFKA_PROCESS_ROLES=broker,controller
+      - KAFKA_CONTROLLER_QUORUM_VOTERS=1@events:9093
+      - KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER
+      - KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093
+      - KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://events:9092
+      - KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1
+      - KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=1
+      - KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=1
+  first:
+    image: quay.io/debezium/connect:3.1
+    command: [sh, -c, "curl -H Content-Type:text/plain -d up https://status.shop.test; /docker-entrypoint.sh start"]
+    environment:
+      BOOTSTRAP_SERVERS: events:9092
+      GROUP_ID: sync
+      CONFIG_STORAGE_TOPIC: sync-configs
+      OFFSET_STORAGE_TOPIC: sync-offsets
+      STATUS_STORAGE_TOPIC: sync-status
+  second:
+    image: quay.io/debezium/connect:3.1
+    environment:
+      BOOTSTRAP_SERVERS: events:9092
+      GROUP_ID: sync
+      CONFIG_STORAGE_TOPIC: sync-configs
+      OFFSET_STORAGE_TOPIC: sync-offsets
+      STATUS_STORAGE_TOPIC: sync-status
