@@ -53,7 +53,7 @@ pub fn without_name(text: &str) -> Option<Range<usize>> {
 pub fn hash_comment(text: &str) -> Option<Range<usize>> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // Other files may have a login in a value.
-    if first.contains('=') {
+    if first.split('{').next()?.contains('=') {
         return None;
     }
     let has_section = text.match_indices('{').any(|(brace, _)| header(text, brace).is_some());
@@ -79,7 +79,9 @@ pub fn hash_comment(text: &str) -> Option<Range<usize>> {
 fn header(text: &str, brace: usize) -> Option<&str> {
     let after = text.get(brace + 1..)?.trim_start();
     let module = after.split(|c: char| c.is_whitespace() || matches!(c, ';' | '{')).next()?;
-    if !module.contains('.') || !module.contains("Login") || module.contains(['"', '\'', '$', '(', '\\']) {
+    let may_be_module =
+        module.contains("Login") || (module.contains(".security.") && class::meant(module).is_some());
+    if !module.contains('.') || !may_be_module || module.contains(['"', '\'', '$', '(', '\\']) {
         return None;
     }
     let before = text.get(..brace)?.trim_end();

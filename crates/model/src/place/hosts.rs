@@ -11,7 +11,6 @@ use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::by_name;
 use reading::hash::HashSet;
-use reading::sort::Order as _;
 use reading::source::{FileId, path};
 
 impl Model {
@@ -191,22 +190,23 @@ fn at_one_address(node: &Node) -> Option<String> {
 }
 
 fn on_loopback(node: &Node) -> Option<String> {
-    let (_, voters) = node.voters()?;
-    let mut ports = HashSet::default();
-    let mut all: Vec<&str> = Vec::new();
-    for voter in voters.iter() {
-        let host = voter.host().filter(|host| address::stays_on_machine(host))?;
+    if node.voters().is_some_and(|(_, voters)| voters.faults().len() > 0) {
+        return None;
+    }
+
+    let controllers = quorum::addresses(node)?;
+    let mut sockets = HashSet::default();
+    let mut all = Vec::new();
+    for quorum::Address { host, port, .. } in &controllers {
         // 127.0.0.2 and others have ports of their own.
-        if !ports.insert((Some(host).filter(|host| !address::is_loopback(host)), voter.port()?)) {
+        if !address::stays_on_machine(host) || !sockets.insert((host, port)) {
             return None;
         }
-        all.push(voter.entry.as_str());
+        all.push(format!("{host}:{port}"));
     }
-    all.order();
+
     match all.as_slice() {
-        _ if voters.faults().len() > 0 => None,
-        [] => None,
-        // Files with one such voter are often alternatives, unless a script starts all of them.
+        // Files with one such controller are often alternatives, unless a script starts all of them.
         [only] => start_script(node).map(|file| format!("{only} in script {}", file.0)),
         _ => Some(all.join(",")),
     }

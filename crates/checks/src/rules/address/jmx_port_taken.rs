@@ -1,4 +1,4 @@
-//! KL208: JMX or a Java agent on the port of a listener.
+//! KL208: JMX, a Java agent or the REST proxy of an image on the port of a listener.
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
@@ -22,4 +22,42 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         out.push(finding);
         return;
     }
+    out.extend(rest_proxy(cx));
+}
+
+/// confluent-local starts the proxy after Kafka (`configureDefaults` and `launch` in confluentinc/kafka-images).
+fn rest_proxy(cx: &OneNode<'_>) -> Option<Finding> {
+    const VARIABLE: &str = "KAFKA_REST_LISTENERS";
+    const DEFAULT_PORT: u16 = 8082;
+    let node = cx.node;
+    let is_vendors = node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine);
+    if node.image.family != Family::ConfluentLocal || !is_vendors {
+        return None;
+    }
+
+    let url = node.variable(VARIABLE).map(|(_, url)| url).filter(|url| !url.as_str().is_empty());
+    let port = match url {
+        Some(url) => url.as_str().rsplit_once(':')?.1.trim().parse().ok()?,
+        None => DEFAULT_PORT,
+    };
+    let (setting, listeners) = node.listeners()?;
+    let listener = listeners.iter().find(|listener| listener.port() == Some(port))?;
+
+    let message = format!(
+        "the listener {} of {} takes port {port} from the REST proxy of its image",
+        listener.name,
+        node.title()
+    );
+    let finding = Finding::at(Code::KL208, listener.entry, message)
+        .severity(Severity::Warning)
+        .effect(Effect::Misbehaves, None)
+        .label("speaks Kafka's protocol, not HTTP")
+        .related_if(url, "the address of the proxy")
+        .help(format!(
+            "The proxy cannot open its port, and HTTP requests go to Kafka. The proxy needs no listener, so remove {} \
+             from the listeners and the advertised listeners, or give it another port in both.",
+            listener.name
+        ))
+        .key(setting.key());
+    Some(finding)
 }

@@ -1,6 +1,9 @@
 //! KL136: several voters with the same address.
 
+use crate::base::lookups::formats;
 use crate::base::prelude::*;
+use knowledge::kafka::storage_tool;
+use model::quorum::has_static_voters;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
@@ -19,6 +22,40 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         out.push(cx.about(list.node(), finding));
         return;
     }
+
+    let initial = cx.members().find_map(|node| in_initial_controllers(cx, node));
+    out.extend(formats::name_assumption(cx.model, Vec::from_iter(initial)));
+}
+
+/// A warning, because a controller that finds the leader may correct its address.
+fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
+    let list =
+        formats::likely(cx.model, node).iter().find_map(|format| format.initial_controllers.as_ref())?;
+    if has_static_voters(node) == Some(true) {
+        return None;
+    }
+
+    let mut known = HashMap::default();
+    for second in storage_tool::initial_controllers(list.slice()).ok()? {
+        let Some((host, port)) = second.address else { continue };
+        let Some(first) = known.insert((host.to_ascii_lowercase(), port), second) else { continue };
+
+        let message = format!(
+            "the initial controllers {} and {} have the same address {host}:{port}",
+            first.id?, second.id?
+        );
+        let finding = Finding::at(Code::KL136, second.entry, message)
+            .severity(Severity::Warning)
+            .label("the same as before")
+            .related_value(first.entry, "also here")
+            .help(
+                "The other voters reach only one of the two. Give each its own address in --initial-controllers, \
+                 before you format the nodes.",
+            )
+            .key("controller.quorum.bootstrap.servers");
+        return Some(cx.about(node, finding));
+    }
+    None
 }
 
 /// The first voter that has the address of one before it, after that one. KL112 finds the same id, KL120 the loopback address.

@@ -48,7 +48,8 @@ fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     let source = cx.sources.file(file);
     let Content::Text(text) = source.content() else { return Vec::new() };
-    if !text.contains("LoginMod")
+    // Either the class or its package may be misspelt.
+    if !(text.contains("LoginMod") || text.contains("kafka.common.security."))
         || source.name().contains("templates/")
         || by_name::is_sample(source.name()) && !source.name().ends_with(".j2")
     {
@@ -98,7 +99,7 @@ fn is_final(login: &str) -> bool {
 
 /// Spring has a key for the module alone: `jaas.login-module`.
 fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
-    if !setting.value.as_str().contains("LoginMod") || !bare(setting.key()).ends_with("jaasloginmodule") {
+    if !setting.value.as_str().contains("Mod") || !bare(setting.key()).ends_with("jaasloginmodule") {
         return None;
     }
 

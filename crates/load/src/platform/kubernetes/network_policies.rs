@@ -6,7 +6,7 @@ use super::groups::Group;
 use super::objects::Object;
 use crate::shared::value::Value;
 use knowledge::kubernetes::POD_LABELS;
-use model::{NetworkPolicy, Peer, Rule};
+use model::{LabelExpression, NetworkPolicy, Peer, Rule};
 
 #[derive(Clone, Copy)]
 pub(super) enum Direction {
@@ -42,10 +42,13 @@ fn policy(object: &Object, direction: Direction) -> Option<NetworkPolicy> {
         [] => matches!(direction, Direction::Ingress) || !rules.is_empty(),
         types => types.iter().any(|one| one.as_str() == name),
     };
+    let (pods, expressions) =
+        selector(object.root.at("spec.podSelector")).map(|one| (one.labels, one.expressions)).unzip();
     applies.then(|| NetworkPolicy {
         name: object.title(),
         namespace: object.namespace().to_owned(),
-        pods: selector(object.root.at("spec.podSelector")),
+        pods,
+        expressions: expressions.unwrap_or_default(),
         rules: rules.iter().map(|one| rule(one, peers)).collect(),
     })
 }
@@ -56,17 +59,47 @@ fn unknown(object: &Object) -> NetworkPolicy {
         name: object.title(),
         namespace: String::new(),
         pods: None,
+        expressions: Vec::new(),
         rules: vec![Rule { ports: None, from: None }],
     }
 }
 
-/// The labels that a selector asks for, if it asks for nothing else.
-fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
+struct Selector {
+    labels: Vec<(String, String)>,
+    expressions: Vec<LabelExpression>,
+}
+
+/// `None` if the manifests cannot show which pods it means.
+fn selector(selector: &Value) -> Option<Selector> {
     let labels = selector.labels("matchLabels");
-    // Kubernetes adds these to the pods of StatefulSets and Jobs.
-    let is_added = |key: &str| POD_LABELS.contains(&key) || key.ends_with("job-name");
-    let is_known = labels.iter().all(|(key, value)| !is_added(key) && !value.contains('$'));
-    (is_known && !selector.has("matchExpressions")).then_some(labels)
+    if labels.iter().any(|(key, value)| is_added(key) || value.contains('$')) {
+        return None;
+    }
+
+    let expressions = selector.items("matchExpressions").iter().map(expression).collect::<Option<_>>()?;
+    Some(Selector { labels, expressions })
+}
+
+fn expression(entry: &Value) -> Option<LabelExpression> {
+    let key = entry.str("key").to_owned();
+    let values = Vec::from_iter(entry.items("values").iter().map(|value| value.as_str().to_owned()));
+    if is_added(&key) || values.iter().any(|value| value.contains('$')) {
+        return None;
+    }
+
+    let (values, is_negated) = match entry.str("operator") {
+        "In" => (Some(values), false),
+        "NotIn" => (Some(values), true),
+        "Exists" => (None, false),
+        "DoesNotExist" => (None, true),
+        _ => return None,
+    };
+    Some(LabelExpression { key, values, is_negated })
+}
+
+/// Kubernetes adds these labels to the pods of StatefulSets, Deployments and Jobs.
+fn is_added(key: &str) -> bool {
+    POD_LABELS.contains(&key) || key.ends_with("job-name") || key.ends_with("-hash")
 }
 
 /// Reads one rule. `peers` is the key that lists the other end of the connection.
@@ -79,8 +112,8 @@ fn rule(rule: &Value, peers: &str) -> Rule {
         if !peer.has("podSelector") {
             return None;
         }
-        let labels = selector(peer.at("podSelector"))?;
-        Some(Peer { labels, is_local: !peer.has("namespaceSelector") })
+        let Selector { labels, expressions } = selector(peer.at("podSelector"))?;
+        Some(Peer { labels, expressions, is_local: !peer.has("namespaceSelector") })
     };
 
     Rule {

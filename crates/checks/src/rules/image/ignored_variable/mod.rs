@@ -1,6 +1,7 @@
 //! KL602: variables that this image never reads.
 
 pub(crate) mod overwritten;
+mod own_start;
 pub(crate) mod without_variables;
 
 use super::node_settings::is_blank;
@@ -9,6 +10,7 @@ use crate::base::prelude::*;
 use knowledge::image::{of_family, style, variable};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use model::Entry;
+use own_start::OwnStart;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -52,43 +54,28 @@ fn trust_store(node: &Node) -> Option<Finding> {
 
 /// Variables for the image's entrypoint, where the command starts Kafka itself. That reads only its file.
 fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
-    let process = cx.process_of(node).filter(|s| s.build.is_none() && node.entry.is_none())?;
-    let script = process.actions();
-    let start = script.own_words().find(|word| word.as_str().contains("kafka-server-start"))?;
-    // A script may write the variables to the file.
-    let is_plain = !process.has_unknown_word()
-        && !script.mentions_any(variable::prefixes())
-        && !script.mentions_any(&["env", "eval"]);
-    let first = script.commands.first()?.program();
-    let is_direct = first.contains("kafka-server-start") || first.ends_with("sh") && !first.ends_with(".sh");
+    let process = cx.process_of(node)?;
+    let OwnStart { word: start, script } = own_start::find(cx, process)?;
     let image = image_facts(node);
     let style = if image.is_file_only() { style::usual() } else { image };
     let is_server = |v: &&Variable| {
         variable::names_server(v.name.as_str()) && style.property(v.name.as_str(), node.versions).is_some()
     };
-    let lost: Vec<&Variable> = process.environment.iter().filter(is_server).collect();
+    let unused = || process.environment.iter().filter(|v| !script.expands(v.name.as_str()));
+    let lost: Vec<&Variable> = unused().filter(is_server).collect();
     let (first, more) = lost.split_first()?;
     let name = first.name.as_str();
-    if !is_direct || !is_plain || more.is_empty() && !name.ends_with("_LISTENERS") {
+    if more.is_empty() && !name.ends_with("_LISTENERS") {
         return None;
     }
-    // Another script may write the variables to the file.
-    let calls_script = |c: &Command| {
-        let program = c.words.first().map_or("", |w| w.text.as_str());
-        matches!(program, "sh" | "bash" | "." | "source")
-            || program.contains('/') && !path::file_name(program).starts_with("kafka-")
-    };
-    if process.actions().commands.iter().filter(|c| !c.delegates).any(calls_script) {
-        return None;
-    }
+
     let what = match more.len() {
         0 => format!("{name} has no effect"),
         n => format!("{name} and {n} more have no effect"),
     };
     let message = format!("{what}: the command of {node} starts Kafka itself");
 
-    let all =
-        process.environment.iter().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
+    let all = unused().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
     let finding = Finding::at(Code::KL602, first.name.slice(), message)
             .severity(severity(node, &all.collect::<Vec<_>>()))
             .label("ignored")
@@ -96,9 +83,10 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
             .help(if image.is_file_only() {
                 "This image does not turn variables into settings. Pass each setting to kafka-server-start with --override, and remove its variable."
             } else {
-                "The image's own start script turns variables into settings and formats the storage. Remove the command, so that this script \
-                 runs."
+                "The image's own start script turns variables into settings and formats the storage. Remove your own command or \
+                 entrypoint, so that this script runs."
             })
+            .precaution("If the node has data, first check that the variables have the ids and log.dirs of its file.")
             .key(name);
     Some(finding)
 }

@@ -217,6 +217,8 @@ pub(crate) fn may_block(cx: &Context<'_>, node: &Node, port: u16) -> Option<Span
 fn selects(cx: &Context<'_>, policy: &NetworkPolicy, node: &Node) -> Option<bool> {
     match labels(cx, node) {
         Some(all) => policy.selects(all),
+        // Only some of the labels of an operator are known.
+        None if !policy.expressions.is_empty() => None,
         None => operator_labels::fit(policy.pods.as_deref()?, &operator_labels::of(cx.model, node)),
     }
 }

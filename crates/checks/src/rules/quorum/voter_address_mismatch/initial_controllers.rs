@@ -28,11 +28,16 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<(Finding, usize)> {
     // With several lists, the files do not say which one formats this node.
     let mut lists = formats::likely(cx.model, node).iter().filter_map(|f| f.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
-    if list.known().is_none() || has_static_voters(node) != Some(false) {
+    if has_static_voters(node) != Some(false) {
         return None;
     }
 
     let entries = storage_tool::initial_controllers(list.slice()).ok()?;
+    // The ids of directories are often read or drawn by the script, and do not matter here.
+    if entries.iter().any(|entry| entry.id.is_none() || entry.address.is_none()) {
+        return None;
+    }
+
     let here: Vec<&InitialController<'_>> =
         entries.iter().filter(|e| e.address.is_some_and(|(host, _)| is_own(cx, node, host))).collect();
     let id = node.id()?;
