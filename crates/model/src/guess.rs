@@ -29,6 +29,8 @@ pub enum Premise {
     Merged(Vec<FileId>),
     /// Its subject takes effect as it is written: the command runs, or the value is final.
     AsWritten,
+    /// The node gets the files that it was read with. They are certainly for some node.
+    Placed,
     /// The program has no other settings.
     AllSettings(Program),
     /// The cluster has no other brokers.

@@ -21,6 +21,12 @@ pub struct Inferred {
     pub guesses: Guesses,
     /// The nodes whose files are named like a copy and repeat a node, but seem to be meant for another one.
     pub copies: HashSet<NodeRef>,
+    /// The nodes outside containers that have a JAAS file for a server in their setup.
+    pub beside_jaas_file: HashSet<NodeRef>,
+    /// For a file that several containers mount and start in an unknown way: the voters that have their names.
+    pub mounted_by_voters: HashMap<NodeRef, Vec<i32>>,
+    /// The templates that number the hosts of one group twice.
+    pub numberings: HashMap<NodeRef, Numbering>,
     /// The files that tests only read: nothing starts or applies them.
     pub test_data: HashSet<FileId>,
     /// How each Compose project is started.
@@ -49,4 +55,15 @@ pub struct SetAside {
     pub what: String,
     /// Only the name of its folder says so.
     pub is_by_folder: bool,
+}
+
+/// How a template counts the hosts of a group, for their node ids and for the voters.
+#[derive(Debug)]
+pub struct Numbering {
+    /// The node id of the first host.
+    pub first_node: i32,
+    /// The id of the first voter.
+    pub first_voter: i32,
+    /// The expression for the id of a voter.
+    pub place: Span,
 }

@@ -61,6 +61,21 @@ pub(super) fn missing_bitnami(c: &mut Complaints) {
     c.has(&strict(&folder), &["this dependency was not rendered"]);
 }
 
+pub(super) fn only_config_map(c: &mut Complaints) {
+    let folder = cli::empty("render-config-map");
+    write_chart(&folder, "kafka", "");
+    let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka}\ndata:\n  server.properties: |\n    \
+        process.roles={{ .Values.roles }}\n    controller.listener.names=CONTROLLER\n    node.id=0\n    \
+        controller.quorum.voters=0@kafka-0.kafka:9093\n";
+    run::write(&folder, "kafka/templates/settings.yaml", map);
+
+    run::write(&folder, "kafka/values.yaml", "roles: brokers\n");
+    c.has(&strict(&folder), &["kafka/values.yaml:1:8", "[KL105]"]);
+    run::write(&folder, "kafka/values.yaml", "roles: broker\n");
+    run::write(&folder, "kafka/values-prod.yaml", "roles: broker,controller\n");
+    c.lacks(&strict(&folder), &["[KL105]", "[KL101]"]);
+}
+
 pub(super) fn umbrella(c: &mut Complaints) {
     let folder = repository("umbrella");
     let local = |name: &str| format!("{{name: {name}, version: 1.0.0, repository: 'file://../{name}'}},");

@@ -39,6 +39,7 @@ const WITH_TOOLS: &[(&str, Test)] = &[
     ("a chart does without other dependencies", charts::missing_dependency),
     ("Bitnami's chart need not be here", charts::missing_bitnami),
     ("an umbrella chart has local dependencies", charts::umbrella),
+    ("an unknown image gets its settings from a ConfigMap", charts::only_config_map),
     ("a chart asks the cluster", charts::capabilities),
     ("Flux and Argo CD give a chart its values", charts::resources),
     ("a command gives a chart its values", charts::set_values),

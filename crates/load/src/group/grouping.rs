@@ -120,11 +120,20 @@ fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterat
         });
         let stage =
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
-        let maker = nodes.get(n).and_then(|node| model.deployment_of(node.process)?.maker());
+        let maker = nodes.get(n).and_then(|node| maker(model, node));
         let variant = nodes.get(n).and_then(|node| selected.variants.get(&node.anchor.file));
         stages.add((inventory, maker, stage, variant), n);
     }
     stages.into_values()
+}
+
+/// The release or overlay that has made its pod, or the ConfigMap that is all that is known of it.
+fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+    match model.deployment_of(node.process) {
+        Some(deployment) => deployment.maker(),
+        None if model.variants.made.contains_key(&node.folder) => Some(&node.folder),
+        None => None,
+    }
 }
 
 /// The hosts in `broker/` and those in `controller/` are not alternatives.

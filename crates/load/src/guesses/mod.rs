@@ -3,6 +3,7 @@
 mod addresses;
 mod brokers;
 mod commands;
+mod placement;
 mod projects;
 mod settings;
 mod values;
@@ -14,8 +15,15 @@ use model::guess::Guesses;
 use model::inferred::Inferred;
 
 /// Each finder adds the guesses of its kind.
-const FINDERS: &[fn(&Search<'_>, &Clusters, &mut Guesses)] =
-    &[values::find, commands::find, projects::find, addresses::find, settings::find, brokers::find];
+const FINDERS: &[fn(&Search<'_>, &Clusters, &mut Guesses)] = &[
+    values::find,
+    commands::find,
+    projects::find,
+    addresses::find,
+    settings::find,
+    brokers::find,
+    placement::find,
+];
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters) {
     let mut guesses = std::mem::take(&mut Inferred::of_mut(model).guesses);

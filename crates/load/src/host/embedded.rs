@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::{Made, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::{owner, standalone, starts, template};
@@ -17,6 +17,8 @@ use reading::properties;
 
 /// A file without any of these has no configuration of a server.
 const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];
+
+const IN_KUBERNETES: &str = "in Kubernetes, the start script of a pod may add settings";
 
 /// Adds the nodes that scripts and YAML files contain.
 pub(crate) fn find(
@@ -129,6 +131,52 @@ pub(crate) fn find(
     }
 }
 
+/// The same for the ConfigMaps of each rendered chart or overlay whose pods have given no node.
+pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
+    let makers = model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.maker());
+    let with_nodes: HashSet<String> = makers.map(str::to_owned).collect();
+
+    // Variants often have the same file, which is not one more node.
+    let mut seen = HashSet::default();
+    for made in objects.made.iter().filter(|made| !with_nodes.contains(&made.folder)) {
+        for map in made.objects.iter().filter(|object| object.is("ConfigMap")) {
+            for (key, text) in map.root.pairs("data") {
+                if SIGNS.iter().any(|sign| text.as_str().contains(sign))
+                    && seen.insert(text.as_str().to_owned())
+                {
+                    let name = path::child(map.name(), key.as_str().trim_end_matches(".properties"));
+                    add_rendered(reader, model, made, &name, &text);
+                }
+            }
+        }
+    }
+}
+
+fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str, text: &Text) {
+    let parsed = properties::parse_text(text.slice());
+    let is_script = text.as_str().starts_with("#!") || name.ends_with(".sh");
+    if is_script || !owner::is_server(&parsed) {
+        return;
+    }
+
+    let (file, name) = (text.file(), path::child(&made.folder, name));
+    let versions = reader.options_in(file).versions();
+    let mut node =
+        standalone::node(file, reader.names.below_root(&name), &made.folder, &parsed, versions, false);
+    node.incomplete.get_or_insert_with(|| gap(node.anchor, IN_KUBERNETES));
+
+    let commands = made.objects.iter().flat_map(|object| object.root.texts_with(".properties"));
+    let edits =
+        Vec::from_iter(commands.flat_map(|text| Shell::default().unrolled(text.slice()).possible_edits()));
+    node.mark_edited_unknown(&PossibleEdits::about_path(
+        "*.properties",
+        edits.iter().filter(|edit| may_change_server(edit)),
+    ));
+
+    let node = model.add(node);
+    model.documents.push(Document::of_node(file, Arc::new(parsed), node));
+}
+
 /// Does the command put a file in another place, also behind `sudo` or `docker`?
 fn copies(command: &Command) -> bool {
     command
@@ -196,7 +244,7 @@ fn long_texts(values: &[Cow<'_, Value>]) -> Vec<HereDocument> {
 /// In Kubernetes, the pods of one ConfigMap get an id of their own from a start script.
 fn in_kubernetes(objects: &Objects, file: FileId) -> Option<Gap> {
     let place = objects.of(file).first()?.root.place()?;
-    Some(gap(Span { end: place.start, ..place }, "in Kubernetes, the start script of a pod may add settings"))
+    Some(gap(Span { end: place.start, ..place }, IN_KUBERNETES))
 }
 
 /// A command such as `echo key=value >> server.properties` adds to what the file has.

@@ -4,16 +4,18 @@ mod copied;
 mod embedded;
 mod env_entries;
 mod group_templates;
-mod host_mounts;
 mod installed_sample;
 mod installs;
+mod jaas_files;
 mod line_ends;
 mod log_dirs;
+mod numbering;
 mod other_commands;
 mod property_files;
 mod rendered_scripts;
 mod script_files;
 mod scripts;
+mod shared_files;
 mod spring_boot;
 mod starts;
 mod templates;
@@ -43,10 +45,13 @@ pub(crate) fn read(
     rendered_scripts::read(reader, model, &rendered.scripts);
     other_commands::find(reader, model, files, objects, &rendered.scripts);
     embedded::find(reader, model, files, objects);
+    embedded::find_rendered(reader, model, objects);
     // With all of these nodes there: where and how they are started.
     scripts::prove_hosts(model, &commands);
     copied::find(reader, &mut model.nodes);
     starts::apply(reader, model, &commands);
+    jaas_files::find(reader, model);
+    shared_files::find(reader, model);
     env_entries::add(reader, model);
     topic_files::give_to_commands(reader, model);
     commands

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::host_mounts::HostMounts;
 use super::{log_dirs, spring_boot, topic_files};
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
@@ -53,7 +52,6 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         }
     }
     read.order_by(|a, b| reader.sources.name(a.0).cmp(reader.sources.name(b.0)));
-    let on_hosts = HostMounts::of_nodes(model);
     let filled_in = filled_in(reader, model, candidates, &read);
     for (file, is_mounted) in read {
         let name = reader.sources.name(file).to_owned();
@@ -76,7 +74,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                         && !place.contains("/resources/")
                         && !by_name::is_for_tests(place);
                     let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
-                    if on_hosts.may_have(reader.names.below_root(&name)) {
+                    if reader.assumed.perhaps_mounted.contains(&name) {
                         let why = "a container may get it from its host, and add settings from variables";
                         made.incomplete.get_or_insert_with(|| gap(made.anchor, why));
                     }

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
-use super::group_templates;
+use super::{group_templates, numbering};
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use crate::shared::setups::Setups;
-use crate::shared::{owner, standalone, template};
+use crate::shared::{owner, signs, standalone, template};
 use model::Document;
+use model::inferred::Inferred;
 use reading::jinja::{self, Syntax};
 use reading::source::role_of;
 
-/// How tasks add settings: with these modules of Ansible, or with an option of the server.
-const EDITORS: [&str; 5] = ["lineinfile", "blockinfile", "ini_file", "assemble:", "--override"];
+/// The modules of Ansible with which tasks add settings.
+const EDITORS: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "assemble:"];
 
 /// Adds a node for each template. If a finished file may have been made from it, it only counts if the user names it.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
@@ -24,7 +25,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
 
     let setups = Setups::around(templates.iter().map(|(candidate, _)| path::parent(&candidate.path)));
-    let editing = Search::new(reader, model).files(&EDITORS);
+    let editing = editing_files(&Search::new(reader, model));
     let edited = setups.reach(editing.into_iter().filter(|file| role_of(file) == Some(Role::Yaml)));
     let naming_id = Search::new(reader, model).files(&["node.id", "node\\.id"]);
     let renumbered = setups.reach(naming_id.into_iter().filter(|file| role_of(file) == Some(Role::Yaml)));
@@ -62,12 +63,34 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             node.quorum_of_group = group_templates::quorum_of_group(reader, &node, text.as_str());
         }
         group_templates::keep_port_of_loop(&mut node, &text);
+        let numbering = numbering::find(&node, &text);
         let node = model.add(node);
+        if let Some(numbering) = numbering
+            && !is_shadowed
+            && !renumbered.covers(&candidate.path)
+        {
+            Inferred::of_mut(model).numberings.insert(node, numbering);
+        }
         model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
         // For its comments.
         reader.parse(*file);
         reader.log.note(&candidate.path, true, "a template of server properties");
     }
+}
+
+/// The files that may add settings. Many programs have an option like `--override`, so that needs a sign of Kafka.
+fn editing_files<'a>(search: &Search<'a>) -> HashSet<&'a str> {
+    let mut files = search.files(&EDITORS);
+    for place in search.places("--override") {
+        let name = search.reader.sources.name(place.file);
+        let is_for_kafka =
+            || signs::says_kafka(name) || search.reader.says(place.file, &["kafka", ".properties"]);
+        if !files.contains(name) && search.name_at(place.file, place.start) == "--override" && is_for_kafka()
+        {
+            files.insert(name);
+        }
+    }
+    files
 }
 
 /// A file that was made from a template has all of its keys, and the values that need no filling in.

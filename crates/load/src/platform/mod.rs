@@ -6,6 +6,7 @@ mod docker;
 pub(crate) mod docker_run;
 mod env_files;
 mod gitlab;
+mod host_paths;
 mod job;
 pub(crate) mod kubernetes;
 pub(crate) mod launch;
@@ -72,6 +73,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
         model.deployments.push(deployment);
     }
     let manifests = kubernetes::read(reader, &mut model, &other_files);
+    host_paths::follow(reader, &mut model);
     Platforms { model, manifests, other_files, templates, unused_inventories }
 }
 

@@ -1,6 +1,7 @@
 //! What all parts of loading need: the reader, and the forms that occur in many kinds of files.
 
 pub(crate) mod addresses;
+pub(crate) mod assumed;
 pub(crate) mod binding;
 pub(crate) mod cloud_init;
 pub(crate) mod code;

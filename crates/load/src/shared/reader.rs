@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::assumed::Assumed;
 use super::code;
 use super::delivery::Delivery;
 use super::log::Log;
@@ -42,6 +43,7 @@ pub(crate) struct Reader<'a> {
     codes: RefCell<HashMap<FileId, Text>>,
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
+    pub(crate) assumed: Assumed,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
     /// The compose files that were put on top of another one only because they change its services.
@@ -81,6 +83,7 @@ impl<'a> Reader<'a> {
             codes: RefCell::default(),
             scripts: RefCell::default(),
             whole_scripts: RefCell::default(),
+            assumed: Assumed::default(),
             in_containers: HashSet::default(),
             amending: HashSet::default(),
             sourced: HashSet::default(),

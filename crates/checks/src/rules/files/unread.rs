@@ -67,6 +67,11 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             NAME_RELEASE,
         )
         .advise(OR_FINISHED_FILE),
+        Form::NotRendered { what: "play", reason, .. } => unread(
+            "inventory",
+            &format!("the hosts of this play are a guess, because {reason}"),
+            "Keep an inventory beside the playbook, and name one of its groups here or as the variable's default.",
+        ),
         Form::NotRendered { what: "Jinja template", reason, .. } => {
             unread("template", &format!("this template was not filled in: {reason}"), FINISHED_FILE)
         }

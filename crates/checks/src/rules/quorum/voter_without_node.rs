@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::lookups::voter_lists::leads_to;
 use crate::base::prelude::*;
 use model::connections::is_missing_copy;
+use model::inferred::Inferred;
 use model::quorum::may_be_controller;
 use reading::compose::Problem;
 
@@ -115,9 +116,11 @@ impl Controllers {
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
             node.id().is_none() && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
         };
+        let mounted = &Inferred::of(cx.model).mounted_by_voters;
+        let of_containers = nodes.iter().filter_map(|node| mounted.get(&node.at)).flatten().copied();
         Controllers {
             is_replicated: nodes.iter().any(is_replicated),
-            ids: nodes.iter().map(|n| n.id()).collect(),
+            ids: nodes.iter().map(|n| n.id()).chain(of_containers.map(Some)).collect(),
         }
     }
 

@@ -52,7 +52,7 @@ fn lower(finding: &mut Finding, guess: &Guess) {
 fn ceiling(finding: &Finding, guess: &Guess) -> Severity {
     match guess.premise {
         Premise::AsWritten => Severity::Info,
-        Premise::AllNodes { is_likely: true } => Severity::Warning,
+        Premise::AllNodes { is_likely: true } | Premise::Placed => Severity::Warning,
         // The values are written down, and they do not fit.
         _ if is_founding(finding) => Severity::Warning,
         _ => Severity::Info,
@@ -71,6 +71,7 @@ fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Gue
 fn rests_on(finding: &Finding, guess: &Guess, cx: &Context<'_>, clusters: &Clusters) -> bool {
     match &guess.premise {
         Premise::AsWritten => true,
+        Premise::Placed => finding.refused_by != Some(RefusedBy::Compose),
         Premise::OneCluster => finding.nodes.len() > 1,
         Premise::Together => !finding.nodes.is_empty() || shows_cluster(finding, cx, clusters),
         Premise::Merged(files) => files_of(finding).iter().filter(|file| files.contains(file)).count() > 1,

@@ -30,12 +30,24 @@ pub(super) struct Inventory {
     pub(super) folders: Vec<String>,
     /// A plugin or a script may add hosts, groups and variables.
     pub(super) is_open: bool,
+    /// The hosts of the play for Kafka, if the files do not name them.
+    pub(super) likely: Option<LikelyHosts>,
+    /// Its own file is not here, so it was made of the names in `host_vars`.
+    pub(super) is_missing: bool,
     /// What stands for it as a whole.
     pub(super) place: Span,
     pub(super) hosts: Vec<Host>,
     pub(super) groups: Vec<Group>,
     host_numbers: HashMap<String, usize>,
     group_numbers: HashMap<String, usize>,
+}
+
+#[derive(Clone)]
+pub(super) struct LikelyHosts {
+    /// `hosts` of the play, as it is written.
+    pub(super) pattern: String,
+    pub(super) place: Span,
+    pub(super) hosts: Vec<usize>,
 }
 
 #[derive(Clone)]
@@ -65,6 +77,8 @@ impl Inventory {
             files,
             folders: Vec::new(),
             is_open: false,
+            likely: None,
+            is_missing: false,
             place,
             hosts: Vec::new(),
             groups: Vec::new(),

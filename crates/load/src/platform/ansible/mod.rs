@@ -41,6 +41,7 @@ mod confluent_clients;
 mod confluent_variables;
 pub(crate) mod containers;
 mod first_ids;
+mod likely_hosts;
 mod nodes;
 mod programs;
 mod removals;
@@ -91,8 +92,14 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         is_real(reader.sources.name(one.sign.file))
             && !reading::jinja::is_template(reader.sources.name(one.sign.file))
     });
+    let mut host_vars = Vec::new();
     if found.is_empty() {
-        return applied;
+        host_vars = likely_hosts::in_host_vars(
+            candidates.iter().filter(|(one, _)| one.path.contains("host_vars/") && is_real(&one.path)),
+        );
+        if host_vars.is_empty() {
+            return applied;
+        }
     }
     let playbooks = candidates
         .iter()
@@ -106,7 +113,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 
     for_kafka.retain(|playbook| !confluent::owns(&mut repository, playbook));
 
-    if found.is_empty() {
+    if found.is_empty() && (host_vars.is_empty() || for_kafka.is_empty()) {
         return applied;
     }
 
@@ -124,7 +131,14 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     });
     let firewall_scripts = beside::firewall_scripts(repository.reader, candidates);
 
-    let all = inventory_folders::read(&mut repository, &found);
+    let mut all = inventory_folders::read(&mut repository, &found);
+    // If it runs out, the templates are checked without hosts, and KL903 says so.
+    let for_guesses = Budget::default();
+    all.extend(
+        host_vars
+            .iter()
+            .filter_map(|(folder, names)| likely_hosts::stand_in(folder, "all", names, &for_guesses)),
+    );
     let (budget, mut folders) = (Budget::shared_by(all.len()), HashSet::default());
     // The other playbooks must not cost an inventory its nodes.
     let for_others = Budget::shared_by(all.len());
@@ -136,14 +150,20 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         else {
             continue;
         };
-        let folder =
-            Some(folder_of(&file, inventory.files.len())).filter(|folder| folders.insert(folder.clone()));
+        let folder = Some(folder_of(&inventory, &file)).filter(|folder| folders.insert(folder.clone()));
         // In a repository with several projects, it belongs to the one with the nearest playbook.
         let nearness = |playbook: &&str| path::common(path::parent(playbook), &file).len();
         let nearest = playbooks.iter().map(nearness).max();
         let [own, others, near] = [&for_kafka, &others, &playbooks].map(|all| {
             Vec::from_iter(all.iter().copied().filter(|playbook| Some(nearness(playbook)) == nearest))
         });
+        let inventory = match for_guesses
+            .part(|| likely_hosts::choose(&mut repository, &inventory, &own, &near, &for_guesses))
+        {
+            Ok((Some(with_hosts), _)) => with_hosts,
+            _ if inventory.is_missing => continue,
+            _ => inventory,
+        };
         let folder = folder.as_ref().unwrap_or(&file);
         let mut slips = Vec::new();
         let outcome =
@@ -167,6 +187,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         }
 
         if machines.servers().next().is_some() {
+            likely_hosts::report(repository.reader, &inventory, folder);
             let sources = &repository.reader.sources;
             let mut doubt = firewall_scripts
                 .iter()
@@ -289,10 +310,18 @@ fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, goal: Goal, all: &[&
 
 /// The folder that stands for an inventory: its own if the name of its file says nothing, as in `live/hosts.ini`, or else `live`
 /// for `live.ini`.
-fn folder_of(file: &str, files: usize) -> String {
+fn folder_of(inventory: &Inventory, file: &str) -> String {
+    if inventory.is_missing
+        && let Some(folder) = inventory.folders.first()
+    {
+        return folder.clone();
+    }
+
     let name = path::file_name(file);
     match name.rsplit_once('.').map_or(name, |(stem, _)| stem) {
-        stem if files > 1 || matches!(stem, "hosts" | "inventory" | "") => path::parent(file).to_owned(),
+        stem if inventory.files.len() > 1 || matches!(stem, "hosts" | "inventory" | "") => {
+            path::parent(file).to_owned()
+        }
         stem => path::child(path::parent(file), stem),
     }
 }

@@ -143,6 +143,12 @@ impl Run<'_, '_, '_> {
 
     fn hosts_of(&self, play: &Value) -> Chosen {
         let Some(written) = play.get("hosts") else { return Chosen::default() };
+        if let Some(likely) = &self.world.inventory.likely
+            && likely.pattern == written.source()
+        {
+            return Chosen { certain: likely.hosts.clone(), possible: Vec::new(), is_complete: true };
+        }
+
         let any =
             || Chosen { possible: (0..self.world.inventory.hosts.len()).collect(), ..Chosen::default() };
         self.matching(written).unwrap_or_else(any)

@@ -335,16 +335,33 @@ impl<'r, 'a> Repository<'r, 'a> {
                     value => references(&value, false, &mut roles, &mut files),
                 }
             }
-            let folders = [path::parent(file), home]
-                .map(|folder| {
-                    [folder.to_owned(), path::child(folder, "templates"), path::child(folder, "files")]
-                })
-                .concat();
-            let files = Vec::from_iter(files.iter().flat_map(|name| repository.find(&folders, name)));
-            let roles = Vec::from_iter(roles.iter().filter_map(|name| repository.role(name, home)));
-            files.iter().any(|file| repository.leads_to(goal, file, home, depth + 1))
-                || roles.iter().any(|role| repository.role_leads_to(goal, role, home, depth + 1))
+            repository.any_leads_to(goal, (&roles, &files), file, home, depth)
         })
+    }
+
+    /// The same for one play of a playbook.
+    pub(super) fn play_leads_to(&mut self, goal: Goal, play: &Value, playbook: &str) -> bool {
+        let (mut roles, mut files) = (Vec::new(), Vec::new());
+        references(play, false, &mut roles, &mut files);
+        self.any_leads_to(goal, (&roles, &files), playbook, path::parent(playbook), 0)
+    }
+
+    /// The same for the roles and files that `file` names.
+    fn any_leads_to(
+        &mut self,
+        goal: Goal,
+        (roles, files): (&[String], &[String]),
+        file: &str,
+        home: &str,
+        depth: usize,
+    ) -> bool {
+        let folders = [path::parent(file), home]
+            .map(|folder| [folder.to_owned(), path::child(folder, "templates"), path::child(folder, "files")])
+            .concat();
+        let files = Vec::from_iter(files.iter().flat_map(|name| self.find(&folders, name)));
+        let roles = Vec::from_iter(roles.iter().filter_map(|name| self.role(name, home)));
+        files.iter().any(|file| self.leads_to(goal, file, home, depth + 1))
+            || roles.iter().any(|role| self.role_leads_to(goal, role, home, depth + 1))
     }
 
     pub(super) fn role_leads_to(&mut self, goal: Goal, role: &str, home: &str, depth: usize) -> bool {

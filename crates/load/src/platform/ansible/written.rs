@@ -30,6 +30,9 @@ impl Run<'_, '_, '_> {
             let (inside, beside, all) = (0..=0, 1..=folders.len(), &[ALL][..]);
 
             host.written.clear();
+            if inventory.is_missing {
+                host.written.push(Layer::Unseen);
+            }
             for (places, groups) in
                 [(inside.clone(), all), (inside, groups), (beside.clone(), all), (beside, groups)]
             {

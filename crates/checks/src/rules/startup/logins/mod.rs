@@ -13,6 +13,7 @@ use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
+use model::inferred::Inferred;
 
 const LOGIN: &str = "sasl.jaas.config";
 const ENABLED: &str = "sasl.enabled.mechanisms";
@@ -100,8 +101,8 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Finding> {
         let finding = absent(channel, &missing, first, given);
         match given {
             Given::No => out.extend(refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding)),
-            // A node with logins in its settings is unlikely to have a JAAS file too. A unit may have overrides that are not here.
-            Given::Perhaps if has_logins(channel.node) || starts_without_file(cx) => {
+            // A unit may have overrides that are not here.
+            Given::Perhaps if has_all_logins_in_settings(cx) || starts_without_file(cx) => {
                 let found = refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding);
                 out.extend(found.map(|f| f.severity(Severity::Warning)));
             }
@@ -162,8 +163,10 @@ fn starts_without_file(cx: &OneNode<'_>) -> bool {
     jvm::all_options(cx).or_else(in_script).is_some_and(|options| !options.iter().any(may_name_file))
 }
 
-fn has_logins(node: &Node) -> bool {
-    node.settings.iter().any(|s| s.key().ends_with(LOGIN))
+/// A node with logins in its settings is unlikely to have a JAAS file too, unless one is among the files.
+fn has_all_logins_in_settings(cx: &OneNode<'_>) -> bool {
+    cx.node.settings.iter().any(|s| s.key().ends_with(LOGIN))
+        && !Inferred::of(cx.model).beside_jaas_file.contains(&cx.node.at)
 }
 
 fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, given: Given) -> Finding {

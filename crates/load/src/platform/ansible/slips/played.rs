@@ -29,7 +29,7 @@ pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {
     }
 
     // What was not read may set or use any variable.
-    if !found.iter().any(Slip::is_refused) {
+    if !found.iter().any(Slip::is_refused) && run.world.inventory.likely.is_none() {
         found.extend(variables::lacking(run, &hosts, &feeding));
         found.extend(variables::misspelt(run, &hosts, &feeding));
     }

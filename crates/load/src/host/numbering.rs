@@ -1,0 +1,41 @@
+//! A template that takes the node id and the ids of the voters from the positions of hosts in one group.
+
+use crate::shared::prelude::*;
+use model::inferred::Numbering;
+
+/// Where both start to count. That needs no inventory.
+pub(super) fn find(node: &Node, template: &Text) -> Option<Numbering> {
+    let written = |setting: &Setting| {
+        let line = template.slice().range(setting.name.span().range().end..template.as_str().len());
+        Some(line.split(b'\n').next()?.split_once(b'=')?.1)
+    };
+
+    let id = compact(written(node.id_setting()?)?.as_str());
+    let (group, added) =
+        id.strip_prefix("{{")?.strip_suffix("}}")?.split_once(".index(inventory_hostname)")?;
+
+    let (entry, _) = written(node.settings.get("controller.quorum.voters")?)?.split_once(b'@')?;
+    let (head, counter) = entry.split_once(b'}')?;
+    let (_, list) = head.as_str().trim_start().strip_prefix("{%")?.split_once(" in ")?;
+    if compact(list.trim_end_matches(['%', '-'])) != group {
+        return None;
+    }
+
+    let expression = compact(counter.as_str());
+    let rest = expression.strip_prefix("{{loop.index")?.strip_suffix("}}")?;
+    let first_voter = match rest.strip_prefix('0') {
+        Some(added) => summand(added)?,
+        None => summand(rest)?.checked_add(1)?,
+    };
+    Some(Numbering { first_node: summand(added)?, first_voter, place: counter.span() })
+}
+
+/// Without spaces, and with `groups.a` for `groups['a']`.
+fn compact(expression: &str) -> String {
+    expression.replace([' ', '\r'], "").replace('"', "'").replace("['", ".").replace("']", "")
+}
+
+/// `+1`, `-1` or nothing.
+fn summand(text: &str) -> Option<i32> {
+    if text.is_empty() { Some(0) } else { text.parse().ok() }
+}

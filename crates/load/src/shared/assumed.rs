@@ -1,0 +1,14 @@
+//! Where platforms have assumed which files a node gets. The nodes come later, and with them the guesses.
+
+use model::ProcessRef;
+use reading::hash::{HashMap, HashSet};
+
+#[derive(Default)]
+pub(crate) struct Assumed {
+    /// The folders of the inventories whose hosts were chosen for a play, each with that assumption.
+    pub(crate) inventories: HashMap<String, &'static str>,
+    /// The containers that mount their settings by a path on the host, each with the end of that path.
+    pub(crate) mounts: HashMap<ProcessRef, String>,
+    /// The files that such a path may mean, although it was not followed.
+    pub(crate) perhaps_mounted: HashSet<String>,
+}

@@ -1,0 +1,3 @@
+- hosts: trees
+  tasks:
+    - template: src=server.properties.j2 dest=/opt/kafka/config/server.properties

@@ -1,0 +1,3 @@
+- hosts: "{{ group }}"
+  tasks:
+    - template: src=server.properties.j2 dest=/opt/kafka/config/server.properties

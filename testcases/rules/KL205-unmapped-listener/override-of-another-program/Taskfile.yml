@@ -1,0 +1,5 @@
+version: "3"
+tasks:
+  tools:
+    cmds:
+      - conda install --override-channels jq
