@@ -8,7 +8,7 @@ use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
 use super::unparsed::Unparsed;
-use super::{consequences, filled_in, ignored, stakes, suppression, unfilled, views, weigh};
+use super::{consequences, filled_in, ignored, stakes, suppression, typos, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -88,6 +88,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     verdict::add(&mut clusters, &cx, &loaded.clusters, &wirings, &found, &refusals);
 
     // A fault that costs nothing here is still a fault, so the verdicts and answers have seen it in full.
+    typos::gather(&mut found);
     stakes::lower(&mut found, &cx, &loaded.clusters);
     unfilled::gather(&mut found, &cx);
 

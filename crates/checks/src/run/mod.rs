@@ -18,6 +18,7 @@ pub(crate) mod search;
 mod stakes;
 pub(crate) mod suppression;
 pub(crate) mod table;
+mod typos;
 mod unfilled;
 pub(crate) mod unparsed;
 pub(crate) mod variants;

@@ -3,38 +3,88 @@
 use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use model::Clusters;
+use model::connections::audience::{self, Audience};
 use model::inferred::Inferred;
-use model::throwaway::is_throwaway;
+use model::spread::is_on_one_machine;
 
 const TEST_DATA: &str = "This is only a hint because the file is test data; to check it as a deployment, pass its folder as PATH.";
-const THROWAWAY: &str = "This is only a hint because the cluster runs on one machine and has no lasting disk; \
-    with `--deployment prod`, it is a warning.";
+const ONE_MACHINE: &str =
+    "This is only a hint because the cluster runs on one machine; with `--deployment prod`, it is a warning.";
 
 /// Makes hints of the findings that cost nothing here.
 pub(super) fn lower(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
-    let throwaway = throwaway_clusters(found, cx, clusters);
+    let mut stakes = Stakes { cx, clusters, trials: HashMap::default(), audiences: HashMap::default() };
 
     // The user's own rules are as severe as the user says.
     for finding in found.iter_mut().filter(|finding| finding.policy.is_none()) {
-        let Some(why) = why_harmless(finding, cx, &throwaway) else { continue };
+        let Some(why) = stakes.why_harmless(finding) else { continue };
         finding.severity = Severity::Info;
         finding.advice.push(why);
     }
 }
 
-fn why_harmless(finding: &Finding, cx: &Context<'_>, throwaway: &HashSet<ClusterRef>) -> Option<Advice> {
-    if finding.severity > Severity::Info && is_about_test_data(finding, cx) {
-        return Some(TEST_DATA.into());
-    }
-    if finding.severity == Severity::Error {
-        return None;
-    }
-    if durable_cluster(finding).is_some_and(|cluster| throwaway.contains(&cluster)) {
-        return Some(THROWAWAY.into());
+/// Keeps what was worked out about a cluster for its next finding.
+struct Stakes<'m> {
+    cx: &'m Context<'m>,
+    clusters: &'m Clusters,
+    trials: HashMap<ClusterRef, bool>,
+    audiences: HashMap<ClusterRef, HashMap<&'m str, Audience>>,
+}
+
+impl Stakes<'_> {
+    fn why_harmless(&mut self, finding: &Finding) -> Option<Advice> {
+        if finding.severity > Severity::Info && is_about_test_data(finding, self.cx) {
+            return Some(TEST_DATA.into());
+        }
+        if finding.severity == Severity::Error {
+            return None;
+        }
+        if durable_cluster(finding).is_some_and(|cluster| self.is_for_a_trial(cluster)) {
+            return Some(ONE_MACHINE.into());
+        }
+
+        let reason = match finding.correction.as_ref()? {
+            Correction::Idle(reason) => (*reason).to_owned(),
+            Correction::Sets(settings) => why_nothing_changes(settings)?,
+            Correction::Advertises { listeners, works_for } => {
+                self.why_nobody_fails(finding.cluster?, listeners, *works_for)?.to_owned()
+            }
+        };
+        Some(
+            format!("This is only a hint because {reason}; `[severity]` in kraftlint.toml can raise it.")
+                .into(),
+        )
     }
 
-    let reason = why_nothing_changes(finding.correction.as_ref()?)?;
-    Some(format!("This is only a hint because {reason}; `[severity]` in kraftlint.toml can raise it.").into())
+    /// A cluster whose state someone has saved is in use, wherever it runs.
+    fn is_for_a_trial(&mut self, at: ClusterRef) -> bool {
+        let Some(cluster) = self.clusters.get(at) else { return false };
+        *self.trials.entry(at).or_insert_with(|| {
+            cluster.state.is_none()
+                && !self.cx.is_production(cluster)
+                && is_on_one_machine(self.cx.model, cluster)
+        })
+    }
+
+    fn why_nobody_fails(
+        &mut self,
+        at: ClusterRef,
+        listeners: &[String],
+        works_for: Audience,
+    ) -> Option<&'static str> {
+        let cluster = self.clusters.get(at)?;
+        let audiences =
+            self.audiences.entry(at).or_insert_with(|| audience::by_listener(self.cx.model, cluster));
+        let widest = listeners.iter().filter_map(|name| audiences.get(name.as_str())).max()?;
+
+        match widest {
+            Audience::Itself => Some("the port is not published, and no broker or client here uses it"),
+            Audience::Containers if works_for == Audience::Containers => {
+                Some("no program outside is known to use this listener")
+            }
+            Audience::Containers | Audience::Outside => None,
+        }
+    }
 }
 
 /// Are all of its places and nodes in such files?
@@ -54,19 +104,7 @@ fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
     }
 }
 
-/// Only looks at the clusters that have a warning about durability.
-fn throwaway_clusters(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -> HashSet<ClusterRef> {
-    let mut asked: HashSet<ClusterRef> = found.iter().filter_map(durable_cluster).collect();
-    let is_for_a_trial = |cluster| !cx.is_production(cluster) && is_throwaway(cx.model, cluster);
-    asked.retain(|at| clusters.get(*at).is_some_and(is_for_a_trial));
-    asked
-}
-
-fn why_nothing_changes(correction: &Correction) -> Option<String> {
-    let settings = match correction {
-        Correction::Idle(reason) => return Some((*reason).to_owned()),
-        Correction::Sets(settings) => settings,
-    };
+fn why_nothing_changes(settings: &[Meant]) -> Option<String> {
     if !settings.iter().all(Meant::is_in_effect) {
         return None;
     }

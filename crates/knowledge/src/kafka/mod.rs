@@ -10,6 +10,7 @@ pub mod class;
 pub mod cluster_id;
 pub mod data_keys;
 pub mod duration;
+pub mod full_width;
 pub mod history;
 pub mod hosted;
 pub mod jaas;

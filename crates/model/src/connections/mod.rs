@@ -5,6 +5,7 @@
 //! the first connection may work although all others fail.
 
 mod answer;
+pub mod audience;
 mod onward;
 mod peers;
 mod route;

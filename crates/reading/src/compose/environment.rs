@@ -304,6 +304,9 @@ fn list(
                 *incomplete = Some(Gap { span, why: "an entry is a template".to_owned() });
             } else {
                 problems.refuse(span, Some(service), "an entry of `environment` is not a string");
+                if let Some(meant) = pair(values, *item) {
+                    table.set(meant);
+                }
             }
             continue;
         };
@@ -315,6 +318,8 @@ fn list(
                 Some(service),
                 format!("there is a space after the name `{name}`"),
             );
+            table.set(without_blanks(variable));
+            continue;
         }
         if let Some(value) = &variable.value
             && values.tree().style(*item) == Some(Style::Plain)
@@ -330,6 +335,19 @@ fn list(
             problems.add(span, Problem::DuplicateVariable { first, second: span, name, service });
         }
     }
+}
+
+/// What `- NAME: value` means. Compose rejects it, but no other finding should say that the variable is missing.
+fn pair(values: &Values, item: NodeId) -> Option<Variable> {
+    let entries = values.tree().entries(item);
+    let [only] = &*entries else { return None };
+    Some(Variable { listed: true, ..Variable::new(values.tree().text(only.key)?, values.text(only.value)) })
+}
+
+/// The same for `- NAME = value`.
+fn without_blanks(variable: Variable) -> Variable {
+    let trimmed = |text: &Text| text.slice().trim().to_text();
+    Variable { name: trimmed(&variable.name), value: variable.value.as_ref().map(trimmed), ..variable }
 }
 
 fn is_quoted(s: &str) -> bool {

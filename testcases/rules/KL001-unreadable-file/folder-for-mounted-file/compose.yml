@@ -17,6 +17,7 @@ services:
     volumes:
       - data:/var/lib/kafka/data
       - ./server.properties:/mnt/shared/config/server.properties
+  db: {image: postgres}
 
 volumes:
   data: {}

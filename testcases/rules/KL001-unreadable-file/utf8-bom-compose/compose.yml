@@ -16,6 +16,7 @@
       - "9092:9092"
     volumes:
       - data:/var/lib/kafka/data
+  db: {image: postgres}
 
 volumes:
   data: {}

@@ -21,6 +21,7 @@ services:
       - "9092:9092"
     volumes:
       - data:/var/lib/kafka/data
+  db: {image: postgres}
 
 volumes:
   data: {}

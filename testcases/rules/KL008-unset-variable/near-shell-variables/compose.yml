@@ -17,6 +17,7 @@ services:
       - data:/var/lib/kafka/data
       - $PWD/log:/var/log/kafka
       - ${HOME}/.kafka:/keys
+  db: {image: postgres}
 
 volumes:
   data: {}

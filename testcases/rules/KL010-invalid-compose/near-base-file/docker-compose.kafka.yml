@@ -16,3 +16,4 @@ services:
     volumes:
       - data:/var/lib/kafka/data
     networks: [lan]
+  db: {image: postgres}

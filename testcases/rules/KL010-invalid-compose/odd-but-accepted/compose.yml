@@ -18,6 +18,7 @@ services:
       - 09092:9092
     volumes:
       - data:/var/lib/kafka/data
+  db: {image: postgres}
 
 volumes:
   data: {}

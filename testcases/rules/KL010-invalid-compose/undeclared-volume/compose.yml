@@ -16,3 +16,4 @@ services:
       - "9092:9092"
     volumes:
       - data:/var/lib/kafka/data
+  db: {image: postgres}

@@ -19,6 +19,7 @@ services:
     volumes:
       - ./delay.sh:/scripts/delay.sh
       - data:/var/lib/kafka/data
+  db: {image: postgres}
 
 volumes:
   data: {}

@@ -18,6 +18,7 @@ services:
     volumes:
       - ./wait.sh:/scripts/wait.sh
       - data:/var/lib/kafka/data
+  db: {image: postgres}
 
 volumes:
   data: {}

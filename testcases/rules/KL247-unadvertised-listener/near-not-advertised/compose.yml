@@ -12,3 +12,4 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
     ports:
       - "9094:9094"
+  db: {image: postgres}

@@ -1,5 +1,7 @@
 //! What it would do to correct a line that does not work as it is written.
 
+use model::connections::audience::Audience;
+
 /// A rule only states this. `run/stakes.rs` decides whether anything is lost.
 #[derive(Debug, Clone)]
 pub(crate) enum Correction {
@@ -7,6 +9,8 @@ pub(crate) enum Correction {
     Sets(Vec<Meant>),
     /// Nothing here would notice it, for this reason: `no listener uses TLS`.
     Idle(&'static str),
+    /// It would change what these listeners advertise. Today's address only works for that audience.
+    Advertises { listeners: Vec<String>, works_for: Audience },
 }
 
 /// A value that a line was meant to set.

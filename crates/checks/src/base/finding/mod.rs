@@ -18,6 +18,7 @@ use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 pub(crate) use message::Message;
+use model::connections::audience::Audience;
 use model::{ClusterRef, Node, NodeRef};
 use reading::hash::HashSet;
 use reading::source::{FileId, Span};
@@ -48,6 +49,8 @@ pub(crate) struct Finding {
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
+    /// It takes the place of the other findings about its keys; see `run/typos.rs`.
+    pub(crate) is_typo: bool,
     /// What correcting the line would do, if the rule knows that.
     pub(crate) correction: Option<Correction>,
     pub(crate) message: Message,
@@ -124,6 +127,7 @@ impl Finding {
             is_guessed: false,
             counts_brokers: false,
             quiet: false,
+            is_typo: false,
             correction: None,
             only_in: None,
             message: Message::new(message.into()),
@@ -268,6 +272,17 @@ impl Finding {
     /// Says what the line was meant to set.
     pub(crate) fn meant(self, settings: impl IntoIterator<Item = Meant>) -> Finding {
         Finding { correction: Some(Correction::Sets(Vec::from_iter(settings))), ..self }
+    }
+
+    /// Says which listeners have the wrong address, and for whom that works nevertheless.
+    pub(crate) fn advertised(self, listeners: &[&str], works_for: Audience) -> Finding {
+        let listeners = listeners.iter().map(|name| (*name).to_owned()).collect();
+        Finding { correction: Some(Correction::Advertises { listeners, works_for }), ..self }
+    }
+
+    /// Says that one wrong sign spoils the setting with its keys.
+    pub(crate) fn typo(self) -> Finding {
+        Finding { is_typo: true, ..self }
     }
 
     /// Says why nothing here depends on the line, if that is so.

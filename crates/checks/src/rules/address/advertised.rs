@@ -9,6 +9,7 @@ use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{Projects, in_one_project};
 use crate::base::prelude::*;
 use crate::base::wording::container::Wording;
+use model::connections::audience::Audience;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
 use model::links::{Barrier, is_forwarded};
@@ -149,19 +150,8 @@ impl<'m> Look<'_, 'm> {
             ),
         };
 
-        let is_for_outside = |other: &AdvertisedListener<'_>| {
-            other.listener.host().is_some_and(address::is_loopback)
-                && process
-                    .instance
-                    .ports
-                    .iter()
-                    .any(|p| other.opened.port().is_some_and(|n| p.target.covers(n)))
-        };
-        // Programs that are given no address ask this port.
-        let is_usual = port.published.is_none_or(|range| range.covers(9092));
-        let is_spare = between && !is_usual && node.advertised_listeners().iter().any(is_for_outside);
         let finding = Finding::at(Code::KL228, advertised.listener.entry, message)
-            .severity(if is_spare { Severity::Info } else { Severity::Warning })
+            .advertised(&[advertised.listener.name], Audience::Containers)
             .label("no host: Kafka uses the name of the container")
             .related_text(&port.text, "published for programs outside, which cannot resolve the id")
             .help(format!(
@@ -488,27 +478,46 @@ impl<'m> Look<'_, 'm> {
         };
         let host = listener.host().filter(|host| address::is_plain(host) && (is_named || is_only(host)))?;
         let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
+        if self.callers.in_containers(node, listener.name).is_some() {
+            return None;
+        }
+
         let message = format!(
             "{} advertises {} on its listener {}, a name that only containers know",
             node.title(),
             own_address(node, host),
             listener.name
         );
-        let advice = match is_named {
-            true => format!("Advertise localhost:{port} for them."),
-            false => {
-                "Add a second listener for them that advertises localhost, and publish its port instead."
-                    .to_owned()
-            }
+        let is_only_service = self.is_only_service(node, host);
+        let advice = if is_named || is_only_service {
+            format!("Advertise localhost:{port} for them.")
+        } else {
+            "Add a second listener for them that advertises localhost, and publish its port instead."
+                .to_owned()
         };
-        let help = format!("Programs on the host cannot resolve it, unless it is in /etc/hosts. {advice}");
+
         let finding = Finding::at(Code::KL227, listener.host, message)
             .label("the name of the container")
-            .severity(Severity::Info);
-        self.callers
-            .in_containers(node, listener.name)
-            .is_none()
-            .then(|| finding.related_text(&published.text, "published for the host").help(help))
+            .severity(if is_only_service { Severity::Warning } else { Severity::Info })
+            .related_text(&published.text, "published for the host")
+            .help(format!("Programs on the host cannot resolve it, unless it is in /etc/hosts. {advice}"));
+        Some(finding)
+    }
+
+    /// Is `host` the name of the node's service, with no other container that could know it?
+    fn is_only_service(&self, node: &Node, host: &str) -> bool {
+        let model = self.cx.model;
+        let Some(project) = model.deployment_of(node.process) else { return false };
+        let [service] = project.processes.as_slice() else { return false };
+
+        // A `hostname` may be that of the machine, and so may any name in a cluster of several machines.
+        let mut names = service.instance.container_name().into_iter().chain([&service.name]);
+        let is_alone = self.cx.cluster.complete && self.in_one_project && node.host.is_none();
+        is_alone
+            && names.any(|name| name.as_str() == host)
+            && !project.fragment
+            && !model.on_shared_network(node)
+            && !model.is_in_doubt(node, Aspect::Names, host)
     }
 
     /// KL226: the node's own name, with a port that it does not open.

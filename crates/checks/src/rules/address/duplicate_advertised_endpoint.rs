@@ -1,6 +1,7 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
 use crate::base::prelude::*;
+use model::connections::audience::Audience;
 use model::project_of;
 
 /// A broker that advertises a certain address.
@@ -127,7 +128,9 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
             finding = finding.related_value(entry, format!("advertised by {}", rival.node.title()));
         }
     }
-    Some(finding)
+
+    let listeners = distinct(shared.iter().flatten().map(|rival| rival.advertised.listener.name));
+    Some(finding.advertised(&listeners, Audience::Itself))
 }
 
 /// The pods of one workload have one text, so no address that is written out can be right for all.

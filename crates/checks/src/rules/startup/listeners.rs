@@ -49,14 +49,29 @@ pub(super) fn no_port(key: &str, listener: &Listener<'_>, by: RefusedBy) -> Find
 
 /// KL203.
 pub(super) fn same_name(key: &str, listener: &Listener<'_>, first: &Listener<'_>) -> Finding {
-    Finding::at(Code::KL203, listener.entry, format!("{key} has two listeners called {}", listener.name))
-        .label("the same name")
-        .related_value(first.entry, "the first one")
-        .help(
-            "Kafka refuses to start if two listeners have the same name; letter case does not matter. Rename one of them, and add its \
-             new name to listener.security.protocol.map.",
-        )
-        .key(key)
+    let finding =
+        Finding::at(Code::KL203, listener.entry, format!("{key} has two listeners called {}", listener.name))
+            .label("the same name")
+            .related_value(first.entry, "the first one")
+            .help("Kafka refuses to start if two listeners have the same name; letter case does not matter.")
+            .key(key);
+
+    if listener.entry.as_str().eq_ignore_ascii_case(first.entry.as_str()) {
+        return finding.advise("Remove the second one.").fix_if(removal(listener.entry));
+    }
+    // Under another name, it would need a port of its own, too.
+    if listener.port_text.as_str() == first.port_text.as_str() {
+        return finding
+            .advise("Remove one of them: each address needs a listener with its own name and port.");
+    }
+    finding.advise("Rename one of them, and add its new name to listener.security.protocol.map.")
+}
+
+/// Removes an entry of a list, with the comma before it.
+fn removal(entry: Slice<'_>) -> Option<Fix> {
+    let (list, bounds) = (entry.text(), entry.bounds());
+    let comma = list.as_str().get(..bounds.start)?.rfind(',')?;
+    Fix::of(format!("remove the second {entry}"), list.edit(comma..bounds.end, ""))
 }
 
 /// KL204.

@@ -4,11 +4,13 @@ mod broken_continuation;
 mod command_without_shell;
 mod crlf_script;
 mod dropped_line_break;
+mod full_width;
 mod invalid_connector_json;
 mod invalid_jaas;
 mod invalid_properties;
 mod invisible;
 mod known_keys;
+mod list_entries;
 mod problems;
 mod program_yaml;
 mod properties;
@@ -37,6 +39,7 @@ pub(crate) const CHECKS: &[Check] = &[
     run(crlf_script::check, &[KL016]),
     run(broken_continuation::check, &[KL017]),
     run(unquoted_options::check, &[KL017]),
+    deployment(list_entries::check, &[KL018]),
     deployment(command_without_shell::check, &[KL627]),
     run(invalid_jaas::check, &[KL815, KL860]),
     run(invalid_connector_json::check, &[KL877]),

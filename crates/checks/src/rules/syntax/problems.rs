@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{properties, unset_variable};
+use super::{list_entries, properties, unset_variable};
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
 use knowledge::image::style;
@@ -279,11 +279,10 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                      quote closed.",
                 ),
         ),
-        Problem::Invalid { span, message, .. } => out.push(
-            Finding::new(Code::KL010, *span, format!("Compose rejects this: {message}"))
-                .label("here")
-                .help(NOTHING_STARTS),
-        ),
+        Problem::Invalid { span, message, .. } => {
+            let finding = Finding::new(Code::KL010, *span, format!("Compose rejects this: {message}"));
+            out.push(list_entries::advise(cx, finding.label("here").help(NOTHING_STARTS)));
+        }
         Problem::ContainerNameTwice { span, name, .. } => {
             let message = format!("Compose rejects this: two services have the `container_name` {name}");
             out.push(Finding::new(Code::KL010, *span, message).label("here").help(NOTHING_STARTS));

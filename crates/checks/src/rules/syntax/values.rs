@@ -1,5 +1,6 @@
 //! KL011, KL013, KL014, KL015: values that change on their way to Kafka.
 
+use super::full_width;
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
 use crate::base::prelude::*;
@@ -11,6 +12,10 @@ use reading::invisible;
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let mut value_of: Option<&Setting> = None;
     for setting in cx.node.settings.iter() {
+        if let Some(finding) = full_width::finding(cx, &setting.name, setting.key(), &setting.value) {
+            out.push(finding);
+            continue;
+        }
         if !matches!(setting.origin, Origin::Environment | Origin::EnvFile) {
             continue;
         }
@@ -157,6 +162,14 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
         if !is_known(document.kind, key) && catalog::strip_listener_prefix(key).is_none() {
             continue;
         }
+        if let Some(finding) = full_width::finding(cx, &property.key, key, &property.value) {
+            // A node gets it for the settings that it runs with.
+            if document.node.is_none() {
+                out.push(finding);
+            }
+            continue;
+        }
+
         let message = format!("Kafka reads different characters in the value of {key}");
         let finding = Finding::at(Code::KL013, value, message)
             .label("not ASCII")

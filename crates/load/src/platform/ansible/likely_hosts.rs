@@ -23,7 +23,7 @@ pub(super) fn in_host_vars<'c>(
         let is_of_host = |own: &&str| path::file_name(path::parent(own)) == "host_vars";
         let Some(own) = path::upwards(&candidate.path).find(is_of_host) else { continue };
         let name = path::file_name(own).trim_end_matches(".yml").trim_end_matches(".yaml");
-        if candidate.role == Role::Yaml && !signs::is_sample(path::file_name(own)) {
+        if candidate.role == Role::Yaml && !by_name::is_sample(path::file_name(own)) {
             folders.add(path::parent(path::parent(own)), Traced::new(name, Span::new(*file, 0..0)));
         }
     }

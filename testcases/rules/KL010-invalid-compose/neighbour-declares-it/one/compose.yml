@@ -15,3 +15,4 @@ services:
     ports: ["9092:9092"]
     volumes:
       - data:/var/lib/kafka/data
+  db: {image: postgres}

@@ -1,0 +1,119 @@
+//! Who is meant to use the address that a broker advertises for a listener.
+
+use super::{Connection, Place};
+use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved};
+use knowledge::kafka::address;
+use reading::hash::HashMap;
+
+/// The users of a listener that are farthest away.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Audience {
+    /// Nobody but the broker's own container, as with a listener for its health check.
+    Itself,
+    /// Brokers and clients on the networks of its project.
+    Containers,
+    /// Brokers or clients elsewhere, or the files do not say.
+    Outside,
+}
+
+/// The audience of each listener of the cluster, by its name. A client that reaches one broker is sent to all.
+pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, Audience> {
+    let mut known: HashMap<&str, Audience> = HashMap::default();
+    for connection in super::of(model, cluster) {
+        if let Some(answer) = connection.answer() {
+            widen(&mut known, answer.listener.name, of_caller(model, &connection, answer.node));
+        }
+    }
+
+    let mut brokers = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+    brokers.retain(|node| node.serves_clients());
+    let peers = of_peers(&brokers, cluster);
+
+    let mut all = known.clone();
+    for broker in brokers {
+        for advertised in broker.advertised_listeners() {
+            let name = advertised.listener.name;
+            let has_callers = known.get(name) == Some(&Audience::Containers);
+            widen(&mut all, name, of_address(model, broker, &advertised, has_callers));
+            if is_between_brokers(broker, name) {
+                widen(&mut all, name, peers);
+            }
+        }
+    }
+    all
+}
+
+fn widen<'m>(all: &mut HashMap<&'m str, Audience>, listener: &'m str, audience: Audience) {
+    let widest = all.entry(listener).or_insert(audience);
+    *widest = audience.max(*widest);
+}
+
+fn of_caller(model: &Model, connection: &Connection<'_>, broker: &Node) -> Audience {
+    let Place::Container(at) = connection.place else { return Audience::Outside };
+    if broker.process == Some(at) {
+        return Audience::Itself;
+    }
+
+    // Any other name leads through the host.
+    match model.resolve_from(Some(at), address::host_of(connection.asked.as_str())) {
+        Resolved::Node(_) => Audience::Containers,
+        _ => Audience::Outside,
+    }
+}
+
+fn of_peers(brokers: &[&Node], cluster: &Cluster) -> Audience {
+    let deployment = |node: &Node| node.process.map(|at| at.deployment);
+    match brokers {
+        _ if !cluster.complete => Audience::Outside,
+        [_] => Audience::Itself,
+        [first, rest @ ..] if rest.iter().all(|node| deployment(node) == deployment(first)) => {
+            Audience::Containers
+        }
+        _ => Audience::Outside,
+    }
+}
+
+/// What the address and the ports say. `has_callers`: other containers are known to use this listener.
+fn of_address(
+    model: &Model,
+    broker: &Node,
+    advertised: &AdvertisedListener<'_>,
+    has_callers: bool,
+) -> Audience {
+    let Some(host) = advertised.listener.host() else { return Audience::Outside };
+    if !is_for_containers(model, broker, host) && !address::is_loopback(host) {
+        return Audience::Outside;
+    }
+    if !may_be_published(model, broker, advertised) {
+        return Audience::Itself;
+    }
+
+    // People publish a port out of habit. That only says whom a listener is for if nothing else does.
+    let serves_outside = |other: &AdvertisedListener<'_>| {
+        other.listener.host().is_some_and(|host| !is_for_containers(model, broker, host))
+            && may_be_published(model, broker, other)
+    };
+    let is_spare = is_between_brokers(broker, advertised.listener.name)
+        && broker.advertised_listeners().iter().any(serves_outside);
+    if has_callers || is_spare { Audience::Containers } else { Audience::Outside }
+}
+
+fn is_between_brokers(broker: &Node, listener: &str) -> bool {
+    broker.inter_broker().is_some_and(|inter| inter.name() == listener)
+}
+
+/// Without a host, a broker advertises the id of its container.
+fn is_for_containers(model: &Model, broker: &Node, host: &str) -> bool {
+    let is_name = || matches!(model.resolve(broker, host), Resolved::Own | Resolved::Node(_));
+    host.is_empty() || (!address::is_loopback(host) && is_name())
+}
+
+/// A pod or a node on the network of its host has all of its ports open.
+fn may_be_published(model: &Model, broker: &Node, advertised: &AdvertisedListener<'_>) -> bool {
+    let (Some(process), Some(port)) = (model.process_of(broker), advertised.opened.port()) else {
+        return true;
+    };
+    !matches!(process.networking(), Networking::Own | Networking::Bridge(_))
+        || process.instance.ports_incomplete
+        || process.instance.ports.iter().any(|entry| entry.target.covers(port))
+}

@@ -1,0 +1,55 @@
+//! Whether the nodes of a cluster share one machine, so that they fail together whatever their settings are.
+
+use crate::node::Node;
+use crate::tables::{Cluster, Model};
+use crate::{Resolved, machine, quorum};
+use knowledge::kafka::address;
+
+/// Do the files show that? Each pod, and each task of a swarm, counts as a machine of its own.
+pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
+    let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+    let Some(first) = nodes.first() else { return false };
+    let is_whole = cluster.complete || cluster.declared;
+
+    if nodes.len() == 1 && is_whole && first.id().is_some() && !quorum::spans_hosts(first) {
+        return model.copies(first) == Some(1);
+    }
+    if nodes.iter().any(|node| is_scheduled(model, node) || named_machine(node) != named_machine(first)) {
+        return false;
+    }
+
+    let deployment = |node: &Node| node.process.map(|at| at.deployment);
+    let is_one_project =
+        first.process.is_some() && nodes.iter().all(|node| deployment(node) == deployment(first));
+    if is_whole && (is_one_project || first.host.is_some()) {
+        return true;
+    }
+    share_address(first, &nodes) || nodes.iter().all(|node| has_controllers_beside(model, node))
+}
+
+/// Kubernetes or Swarm chooses its machine.
+fn is_scheduled(model: &Model, node: &Node) -> bool {
+    model.is_pod(node)
+        || model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
+        || node.process.is_some_and(|at| model.scripts.is_stack(at.deployment))
+}
+
+/// The machine that an inventory or an env file gives it.
+fn named_machine(node: &Node) -> Option<&str> {
+    Some(&node.host.as_ref()?.machine)
+}
+
+/// Do all of them advertise the one host that all controllers have?
+fn share_address(first: &Node, nodes: &[&Node]) -> bool {
+    let host = machine::of_whole_quorum(first);
+    host.is_some() && nodes.iter().all(|node| machine::of_whole_quorum(node) == host)
+}
+
+/// Does it reach each controller on loopback, or by the name of its container?
+fn has_controllers_beside(model: &Model, node: &Node) -> bool {
+    let Some(controllers) = quorum::addresses(node) else { return false };
+    controllers.iter().all(|controller| match node.process {
+        Some(_) => matches!(model.resolve(node, &controller.host), Resolved::Own | Resolved::Node(_)),
+        None => address::stays_on_machine(&controller.host),
+    })
+}
