@@ -86,7 +86,7 @@ pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, Lack};
 pub use kubernetes::charts::{ChartNotes, MisspeltValue};
 pub use kubernetes::fixed::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 pub use kubernetes::invalid::{Flaw, InvalidField, InvalidObject};
-pub use kubernetes::network_policy::{LabelExpression, Labels, NetworkPolicy, Peer, Rule};
+pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
 pub use kubernetes::operator::{Member, Operator};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
 pub use kubernetes::resources::Resources;

@@ -4,7 +4,8 @@ use std::ops::RangeInclusive;
 
 use reading::text::Text;
 
-/// The labels of a pod, or those that a selector asks for.
+/// The labels of a pod, or those that a selector asks for. For an entry of `matchExpressions`, the value is as kubectl
+/// writes it, `in (a,b)` or `notin (a)`, with `*` for any value. No real value has a space.
 pub type Labels = [(String, String)];
 
 /// A policy with its rules for one direction. Whatever none of their policies allows is dropped.
@@ -16,9 +17,6 @@ pub struct NetworkPolicy {
     pub namespace: String,
     /// The labels of its pods; `None` if they are unknown.
     pub pods: Option<Vec<(String, String)>>,
-    /// What else its pods must meet.
-    #[doc(hidden)]
-    pub expressions: Vec<LabelExpression>,
     /// What it allows.
     pub rules: Vec<Rule>,
 }
@@ -39,45 +37,23 @@ pub struct Peer {
     pub labels: Vec<(String, String)>,
     /// It has no `namespaceSelector`, so it means the namespace of the policy.
     pub is_local: bool,
-    /// What else the pods must meet.
-    #[doc(hidden)]
-    pub expressions: Vec<LabelExpression>,
-}
-
-/// An entry of `matchExpressions`.
-#[derive(Debug)]
-pub struct LabelExpression {
-    /// The key of a label.
-    pub key: String,
-    /// The values that count; `None` if any does.
-    pub values: Option<Vec<String>>,
-    /// The pod must not have such a label: `NotIn` or `DoesNotExist`.
-    pub is_negated: bool,
-}
-
-impl LabelExpression {
-    fn fits(&self, labels: &Labels) -> bool {
-        let counts = |value| self.values.as_ref().is_none_or(|values| values.contains(value));
-        labels.iter().any(|(key, value)| *key == self.key && counts(value)) != self.is_negated
-    }
 }
 
 impl NetworkPolicy {
     /// Is it for all pods of its namespace?
     pub fn is_for_all(&self) -> bool {
-        self.pods.as_ref().is_some_and(Vec::is_empty) && self.expressions.is_empty()
+        self.pods.as_ref().is_some_and(Vec::is_empty)
     }
 
     /// Is it for pods with these labels? `None` if that is unknown.
     pub fn selects(&self, labels: &Labels) -> Option<bool> {
-        self.pods.as_deref().map(|wanted| fits(wanted, &self.expressions, labels))
+        self.pods.as_deref().map(|wanted| fits(wanted, labels))
     }
 
     /// May it allow a connection to `port`, with a pod of these labels at the other end? `None` is any pod.
     pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
         let is_it = |peer: &Peer| {
-            from.is_none_or(|labels| fits(&peer.labels, &peer.expressions, labels))
-                && !(peer.is_local && is_in_other_namespace)
+            from.is_none_or(|labels| fits(&peer.labels, labels)) && !(peer.is_local && is_in_other_namespace)
         };
         self.rules.iter().any(|rule| {
             rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
@@ -86,7 +62,13 @@ impl NetworkPolicy {
     }
 }
 
-fn fits(wanted: &Labels, expressions: &[LabelExpression], labels: &Labels) -> bool {
-    wanted.iter().all(|label| labels.contains(label))
-        && expressions.iter().all(|expression| expression.fits(labels))
+fn fits(wanted: &Labels, labels: &Labels) -> bool {
+    wanted.iter().all(|(key, wanted)| {
+        let own = labels.iter().find(|(own, _)| own == key).map(|(_, value)| value);
+        let Some((operator, values)) = wanted.split_once(' ') else { return own == Some(wanted) };
+
+        let mut values = values.trim_matches(['(', ')']).split(',');
+        let is_among = own.is_some_and(|own| values.any(|value| value == own || value == "*"));
+        is_among == (operator == "in")
+    })
 }

@@ -6,7 +6,7 @@ use super::groups::Group;
 use super::objects::Object;
 use crate::shared::value::Value;
 use knowledge::kubernetes::POD_LABELS;
-use model::{LabelExpression, NetworkPolicy, Peer, Rule};
+use model::{NetworkPolicy, Peer, Rule};
 
 #[derive(Clone, Copy)]
 pub(super) enum Direction {
@@ -42,13 +42,10 @@ fn policy(object: &Object, direction: Direction) -> Option<NetworkPolicy> {
         [] => matches!(direction, Direction::Ingress) || !rules.is_empty(),
         types => types.iter().any(|one| one.as_str() == name),
     };
-    let (pods, expressions) =
-        selector(object.root.at("spec.podSelector")).map(|one| (one.labels, one.expressions)).unzip();
     applies.then(|| NetworkPolicy {
         name: object.title(),
         namespace: object.namespace().to_owned(),
-        pods,
-        expressions: expressions.unwrap_or_default(),
+        pods: selector(object.root.at("spec.podSelector")),
         rules: rules.iter().map(|one| rule(one, peers)).collect(),
     })
 }
@@ -59,42 +56,31 @@ fn unknown(object: &Object) -> NetworkPolicy {
         name: object.title(),
         namespace: String::new(),
         pods: None,
-        expressions: Vec::new(),
         rules: vec![Rule { ports: None, from: None }],
     }
 }
 
-struct Selector {
-    labels: Vec<(String, String)>,
-    expressions: Vec<LabelExpression>,
-}
-
 /// `None` if the manifests cannot show which pods it means.
-fn selector(selector: &Value) -> Option<Selector> {
-    let labels = selector.labels("matchLabels");
+fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
+    let mut labels = selector.labels("matchLabels");
+    for entry in selector.items("matchExpressions") {
+        labels.push((entry.str("key").to_owned(), expression(entry)?));
+    }
     if labels.iter().any(|(key, value)| is_added(key) || value.contains('$')) {
         return None;
     }
-
-    let expressions = selector.items("matchExpressions").iter().map(expression).collect::<Option<_>>()?;
-    Some(Selector { labels, expressions })
+    Some(labels)
 }
 
-fn expression(entry: &Value) -> Option<LabelExpression> {
-    let key = entry.str("key").to_owned();
-    let values = Vec::from_iter(entry.items("values").iter().map(|value| value.as_str().to_owned()));
-    if is_added(&key) || values.iter().any(|value| value.contains('$')) {
-        return None;
+fn expression(entry: &Value) -> Option<String> {
+    let values = Vec::from_iter(entry.items("values").iter().map(Value::as_str)).join(",");
+    match entry.str("operator") {
+        "In" => Some(format!("in ({values})")),
+        "NotIn" => Some(format!("notin ({values})")),
+        "Exists" => Some("in (*)".to_owned()),
+        "DoesNotExist" => Some("notin (*)".to_owned()),
+        _ => None,
     }
-
-    let (values, is_negated) = match entry.str("operator") {
-        "In" => (Some(values), false),
-        "NotIn" => (Some(values), true),
-        "Exists" => (None, false),
-        "DoesNotExist" => (None, true),
-        _ => return None,
-    };
-    Some(LabelExpression { key, values, is_negated })
 }
 
 /// Kubernetes adds these labels to the pods of StatefulSets, Deployments and Jobs.
@@ -112,8 +98,8 @@ fn rule(rule: &Value, peers: &str) -> Rule {
         if !peer.has("podSelector") {
             return None;
         }
-        let Selector { labels, expressions } = selector(peer.at("podSelector"))?;
-        Some(Peer { labels, expressions, is_local: !peer.has("namespaceSelector") })
+        let labels = selector(peer.at("podSelector"))?;
+        Some(Peer { labels, is_local: !peer.has("namespaceSelector") })
     };
 
     Rule {

@@ -217,8 +217,8 @@ pub(crate) fn may_block(cx: &Context<'_>, node: &Node, port: u16) -> Option<Span
 fn selects(cx: &Context<'_>, policy: &NetworkPolicy, node: &Node) -> Option<bool> {
     match labels(cx, node) {
         Some(all) => policy.selects(all),
-        // Only some of the labels of an operator are known.
-        None if !policy.expressions.is_empty() => None,
+        // Only some of the labels of an operator are known, which is not enough for an expression.
+        None if policy.pods.iter().flatten().any(|(_, wanted)| wanted.contains(' ')) => None,
         None => operator_labels::fit(policy.pods.as_deref()?, &operator_labels::of(cx.model, node)),
     }
 }
