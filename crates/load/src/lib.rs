@@ -28,9 +28,9 @@ mod unread;
 
 mod group;
 
-mod doubts;
+mod commands;
 
-mod guesses;
+mod doubts;
 
 mod test_data;
 

@@ -6,8 +6,8 @@ use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, container, discover, doubts, group, guesses, handling, host, inputs, paths, release, select,
-    setup_scripts, size_limits, state, test_data, unread,
+    application, commands, container, discover, doubts, group, handling, host, inputs, paths, release,
+    select, setup_scripts, size_limits, state, test_data, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -90,8 +90,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     release::share(&mut model.nodes, &clusters);
     setup_scripts::formats::share(&mut reader, &mut model, &clusters);
 
-    // Doubts come last, so that they decide nothing else.
-    doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 
     if options.is_compared {
@@ -109,7 +107,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);
-    guesses::add(&reader, &mut model, &clusters);
 
     let set_aside = selected.take_unused(&reader.sources, &notes);
     let unused: HashSet<FileId> = set_aside.iter().map(|file| file.place.file).collect();
@@ -117,9 +114,9 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     reader.log.comments.retain(|comment| is_checked(comment.file));
     Inferred::of_mut(&mut model).set_aside = set_aside;
 
-    // What no stage has used may still change a founding answer.
-    Inferred::of_mut(&mut model).loose_ends =
-        unread::loose_ends::find(&mut reader, &model, &manifests.objects);
+    // Doubts come last, so that they decide nothing else.
+    commands::add(&reader, &mut model);
+    doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
     size_limits::add(&mut reader, &mut model, &clusters);
 
     model.deletions = discover::deletions::read(files, &normalised);

@@ -4,10 +4,10 @@ use std::fmt;
 use std::sync::{Arc, LazyLock, OnceLock};
 
 use crate::application::Outgoing;
-use crate::doubt::Doubt;
 use crate::host::Host;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use crate::kubernetes::resources::Resources;
+use crate::listed_doubt::Doubt;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};

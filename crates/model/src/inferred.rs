@@ -1,14 +1,18 @@
 //! What loading takes to be likely, where the files leave it open. No error may rest on it.
 
+use std::sync::Arc;
+
 use crate::client::TopicFile;
+use crate::command_origin::Origin;
+use crate::doubts::Doubts;
 use crate::firewall::rules::Firewall;
-use crate::guess::Guesses;
 use crate::launch::Launch;
-use crate::loose_end::LooseEnd;
 use crate::scripted::Scripted;
+use crate::scripts::Start;
 use crate::size_limits::SizeLimits;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use crate::unread::Excerpt;
+use knowledge::script::Script;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
 
@@ -17,8 +21,12 @@ use reading::source::{FileId, Span};
 pub struct Inferred {
     /// The files that have the settings of a server, but are not nodes.
     pub set_aside: Vec<SetAside>,
-    /// What findings may rest on.
-    pub guesses: Guesses,
+    /// See [`crate::commands`].
+    pub commands: Vec<(Origin, Arc<Script>)>,
+    /// Those of pipelines that start a Compose project.
+    pub starts_in_jobs: Vec<Start>,
+    /// What findings and answers may rest on.
+    pub doubts: Doubts,
     /// The nodes whose files are named like a copy and repeat a node, but seem to be meant for another one.
     pub copies: HashSet<NodeRef>,
     /// The nodes outside containers that have a JAAS file for a server in their setup.
@@ -35,8 +43,6 @@ pub struct Inferred {
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The literal settings of templates and scripts, file by file.
     pub excerpts: Vec<Excerpt>,
-    /// What was seen and not used, by the node that it may concern.
-    pub loose_ends: HashMap<NodeRef, Vec<LooseEnd>>,
     /// The size limits that were only found by their names.
     pub size_limits: SizeLimits,
     /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.

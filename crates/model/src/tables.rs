@@ -69,7 +69,7 @@ pub struct Model {
     /// How each is deployed and started.
     handling: HashMap<NodeRef, Handling>,
     /// What is likely, but not proven.
-    inferred: Inferred,
+    pub(crate) inferred: Inferred,
     /// What the saved files of running nodes have added.
     finished: Finished,
     /// With saved files: the same roots in the other views, until they are judged.

@@ -4,6 +4,7 @@
 //! file, in which `«slot»` stands for a value. A form lacks the slots that its operator or chart fills.
 
 mod guard;
+mod origins;
 mod output;
 mod sizes;
 
@@ -61,6 +62,7 @@ const RENDERED: [(&str, &str); 2] = [
 pub(super) fn trials() -> Vec<Trial> {
     let mut all = output::trials();
     all.extend(guard::trials());
+    all.extend(origins::trials());
     all.extend(sizes::trials());
     for name in FORMS {
         all.push(trial(format!("answers::{name}"), move |c| try_faults(name, &form(name), c)));

@@ -153,6 +153,10 @@ pub(super) fn inner(words: &[Word]) -> Inner {
         "eval" if !rest.is_empty() && rest.len() <= MAX_JOINED => {
             Inner::Script { text: joined(rest), host: None }
         }
+        // Unlike that of Docker, this `create` only has a command behind `--`.
+        "kubectl" | "oc" if !rest.iter().any(|word| matches!(word.text.as_str(), "exec" | "run" | "--")) => {
+            Inner::Nothing
+        }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
             container(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))

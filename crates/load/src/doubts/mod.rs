@@ -1,37 +1,74 @@
-//! Finds the reasons why a deployment may differ from its files, with one file for each aspect or kind of source.
+//! Finds why the files may not show what runs. `platform`, `group` and `size_limits` add the doubts that only they see.
 
-mod files;
-mod formats;
-mod kubernetes;
-mod network;
-mod owners;
+mod assumed;
+mod code;
+mod computed_ids;
+mod copies;
+mod firewalls;
+mod keys;
+mod notes;
+mod other_tools;
+mod policies;
+mod programs;
 mod reach;
-mod rights;
 mod settings;
-mod topics;
+mod sites;
+mod unread;
+mod variables;
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-pub(crate) use reach::{Found, Whom, give};
+use model::doubts::{Cause, Target};
+use model::inferred::Inferred;
+use model::{Aspect, Clusters};
+use notes::Notes;
+use reading::budget::{Budget, beyond};
 
-/// Each finder adds the doubts of its kind.
-const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[
-    files::find,
-    formats::find,
-    kubernetes::find,
-    network::find,
-    owners::find,
-    rights::find,
+/// An answer names the first doubt that concerns it, so the plainest come first.
+const FINDERS: &[fn(&mut Notes<'_>)] = &[
+    unread::find,
+    programs::find,
+    code::find,
     settings::find,
-    topics::find,
+    other_tools::find,
+    variables::find,
+    copies::find,
+    computed_ids::find,
+    sites::find,
+    firewalls::find,
+    policies::find,
+    assumed::find,
 ];
 
-/// All doubts, each with whom it concerns.
-pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {
-    let search = Search::new(reader, model);
-    let mut found = Found::new();
-    for finder in FINDERS {
-        finder(&search, &mut found);
+pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, objects: &Objects) {
+    let of_other_tools = if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
+    let doubts = std::mem::take(&mut Inferred::of_mut(model).doubts);
+    let (search, budget) = (Search::new(reader, model), &Budget::default());
+    let (likely, served, followed) = Default::default();
+    let mut notes = Notes {
+        reader,
+        model,
+        search: &search,
+        clusters,
+        objects,
+        budget,
+        of_other_tools,
+        doubts,
+        likely,
+        served,
+        followed,
+    };
+
+    let outcome = budget.part(|| FINDERS.iter().for_each(|find| find(&mut notes)));
+    let Notes { mut doubts, likely, .. } = notes;
+    if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
+        let nodes = model.nodes.iter().map(|node| Target::Node(node.at));
+        doubts.add(Cause::Unread.may_change(Aspect::Settings, first.anchor), nodes);
+        model.left_out.push(beyond(limit, first.anchor, "not all that may change the nodes was read"));
     }
-    found
+
+    Inferred::of_mut(model).doubts = doubts;
+    reach::give(likely, model, &reader.sources);
+    model::list_doubts(model);
 }

@@ -1,35 +1,60 @@
-//! Gives each doubt to the deployments that it concerns.
+//! The nodes and deployments that a doubt concerns.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Doubt, Platform};
+use model::doubts::{Doubt, Target};
+use model::inferred::Inferred;
+use model::{DeploymentRef, Platform, Resolved, Stack, quorum};
 
-/// Doubts, each with whom it concerns.
-pub(crate) type Found = Vec<(Whom, Doubt)>;
-
-/// Whom a doubt concerns. A file says nothing about the deployments outside its [setup](Model::setup), unless they use it.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Whom {
+/// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Whom {
+    All,
     /// This one.
     Deployment(DeploymentRef),
-    /// Those that the file of the doubt defines, or that mount it. If there are none, all of its setup.
+    /// The deployments that the file of the doubt defines, or that mount it. If there are none, all.
     Own,
-    /// Those that mount this path of the host, or something below it.
+    /// The deployments that mount this path of the host, or something below it.
     Mounting(String),
-    /// All in the setup of the file.
-    Setup,
-    /// Those of them that Kubernetes runs.
-    Kubernetes,
-    /// Those of them that Docker runs.
-    Docker,
-    /// The programs of the setup that run outside containers.
-    Host,
+    Pods,
+    /// Those that Docker runs.
+    Containers,
+    /// Those that run outside containers, unless a known installer writes their files.
+    Hosts,
+    /// Those that run outside containers, and are in no inventory.
+    PlainHosts,
+    /// Those with a property file that a command on the host can reach.
+    WithFile,
+    /// Those that reach their controllers over the network of their machines.
+    Machines,
+    /// The same without the containers whose published ports bypass the firewall of the machine.
+    BareMachines,
+}
+
+impl Whom {
+    pub(super) fn includes(&self, model: &Model, node: &Node) -> bool {
+        match self {
+            Whom::All | Whom::Deployment(_) | Whom::Own | Whom::Mounting(_) => true,
+            Whom::Pods => model.is_pod(node),
+            Whom::Containers => node.process.is_some() && !model.is_pod(node),
+            Whom::Hosts => node.process.is_none() && node.never_added.is_empty(),
+            Whom::PlainHosts => node.process.is_none() && node.host.is_none(),
+            Whom::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
+            Whom::Machines => !model.is_pod(node) && leaves_machine(model, node),
+            Whom::BareMachines => node.stack != Stack::Container && Whom::Machines.includes(model, node),
+        }
+    }
+}
+
+fn leaves_machine(model: &Model, node: &Node) -> bool {
+    let Some(controllers) = quorum::addresses(node) else { return node.stack != Stack::Container };
+    let mut hosts = controllers.iter().map(|one| &*one.host).filter(|host| !address::stays_on_machine(host));
+    hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), Resolved::Outside(_)))
 }
 
 /// Adds the doubts to the deployments, and the deployments for what runs outside containers.
-pub(crate) fn give(found: Found, model: &mut Model, sources: &Sources) {
+pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sources) {
     if found.is_empty() {
         return;
     }
@@ -37,48 +62,45 @@ pub(crate) fn give(found: Found, model: &mut Model, sources: &Sources) {
     // Who is asked for, and the path at which to look for them.
     let mut groups: BTreeMap<(Whom, String), Vec<Doubt>> = BTreeMap::new();
     for (whom, doubt) in found {
-        let file = sources.name(doubt.span.file);
+        let file = doubt.place.map_or("", |place| sources.name(place.file));
         let key = match whom {
             Whom::Own if users.contains_key(file) => (Whom::Own, file),
-            Whom::Own => (Whom::Setup, model.setup(file)),
+            Whom::Own => (Whom::All, model.setup(file)),
             Whom::Deployment(_) | Whom::Mounting(_) => (whom, ""),
             _ => (whom, model.setup(file)),
         };
         groups.entry((key.0, key.1.to_owned())).or_default().push(doubt);
     }
-    for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, Whom::Setup | Whom::Host)) {
+    for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, Whom::All | Whom::Hosts)) {
         let host = || model.deployments.push(Deployment { folder: setup.clone(), ..Deployment::default() });
         model.hosts.entry(setup.clone()).or_insert_with(host);
     }
     let below = below(model);
     for ((whom, place), mut doubts) in groups {
         // One place is enough for each doubt.
-        doubts.order_by(|a, b| (what(a), a.span).cmp(&(what(b), b.span)));
+        doubts.order();
         doubts.dedup_by(|a, b| what(a) == what(b));
-        let doubts: Arc<[Doubt]> = doubts.into();
         let candidates = match &whom {
             Whom::Deployment(at) => Some(&vec![*at]),
             Whom::Own => users.get(&place),
             Whom::Mounting(path) => users.get(&format!("{path}/")),
             _ => below.get(&place),
         };
-        for at in candidates.into_iter().flatten() {
-            if let Some(deployment) = model.deployments.get_mut(*at).filter(|one| runs_on(one, &whom)) {
-                deployment.doubts.push(Arc::clone(&doubts));
-            }
-        }
+        let mut own = candidates.cloned().unwrap_or_default();
+        own.retain(|at| model.deployments.get(*at).is_some_and(|one| runs_on(one, &whom)));
+        Inferred::of_mut(model).doubts.add_all(doubts, own.into_iter().map(Target::Deployment));
     }
 }
 
 fn what(doubt: &Doubt) -> impl Ord {
-    (doubt.about, &doubt.subject, &doubt.workload)
+    (&doubt.about, &doubt.subject, &doubt.workload)
 }
 
 fn runs_on(deployment: &Deployment, whom: &Whom) -> bool {
     match deployment.platform {
-        Platform::Kubernetes(_) => !matches!(whom, Whom::Docker | Whom::Host),
-        Platform::Host => !matches!(whom, Whom::Docker | Whom::Kubernetes),
-        _ => !matches!(whom, Whom::Kubernetes | Whom::Host),
+        Platform::Kubernetes(_) => !matches!(whom, Whom::Containers | Whom::Hosts),
+        Platform::Host => !matches!(whom, Whom::Containers | Whom::Pods),
+        _ => !matches!(whom, Whom::Pods | Whom::Hosts),
     }
 }
 

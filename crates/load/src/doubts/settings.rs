@@ -3,10 +3,9 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use super::{Found, Search, Whom};
+use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use knowledge::neighbour::SPRING;
-use model::{Aspect, Doubt};
 
 /// Is there a program that reads such keys?
 type Applies = fn(&Model) -> bool;
@@ -55,10 +54,10 @@ const KEYS: [(Applies, &[&str]); 8] = [
     ),
 ];
 
-pub(super) fn find(search: &Search<'_>, found: &mut Found) {
-    keys(search, found);
-    references(search, found);
-    exports(search, found);
+pub(super) fn find(notes: &mut Notes<'_>) {
+    keys(notes);
+    references(notes);
+    exports(notes);
 }
 
 fn has_logins(node: &Node) -> bool {
@@ -70,7 +69,8 @@ fn has_spring(model: &Model) -> bool {
 }
 
 /// The keys in any other place than the settings and variables of the model.
-fn keys(search: &Search<'_>, found: &mut Found) {
+fn keys(notes: &mut Notes<'_>) {
+    let search = notes.search;
     let known = LazyCell::new(|| known_places(search.model));
     let is_known = |place: Span| {
         let before = known.range(..=(place.file, place.start)).next_back();
@@ -85,10 +85,10 @@ fn keys(search: &Search<'_>, found: &mut Found) {
             && of_ansible.contains(&search.reader.sources.template_of(place.file))
     };
     for key in KEYS.iter().filter(|(applies, _)| applies(search.model)).flat_map(|(_, keys)| *keys) {
-        let doubt = |place| Doubt::new(Aspect::Settings, place).subject(key.split('=').next());
+        let doubt = |place| Cause::Code.may_change(Aspect::Settings, place).subject(key.split('=').next());
         for name in [*key, &key.to_uppercase().replace('.', "_")] {
             let places = search.places_where(name, |place| !is_known(place) && !is_followed(key, place));
-            found.extend(places.into_iter().map(|place| (Whom::Own, doubt(place))));
+            places.into_iter().for_each(|place| notes.add(Whom::Own, doubt(place)));
         }
     }
 }
@@ -112,7 +112,8 @@ fn known_places(model: &Model) -> BTreeMap<(FileId, u32), u32> {
 }
 
 /// Code may take a key that Spring would not use as it is, and pass it on: `@Value("${spring.kafka.bootstrap}")`.
-fn references(search: &Search<'_>, found: &mut Found) {
+fn references(notes: &mut Notes<'_>) {
+    let search = notes.search;
     if !has_spring(search.model) {
         return;
     }
@@ -120,16 +121,16 @@ fn references(search: &Search<'_>, found: &mut Found) {
     let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
     for place in starts.iter().flat_map(|start| search.places(start)) {
         let key = search.name_at(place.file, place.start + 2);
-        found.push((Whom::Setup, Doubt::new(Aspect::Settings, place).subject(Some(&key))));
+        notes.add(Whom::All, Cause::Code.may_set(&key, place));
     }
 }
 
 /// A variable of a known program is only empty by default, `${NAME:-}`, while a script exports `NAME`.
-fn exports(search: &Search<'_>, found: &mut Found) {
-    let Search { reader, model, .. } = search;
+fn exports(notes: &mut Notes<'_>) {
+    let (reader, model) = (notes.reader, notes.model);
     let exported = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<Span>> = HashMap::default();
-        for (name, _) in model.scripts.iter().flat_map(|script| script.actions.exports()) {
+        for (name, _) in model::commands::scripts(model).flat_map(|(_, script)| script.exports()) {
             all.entry(name.as_str()).or_default().push(name.span());
         }
         all
@@ -142,8 +143,8 @@ fn exports(search: &Search<'_>, found: &mut Found) {
             let written = reader.sources.text(empty.place());
             let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
             for place in used.and_then(|name| exported.get(name)).into_iter().flatten() {
-                let doubt = Doubt::new(Aspect::Settings, *place).subject(Some(variable.name.as_str()));
-                found.push((Whom::Docker, doubt.workload(Some(process.name.as_str()))));
+                let doubt = Cause::Code.may_set(variable.name.as_str(), *place);
+                notes.add(Whom::Containers, doubt.workload(Some(process.name.as_str())));
             }
         }
     }

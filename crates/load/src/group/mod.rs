@@ -14,7 +14,7 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::Clusters;
-use model::guess::{Guess, Premise, Subject};
+use model::doubts::{About, Doubt, Target};
 use model::inferred::Inferred;
 
 const SIDE_BY_SIDE: &str = "This assumes that the nodes are one cluster, because they are side by side. If they are not, \
@@ -32,8 +32,8 @@ pub(crate) fn clusters(
     let (mut clusters, side_by_side) =
         grouping::group(model, &reader.sources, &reader.options, selected, root_name);
     assume_copies_run(&reader.sources, model, selected);
-    let guess = Guess::new(Premise::OneCluster, SIDE_BY_SIDE);
-    Inferred::of_mut(model).guesses.add(guess, side_by_side.into_iter().map(Subject::Node));
+    let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
+    Inferred::of_mut(model).doubts.add(guess, side_by_side.into_iter().map(Target::Node));
 
     assign::assign(reader, model, &mut clusters, scripts);
     clusters
@@ -47,7 +47,7 @@ fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &Selected) 
             path::file_name(sources.name(file))
         );
         let inferred = Inferred::of_mut(model);
-        inferred.guesses.add(Guess::new(Premise::OneCluster, text), [Subject::Node(node)]);
+        inferred.doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node)]);
         inferred.copies.insert(node);
     }
 }

@@ -13,7 +13,7 @@ mod numbering;
 mod other_commands;
 mod property_files;
 mod rendered_scripts;
-mod script_files;
+pub(crate) mod script_files;
 mod scripts;
 mod shared_files;
 mod spring_boot;
@@ -43,7 +43,7 @@ pub(crate) fn read(
     let rendered = std::mem::take(&mut reader.rendered);
     rendered.clients.iter().for_each(|file| property_files::read_rendered(reader, model, file));
     rendered_scripts::read(reader, model, &rendered.scripts);
-    other_commands::find(reader, model, files, objects, &rendered.scripts);
+    other_commands::find(reader, model, files, &rendered.scripts);
     embedded::find(reader, model, files, objects);
     embedded::find_rendered(reader, model, objects);
     // With all of these nodes there: where and how they are started.

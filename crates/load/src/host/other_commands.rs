@@ -2,17 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
-use crate::shared::references::without_references;
 use crate::shared::rendered::HostScript;
-use crate::shared::value::Value;
 use knowledge::script::CreateTopic;
-use model::Topic;
-
-/// The keys of commands in YAML files.
-const KEYS: [&str; 7] = ["run", "script", "before_script", "command", "args", "shell", "cmd"];
+use model::commands::Origin;
+use model::{Platform, Topic};
 
 const TOOL: &str = "kafka-topics";
 
@@ -21,25 +16,19 @@ pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    objects: &Objects,
     rendered: &[HostScript],
 ) {
-    let deployments = model.files_of_deployments();
-    let mut found: Vec<(String, Script)> = Vec::new();
-    for (candidate, file) in
-        candidates.iter().filter(|(c, f)| c.role == Role::Yaml && reader.mentions(*f, &[TOOL]))
-    {
-        let mut scripts = Vec::new();
-        // The commands of services are known already, but not their hooks.
-        let is_compose = deployments.contains(file) && !candidate.path.contains("/workflows/");
-        // So are the containers of pods.
-        let is_workload = |at: usize| objects.of(*file).get(at).is_some_and(|object| object.pod().is_some());
-        for (_, root) in objects.values(reader, *file).iter().enumerate().filter(|(at, _)| !is_workload(*at))
-        {
-            in_yaml(root, !is_compose, &mut scripts);
+    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
+    let of_compose: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+
+    let mut found = Vec::new();
+    for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
+        // The commands of services and pods are known already.
+        let is_new =
+            |origin| origin == Origin::Hook || origin != Origin::Container && !of_compose.contains(file);
+        for (_, script) in reader.steps_with(*file, &[TOOL], &is_new) {
+            found.push((path::parent(&candidate.path).to_owned(), script));
         }
-        let folder = path::parent(&candidate.path).to_owned();
-        found.extend(scripts.into_iter().map(|script| (folder.clone(), script)));
     }
     for name in reader.files.listed(&by_name::is_for_windows) {
         let Ok(file) = reader.open(&name) else { continue };
@@ -50,7 +39,7 @@ pub(crate) fn find(
         let all = reader.code(file);
         let lines = all.slice().split(b'\n').filter(|line| line.as_str().contains(TOOL));
         let folder = path::parent(&name).to_owned();
-        found.extend(lines.map(|line| (folder.clone(), script::parse_words(line))));
+        found.extend(lines.map(|line| (folder.clone(), script::parse_words(line).into())));
     }
 
     let tasks = rendered.iter().filter_map(|script| script.task);
@@ -71,38 +60,4 @@ pub(crate) fn find(
             .filter_map(|topic| Topic::of(&topic, &folder, None));
         model.topics.extend(topics);
     }
-}
-
-/// Adds the commands below a node. With `all` unset, only those of `post_start`.
-fn in_yaml(node: &Value, all: bool, out: &mut Vec<Script>) {
-    for item in node.list() {
-        in_yaml(item, all, out);
-    }
-    for (key, value) in node.entries() {
-        let key = key.as_str();
-        let is_hook = key == "post_start" || key == "postStart";
-        if !all || !KEYS.contains(&key) {
-            in_yaml(value, all || is_hook, out);
-            continue;
-        }
-        // Ansible and GitHub fill in `{{ … }}` before a shell sees it.
-        let text = |node: &Value| Some(without_references(node.scalar()?, "{{", "}}"));
-        let words: Vec<Text> = value.list().iter().filter_map(text).collect();
-        match text(value) {
-            Some(text) => out.push(script::parse_words(text.slice())),
-            // A list is one command, or in CI one command per item.
-            None if words.iter().any(|word| word.as_str().trim_start().contains(' '))
-                && !is_shell(&words) =>
-            {
-                out.extend(words.iter().map(|word| script::parse_words(word.slice())));
-            }
-            None if !words.is_empty() => out.push(script::parse_argv(&words)),
-            None => in_yaml(value, all, out),
-        }
-    }
-}
-
-/// `[bash, -c, …]`; `args` alone may be `[-c, …]`.
-fn is_shell(words: &[Text]) -> bool {
-    words.iter().any(|word| word.as_str().starts_with('-') && word.as_str().ends_with('c'))
 }

@@ -7,9 +7,9 @@ use model::{DeploymentRef, Platform, ScriptFile, Start};
 use reading::compose::CommandLine;
 
 /// The Compose projects by their folder, and by their file if they have only one. `None` if several have that path.
-pub(super) type Projects = HashMap<String, Option<DeploymentRef>>;
+pub(crate) type Projects = HashMap<String, Option<DeploymentRef>>;
 
-pub(super) fn projects(model: &Model, sources: &Sources) -> Projects {
+pub(crate) fn projects(model: &Model, sources: &Sources) -> Projects {
     let mut found = Projects::default();
     for (at, deployment) in
         model.deployments.entries().filter(|(_, one)| matches!(one.platform, Platform::Compose))
@@ -37,9 +37,6 @@ pub(super) fn read(
     let units = unit.into_iter().chain(reader.drop_ins.get(&file).into_iter().flatten());
     let deploys =
         |words: &[script::Word]| words.iter().map(|word| word.text.as_str()).eq(["stack", "deploy"]);
-    // In another folder, it is unclear which compose file is meant.
-    let stays = !parsed.commands.iter().any(leaves_folder);
-    let commands = parsed.commands.iter().filter(|command| stays && command.hosts.is_empty());
     ScriptFile {
         file,
         settings: units
@@ -51,12 +48,22 @@ pub(super) fn read(
         requests: if reader.in_containers.contains(&file) { Vec::new() } else { parsed.requests() },
         certificates: parsed.certificates(),
         deploys_stack: parsed.commands.iter().any(|command| command.words.windows(2).any(deploys)),
-        starts: commands.filter_map(|command| start(reader, model, projects, command)).collect(),
+        starts: starts(reader, model, projects, &parsed),
         releases: reader.releases(file),
         javas: if is_for_kafka { javas(&reader.code(file)) } else { Vec::new() },
         parsed: reader.whole_script(file),
         actions: parsed,
     }
+}
+
+/// The commands that start a known project.
+pub(crate) fn starts(reader: &Reader<'_>, model: &Model, projects: &Projects, script: &Script) -> Vec<Start> {
+    // In another folder, it is unclear which compose file is meant.
+    if script.commands.iter().any(leaves_folder) {
+        return Vec::new();
+    }
+    let here = script.commands.iter().filter(|command| command.hosts.is_empty());
+    here.filter_map(|command| start(reader, model, projects, command)).collect()
 }
 
 fn leaves_folder(command: &Command) -> bool {
@@ -89,7 +96,14 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects, command: &Comm
         (line.verb, Vec::from_iter(line.files()))
     };
 
+    // With these, a pipeline chooses another project outside the command.
+    if reader.says(command.span.file, &["working-directory:", " dir:", "COMPOSE_FILE:"]) {
+        return None;
+    }
+
     let folder = path::parent(reader.sources.name(command.span.file));
+    // The steps of a workflow run at the top of the repository.
+    let folder = folder.strip_suffix(".github/workflows").map_or(folder, |top| top.trim_end_matches('/'));
     let deployment = (*match files.as_slice() {
         [file] => projects.get(&path::join(folder, file))?,
         [] if !is_stack => projects.get(folder)?,

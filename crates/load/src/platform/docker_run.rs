@@ -115,7 +115,7 @@ fn may_run(text: &[u8]) -> bool {
 }
 
 /// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
-pub(crate) fn steps(tree: &Tree) -> Vec<Vec<Text>> {
+fn steps(tree: &Tree) -> Vec<Vec<Text>> {
     let jobs = tree
         .documents()
         .iter()

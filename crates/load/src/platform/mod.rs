@@ -3,13 +3,13 @@
 pub(crate) mod ansible;
 mod copies;
 mod docker;
-pub(crate) mod docker_run;
+mod docker_run;
 mod env_files;
 mod gitlab;
 mod host_paths;
 mod job;
 pub(crate) mod kubernetes;
-pub(crate) mod launch;
+mod launch;
 mod lone_dockerfiles;
 mod machines;
 mod workflows;

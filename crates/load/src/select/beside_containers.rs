@@ -7,7 +7,7 @@ use super::projects::{Project, Projects};
 use super::servers::{Server, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{loose_end, quorum};
+use model::{doubts, quorum};
 
 /// A file that describes the same node as a container.
 struct Twin<'s> {
@@ -118,7 +118,7 @@ fn decide_twins<'s>(twins: &[Twin<'s>]) -> Vec<(&'s Server, Verdict)> {
 
     let mut verdicts = Vec::new();
     for twin @ Twin { file, container } in twins {
-        let may_break_cluster = twin.other_keys().any(|key| loose_end::KEYS.contains(&key));
+        let may_break_cluster = twin.other_keys().any(|key| doubts::KEYS.contains(&key));
         let verdict = if is_second_cluster || may_break_cluster || file.is_known_to_run() {
             Verdict::Variant { of: container.name.clone(), group: "without containers".to_owned() }
         } else {

@@ -1,4 +1,4 @@
-//! Where platforms have assumed which files a node gets. The nodes come later, and with them the guesses.
+//! Where platforms have assumed which files a node gets. The nodes come later, and with them the doubts.
 
 use model::ProcessRef;
 use reading::hash::{HashMap, HashSet};

@@ -6,10 +6,8 @@ use std::sync::Arc;
 use knowledge::script::Script;
 use reading::source::{FileId, Span};
 
-/// A quick look that saves most files from being parsed.
-pub(super) fn may_have_prose(text: &str) -> bool {
-    ["echo", "printf", "cat ", "#"].iter().any(|sign| text.contains(sign))
-}
+/// A script without any of these has none, so it is not parsed.
+pub(super) const PROSE: [&str; 4] = ["echo", "printf", "cat ", "#"];
 
 /// The `text` of a file with blanks in their place.
 pub(super) fn without_prose<'t>(text: &'t str, file: FileId, scripts: &[Arc<Script>]) -> Cow<'t, str> {

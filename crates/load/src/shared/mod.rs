@@ -23,6 +23,7 @@ pub(crate) mod program;
 pub(crate) mod reader;
 pub(crate) mod references;
 pub(crate) mod rendered;
+pub(crate) mod routines;
 pub(crate) mod search;
 pub(crate) mod settings_files;
 pub(crate) mod setups;

@@ -10,13 +10,14 @@ use super::delivery::Delivery;
 use super::log::Log;
 use super::names::Names;
 use super::rendered::Rendered;
-use super::yaml_parts;
+use super::routines::{self, Routine};
 use crate::options::{Local, Options};
 use knowledge::image::dockerfile;
 use knowledge::kafka::mention;
 use knowledge::kafka::version::Named;
 use knowledge::script::{self, DropIns, Script};
 use memchr::memmem;
+use model::commands::Origin;
 use model::{Node, Process, homes};
 use reading::by_name;
 use reading::comments;
@@ -44,6 +45,7 @@ pub(crate) struct Reader<'a> {
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     pub(crate) assumed: Assumed,
+    routines: RefCell<HashMap<FileId, Rc<[Routine]>>>,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
     /// The compose files that were put on top of another one only because they change its services.
@@ -84,6 +86,7 @@ impl<'a> Reader<'a> {
             scripts: RefCell::default(),
             whole_scripts: RefCell::default(),
             assumed: Assumed::default(),
+            routines: RefCell::default(),
             in_containers: HashSet::default(),
             amending: HashSet::default(),
             sourced: HashSet::default(),
@@ -162,7 +165,8 @@ impl<'a> Reader<'a> {
             }
             let place = Span::new(file, 0..text.len());
             let text = comments::blank(source.name(), &text);
-            let scripts = if code::may_have_prose(&text) { self.scripts_in(file) } else { Vec::new() };
+            let scripts =
+                if has_any(text.as_bytes(), &code::PROSE) { self.scripts_in(file) } else { Vec::new() };
             Text::literal(code::without_prose(&text, file, &scripts), place, Encoding::default())
         };
         self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
@@ -178,7 +182,7 @@ impl<'a> Reader<'a> {
         let source = self.sources.file(file);
         let inside = match role_of(source.name()) {
             Some(Role::Script) => return vec![self.script(file)],
-            Some(Role::Yaml) => yaml_parts::scripts(&self.yaml(file)),
+            Some(Role::Yaml) => return self.scripts_with(Role::Yaml, file, &code::PROSE),
             _ if by_name::has_shebang(source.bytes()) => return vec![self.script(file)],
             _ if dockerfile::variant(path::file_name(source.name())).is_some() => {
                 dockerfile::scripts(file, source.bytes())
@@ -186,6 +190,56 @@ impl<'a> Reader<'a> {
             _ => Vec::new(),
         };
         inside.into_iter().map(Arc::new).collect()
+    }
+
+    /// All commands of a file, in the groups in which they run.
+    pub(crate) fn routines(&self, role: Role, file: FileId) -> Rc<[Routine]> {
+        if let Some(known) = self.routines.borrow().get(&file) {
+            return Rc::clone(known);
+        }
+        let sources = &self.sources;
+        let found = match (role, Origin::of_file(sources.name(file))) {
+            (Role::Yaml, _) => routines::in_yaml(sources, &self.yaml(file)),
+            (Role::Script, Origin::Target) => {
+                routines::targets(sources, file, &self.script(file), &self.code(file))
+            }
+            (Role::Script, Origin::Unit) => vec![routines::unit(sources, file, self.script(file))],
+            (Role::Script, _) => vec![routines::whole(sources, file, self.script(file))],
+            _ => Vec::new(),
+        };
+        Rc::clone(self.routines.borrow_mut().entry(file).or_insert(found.into()))
+    }
+
+    /// The steps in a YAML file that have a `wanted` origin and one of these words. No others are parsed.
+    pub(crate) fn steps_with(
+        &self,
+        file: FileId,
+        words: &[&str],
+        wanted: &dyn Fn(Origin) -> bool,
+    ) -> Vec<(Origin, Arc<Script>)> {
+        if !self.mentions(file, words) {
+            return Vec::new();
+        }
+        let (mut found, mut seen) = (Vec::new(), HashSet::default());
+        for shell in self.routines(Role::Yaml, file).iter().flat_map(|routine| &routine.shells) {
+            for step in &shell.steps {
+                if wanted(shell.origin) && seen.insert(Rc::as_ptr(step)) && step.mentions(words) {
+                    found.push((shell.origin, Arc::clone(step.script())));
+                }
+            }
+        }
+        found
+    }
+
+    /// The same for any file and origin.
+    pub(crate) fn scripts_with(&self, role: Role, file: FileId, words: &[&str]) -> Vec<Arc<Script>> {
+        match role {
+            Role::Script if self.mentions(file, words) => vec![self.script(file)],
+            Role::Yaml => {
+                self.steps_with(file, words, &|_| true).into_iter().map(|(_, script)| script).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Is one of these words in the [code](Reader::code) of a file? Only for a file whose purpose is known.

@@ -10,6 +10,21 @@ pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text 
     replaced(value, open, close, |_| None)
 }
 
+/// With a hole for each `{{ … }}` and `${{ … }}`, which Ansible or GitHub fills in before a shell sees it.
+pub(crate) fn without_tags(script: &Text) -> Text {
+    let (mut out, mut rest) = (Text::at(script.place()), script.slice());
+    while let Some((before, tag)) = rest.as_str().split_once("{{")
+        && let Some((_, after)) = tag.split_once("}}")
+    {
+        let (start, end) = (before.trim_end_matches('$').len(), rest.as_str().len() - after.len());
+        out.push(rest.range(0..start));
+        out.push_hole(rest.range(start..end).span());
+        rest = rest.range(end..end + after.len());
+    }
+    out.push(rest);
+    out
+}
+
 /// With the values of `earlier` variables in place of `$(NAME)`.
 pub(crate) fn expanded<'v>(value: &Text, earlier: impl Fn(&str) -> Option<&'v Text>) -> Text {
     replaced(value, "$(", ")", |name| earlier(name).filter(|known| known.as_str().len() <= LONGEST))

@@ -7,7 +7,7 @@ use super::yaml_parts;
 use memchr::memmem;
 use reading::source::role_of;
 
-/// The model, the files and all commands.
+/// The model and its files.
 pub(crate) struct Search<'a> {
     pub(crate) reader: &'a Reader<'a>,
     pub(crate) model: &'a Model,
@@ -22,14 +22,6 @@ impl<'a> Search<'a> {
         Search { reader, model, in_use: OnceCell::new(), effective: RefCell::default() }
     }
 
-    /// The commands of all scripts and containers.
-    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
-        let processes = self.model.deployments.iter().flat_map(|deployment| &deployment.processes);
-        let of_processes =
-            processes.filter(|process| process.has_command()).flat_map(|process| &process.actions().commands);
-        self.model.scripts.iter().flat_map(|script| &script.actions.commands).chain(of_processes)
-    }
-
     /// The places of a name in all files, without comments, messages and YAML for other purposes.
     pub(crate) fn places(&self, name: &str) -> Vec<Span> {
         self.places_where(name, |_| true)
@@ -39,7 +31,7 @@ impl<'a> Search<'a> {
     pub(crate) fn places_where(&self, name: &str, wanted: impl Fn(Span) -> bool) -> Vec<Span> {
         let (sources, finder) = (&self.reader.sources, memmem::Finder::new(name));
         let mut places = Vec::new();
-        for file in sources.ids() {
+        for file in sources.ids().filter(|file| self.reader.mentions(*file, &[name])) {
             for start in finder.find_iter(sources.file(file).bytes()) {
                 let place = Span::new(file, start..start + name.len());
                 if wanted(place) && self.is_in_effect(place) {

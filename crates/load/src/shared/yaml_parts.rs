@@ -1,9 +1,8 @@
 //! The parts of any YAML file that can change a deployment: commands, variables and settings, but no prose.
 
-use super::yaml_fields::{at, nodes};
+use super::yaml_fields::at;
 use knowledge::kafka::mention::says_kafka;
-use knowledge::script::{self, Script};
-use reading::sort::{Order as _, distinct};
+use reading::sort::Order as _;
 use reading::source::{Span, path};
 use reading::yaml::{Kind, NodeId, Problem, Tree};
 
@@ -49,32 +48,6 @@ const PROSE: [&str; 10] = [
 /// The folders whose files are for Ansible.
 const OF_ANSIBLE: [&str; 5] = ["defaults", "group_vars", "host_vars", "tasks", "vars"];
 
-/// The scripts in a file.
-pub(crate) fn scripts(tree: &Tree) -> Vec<Script> {
-    scripts_with(tree, "")
-}
-
-/// The same without the scripts that lack this word.
-pub(crate) fn scripts_with(tree: &Tree, word: &str) -> Vec<Script> {
-    let pairs = nodes(tree).flat_map(|node| pairs(tree, node));
-    let commands = pairs.filter(|(key, _)| tree.str(*key).is_some_and(is_command));
-    let commands = distinct(commands.filter_map(|(_, value)| tree.resolve(*value)));
-
-    let mut scripts = Vec::new();
-    for command in &commands {
-        // A list is one command, or has one in each item.
-        let items = Vec::from_iter(tree.listed(command).iter().filter_map(|item| tree.text(*item)));
-        let lines = items
-            .iter()
-            .filter(|item| item.as_str().contains(char::is_whitespace) && item.as_str().contains(word));
-        scripts.extend(lines.map(|line| script::parse_words(line.slice())));
-        if items.first().is_some_and(|program| matches!(program.as_str(), "echo" | "printf")) {
-            scripts.push(script::parse_argv(&items));
-        }
-    }
-    scripts
-}
-
 /// The places of the keys and values that may have an effect, in order.
 ///
 /// `is_read`: a known program reads the file.
@@ -114,7 +87,7 @@ pub(crate) fn pairs(tree: &Tree, node: NodeId) -> &[(NodeId, NodeId)] {
 
 /// Also `ansible.builtin.shell`, and `start.sh` in a ConfigMap.
 pub(crate) fn is_command(key: &str) -> bool {
-    COMMANDS.contains(&key.trim_start_matches("ansible.builtin.")) || key.ends_with(".sh")
+    COMMANDS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || key.ends_with(".sh")
 }
 
 fn is_section(key: &str, scalar: Option<&str>) -> bool {

@@ -11,7 +11,7 @@ use super::target::{Target, Targets};
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::guess::{Guess, Premise, Subject};
+use model::doubts::{self, About, Doubt};
 use model::inferred::Inferred;
 use model::size_limits::{LikelyProducer, NearbyLimits, SizeLimits};
 use model::{Clusters, LooseLimit};
@@ -19,7 +19,7 @@ use model::{Clusters, LooseLimit};
 #[derive(Default)]
 struct Found {
     limits: SizeLimits,
-    guesses: Vec<(Guess, Span)>,
+    doubts: Vec<(Doubt, Span)>,
     /// For the released `Model::loose_limits`.
     sent: Vec<LooseLimit>,
 }
@@ -34,8 +34,8 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     model.loose_limits = found.sent;
     let inferred = Inferred::of_mut(model);
     inferred.size_limits = found.limits;
-    for (guess, place) in found.guesses {
-        inferred.guesses.add(guess, [Subject::Text(place)]);
+    for (doubt, place) in found.doubts {
+        inferred.doubts.add(doubt, [doubts::Target::Text(place)]);
     }
 }
 
@@ -120,11 +120,11 @@ impl<'m> Sorter<'m> {
         }
 
         let program = self.programs.of(mention, member);
-        let (cluster, guess) = match self.targets.of(&program) {
+        let (cluster, doubt) = match self.targets.of(&program) {
             Target::Named(cluster) => (cluster, takes_effect(mention)),
             // Neither its cluster nor the size of its batches is known.
             Target::Beside(_) if program.compresses() => return self.leave_open(mention),
-            Target::Beside(cluster) => (cluster, beside::guess(self.sources.name(program.file))),
+            Target::Beside(cluster) => (cluster, beside::doubt(self.sources.name(program.file))),
             Target::Open => return self.leave_open(mention),
             Target::Elsewhere => return,
         };
@@ -132,7 +132,7 @@ impl<'m> Sorter<'m> {
 
         self.taken.insert(self.sources.origin(size.written.span()));
         self.found.sent.push(loose(mention));
-        self.found.guesses.push((guess, size.written.span()));
+        self.found.doubts.push((doubt, size.written.span()));
         self.found.limits.producers.entry(cluster).or_default().push(producer(program, mention, size));
     }
 
@@ -175,9 +175,9 @@ fn loose(mention: &Mention) -> LooseLimit {
     LooseLimit { place: mention.place, bytes: mention.size.as_ref().map(|size| size.bytes) }
 }
 
-fn takes_effect(mention: &Mention) -> Guess {
+fn takes_effect(mention: &Mention) -> Doubt {
     let key = mention.name.identifier();
-    Guess::new(Premise::Together, format!("This assumes that a Kafka producer gets this value of {key}."))
+    Doubt::assumed(About::Together, format!("This assumes that a Kafka producer gets this value of {key}."))
 }
 
 fn producer(program: Program, mention: &Mention, size: &Size) -> LikelyProducer {

@@ -38,6 +38,9 @@ const COMMON_VALUES: [&[&str]; 6] = [
     &["overrideConfiguration"],
 ];
 
+/// A release has one word of each list.
+const WORDS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "kraft", "cp-"]];
+
 /// The charts for Kafka that were not given to Helm.
 pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<Unread> {
     let unread = |chart: &Chart| {
@@ -79,7 +82,6 @@ fn is_values(file: &str) -> bool {
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
-    const WORDS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "kraft", "cp-"]];
     let says = |words: &&[&str]| words.iter().any(|word| signs::has_in_line(text, word));
     if !WORDS.iter().all(says) {
         return None;
@@ -125,6 +127,9 @@ pub(super) fn releases_and_values(
 ) -> Vec<Unread> {
     let place = |file: &FileId| {
         // Most files are ruled out before they are parsed.
+        if !WORDS.iter().all(|words| reader.mentions(*file, words)) {
+            return None;
+        }
         release(reader.sources.file(*file).bytes())?;
         Some(Span::new(*file, release(reader.code(*file).as_str().as_bytes())?))
     };

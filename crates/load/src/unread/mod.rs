@@ -8,7 +8,6 @@ pub(crate) mod excerpts;
 mod helm;
 mod inventories;
 mod kubernetes;
-pub(crate) mod loose_ends;
 pub(crate) mod other_tools;
 
 use std::cell::LazyCell;
@@ -128,10 +127,17 @@ fn sign_of_server(name: &str, text: &[u8]) -> Option<Range<usize>> {
     })
 }
 
-/// The code of a file. In YAML, the words of schemas and descriptions are blanked out, too.
+/// The code of a file. In YAML, the words of schemas and descriptions are blanked out, too, and in a script what it searches for.
 fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
     let name = reader.sources.name(file);
     let mut code = reader.code(file).as_str().as_bytes().to_vec();
+    if role_of(name) == Some(Role::Script) || by_name::has_shebang(reader.sources.file(file).bytes()) {
+        for command in
+            reader.script(file).commands.iter().filter(|one| one.span.file == file && only_searches(one))
+        {
+            code.get_mut(command.span.range()).unwrap_or_default().fill(b' ');
+        }
+    }
     if role_of(name) != Some(Role::Yaml) {
         return code;
     }
@@ -145,6 +151,18 @@ fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
         from = part.range().end;
     }
     code
+}
+
+/// `grep node.id`, `$(sed -n s/node.id=//p)` and `word="node.id="` give no key a value.
+fn only_searches(command: &Command) -> bool {
+    let is_bare_key = |value: &Text| model::doubts::KEYS.contains(&value.as_str().trim_matches(['^', '=']));
+    match command.program() {
+        "egrep" | "grep" | "pgrep" | "rg" => true,
+        "awk" => command.is_substituted(),
+        "sed" => command.has_word("-n"),
+        "" | "local" | "readonly" => command.assignments.iter().any(|(_, value)| is_bare_key(value)),
+        _ => false,
+    }
 }
 
 /// The files from which nodes have something.

@@ -7,13 +7,13 @@ use crate::shared::reader::has_any;
 const PROJECTS: [&str; 4] = ["Pulumi.yaml", "cdk.json", "cdktf.json", "Berksfile"];
 
 /// Reports, baselines and dashboards name settings, too.
-pub(super) fn is_data(name: &str, text: &[u8]) -> bool {
+pub(crate) fn is_data(name: &str, text: &[u8]) -> bool {
     by_name::extension(name) == "json"
         && !has_any(text, &["\"containerDefinitions\"", "\"AWS::", "\"provisioners\""])
 }
 
 /// Opens the source files that describe machines, and whose text `counts`.
-pub(super) fn open_code(reader: &mut Reader<'_>, counts: fn(&[u8]) -> bool) -> Vec<FileId> {
+pub(crate) fn open_code(reader: &mut Reader<'_>, counts: fn(&[u8]) -> bool) -> Vec<FileId> {
     let projects = reader.files.listed(&|name| PROJECTS.contains(&name));
     if projects.is_empty() {
         return Vec::new();

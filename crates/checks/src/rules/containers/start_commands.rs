@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for start in cx.model.scripts.iter().flat_map(|script| &script.starts) {
+    for start in model::commands::starts(cx.model) {
         let Some(deployment) = cx.model.deployments.get(start.deployment) else { continue };
         let started = Started { start, deployment };
         if start.is_stack {
@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The projects that a script deploys to Swarm, each with the command.
 pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<DeploymentRef, Span> {
-    let starts = cx.model.scripts.iter().flat_map(|script| &script.starts);
+    let starts = model::commands::starts(cx.model);
     starts.filter(|start| start.is_stack).map(|start| (start.deployment, start.span)).collect()
 }
 

@@ -195,6 +195,6 @@ mod tests {
     #[test]
     fn loading_looks_for_each_key_that_a_check_relies_on() {
         let relied_on = distinct(CHECKS.iter().flat_map(|row| row.relies_on.keys).copied());
-        assert_eq!(relied_on, model::loose_end::KEYS);
+        assert_eq!(relied_on, model::doubts::KEYS);
     }
 }

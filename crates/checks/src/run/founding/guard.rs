@@ -1,7 +1,7 @@
 //! The one step between a comparison and "holds" or "does not apply".
 //!
-//! A check compares what was read, and declares what it relies on. If something that was seen and
-//! not used touches that, the answer is "not known".
+//! A check compares what was read, and declares what it relies on. If a doubt
+//! touches that, the answer is "not known".
 
 use crate::base::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};
 use crate::base::platform::reserved_keys;
@@ -9,15 +9,11 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::run::founding::barriers;
 use knowledge::neighbour::variables::is_message_size_limit;
+use model::doubts::{About, Cause, Doubt, Target};
 use model::finished::Finished;
-use model::guess::Premise;
 use model::inferred::Inferred;
-use model::loose_end::{Cause, LooseEnd, Touch};
 use model::quorum::may_be_controller;
-use model::{Doubt, is_finished};
-
-/// All that may keep the files from showing the truth about a node.
-const SOURCES: [fn(&Guard<'_>, &Node) -> Option<Missing>; 4] = [doubts, loose_ends, guesses, barriers];
+use model::{doubts_of, is_finished};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
@@ -35,7 +31,7 @@ struct Guard<'m> {
 pub(super) fn pass(cx: &Subject<'_>, reliance: &Reliance) -> Result<(), Missing> {
     let guard = Guard { cx, reliance, port: reliance.port.and_then(|port| port(cx)) };
     for node in &cx.members {
-        if let Some(missing) = SOURCES.iter().find_map(|source| source(&guard, node)) {
+        if let Some(missing) = [doubts, values, barriers].iter().find_map(|source| source(&guard, node)) {
             return Err(Missing { lack: reliance.lack, ..missing });
         }
     }
@@ -43,7 +39,7 @@ pub(super) fn pass(cx: &Subject<'_>, reliance: &Reliance) -> Result<(), Missing>
 }
 
 /// Does the guard look at the value behind this doubt? If it passes then, the doubt is settled.
-pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
+pub(super) fn weighs(reliance: &Reliance, doubt: &model::Doubt) -> bool {
     match (doubt.about, doubt.subject.as_deref()) {
         (Aspect::Settings, Some(key)) => {
             reliance.keys.contains(&"message.max.bytes") && is_message_size_limit(key)
@@ -54,14 +50,31 @@ pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
 }
 
 impl Guard<'_> {
-    /// What the check relies on, in words, if it is touched.
-    fn touched(&self, node: &Node, touch: Touch) -> Option<String> {
-        let mut keys = self.reliance.keys.iter().filter(|key| self.may_change(node, key));
-        match touch {
-            Touch::Key(key) => keys.any(|own| *own == key).then(|| format!("{key} of {node}")),
-            Touch::AnyKey => keys.next().map(|_| format!("the settings of {node}")),
-            Touch::Copies => self.counts(node).then(|| format!("the number of copies of {node}")),
-            Touch::Ports => self.port.map(|port| format!("port {port} for {node}")),
+    /// What the check relies on, in words, if the doubt touches that.
+    fn touched(&self, node: &Node, doubt: &Doubt) -> Option<String> {
+        let About::Aspect(aspect) = doubt.about else { return None };
+        let relies_on = |key: &str| self.reliance.keys.contains(&key) && self.may_change(node, key);
+        let port = || Some(format!("port {} for {node}", self.port?));
+
+        match (aspect, doubt.subject.as_deref()) {
+            (Aspect::Count, _) if self.counts(node) => Some(format!("the number of copies of {node}")),
+            // A key in code is for a client.
+            (Aspect::Settings, Some(key)) if doubt.cause != Cause::Code && relies_on(key) => {
+                Some(format!("{key} of {node}"))
+            }
+            (Aspect::Settings, None) if self.reliance.keys.iter().any(|key| relies_on(key)) => {
+                Some(format!("the settings of {node}"))
+            }
+            (Aspect::Files, Some(META))
+                if relies_on(CLUSTER_ID) && may_format(self.cx, node, doubt.place?.file) =>
+            {
+                Some(format!("{CLUSTER_ID} of {node}"))
+            }
+            (Aspect::Ports, Some(own)) if own.parse().ok() == self.port => port(),
+            (Aspect::Ports, None) if doubt.cause != Cause::Command => port(),
+            // The voters keep the old names.
+            (Aspect::Names, _) if doubt.cause == Cause::Overlay && node.member.is_none() => port(),
+            _ => None,
         }
     }
 
@@ -88,32 +101,11 @@ impl Guard<'_> {
 }
 
 fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    // Nearly no deployment has any.
-    if guard.cx.model.deployment_of(node.process).is_some_and(|own| own.doubts().next().is_none()) {
-        return None;
-    }
-
-    let aspects = [Aspect::Count, Aspect::Settings, Aspect::Files, Aspect::Ports];
-    let mut all = aspects.into_iter().flat_map(|about| guard.cx.model.doubts(node, about));
-    all.find_map(|doubt| {
-        let (touch, help) = meaning(guard, node, doubt)?;
-        let what = format!("{} may differ from the files", guard.touched(node, touch)?);
-        Some(Missing::to_supply(what, doubt.span, help))
+    let own = Inferred::of(guard.cx.model).doubts.about(Target::Node(node.at));
+    doubts_of(guard.cx.model, node).chain(own).find_map(|doubt| {
+        let (what, help) = explain(doubt, &guard.touched(node, doubt)?);
+        Some(Missing::to_supply(what, doubt.place?, help))
     })
-}
-
-/// What a doubt touches, and what helps.
-fn meaning(guard: &Guard<'_>, node: &Node, doubt: &Doubt) -> Option<(Touch, &'static str)> {
-    match (doubt.about, doubt.subject.as_deref()) {
-        (Aspect::Count, _) => Some((Touch::Copies, WRITE_IT_DOWN)),
-        (Aspect::Settings, None) => Some((Touch::AnyKey, RENDER)),
-        (Aspect::Files, Some(META)) if may_format(guard.cx, node, doubt.span.file) => {
-            Some((Touch::Key(CLUSTER_ID), supply::META_FILE))
-        }
-        (Aspect::Files, Some(file)) if is_file_of_server(file) => Some((Touch::AnyKey, WRITE_IT_DOWN)),
-        (Aspect::Ports, Some(port)) if port.parse().ok() == guard.port => Some((Touch::Ports, OPEN_PORT)),
-        _ => None,
-    }
 }
 
 /// May a command in this file give the node another id than those that were compared?
@@ -121,21 +113,18 @@ fn may_format(cx: &Subject<'_>, node: &Node, file: FileId) -> bool {
     let is_compared = cx.cluster.formats.iter().any(|format| cx.sources.origin(format.tool).file == file);
     let has_own =
         !node.formats.is_empty() || !node.metas.is_empty() || supply::cluster_id(cx, node).is_some();
-    node.process.is_none() && !has_own && !is_compared
+    node.process.is_none() && !has_own && !is_compared && !cx.is_single_node()
 }
 
-fn is_file_of_server(file: &str) -> bool {
-    matches!(path::file_name(file), "server.properties" | "broker.properties" | "controller.properties")
-}
-
-fn loose_ends(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let all = Inferred::of(guard.cx.model).loose_ends.get(&node.at)?;
-    all.iter().find_map(|end| Some(explain(end, &guard.touched(node, end.touches)?)))
-}
-
-fn explain(end: &LooseEnd, thing: &str) -> Missing {
-    let (what, help) = match end.cause {
-        Cause::Command => (format!("a command may change {thing}"), WRITE_IT_DOWN),
+/// The reason, and what helps.
+fn explain(doubt: &Doubt, thing: &str) -> (String, &'static str) {
+    let differs = format!("{thing} may differ from the files");
+    let is_about = |aspect| doubt.about == About::Aspect(aspect);
+    match doubt.cause {
+        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, OPEN_PORT),
+        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), WRITE_IT_DOWN),
+        Cause::Code => (differs, supply::META_FILE),
+        Cause::Assumption(_) => (format!("{thing} may be replaced"), supply::FINISHED_FILE),
         Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),
         Cause::Variable => (
             format!("another value of this variable changes {thing}"),
@@ -144,7 +133,8 @@ fn explain(end: &LooseEnd, thing: &str) -> Missing {
         Cause::Unread => {
             (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)
         }
-        Cause::Renamed => (format!("other names may not lead to {thing}"), RENDER),
+        Cause::Overlay if is_about(Aspect::Names) => (format!("other names may not lead to {thing}"), RENDER),
+        Cause::Overlay => (differs, RENDER),
         Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
         Cause::Computed => (
             format!("{thing} is worked out at its start, so it may differ from the others"),
@@ -156,30 +146,21 @@ fn explain(end: &LooseEnd, thing: &str) -> Missing {
         ),
         Cause::Firewall => (format!("a firewall that was not read may close {thing}"), OPEN_PORT),
         Cause::Policy => (format!("a policy that was not read may close {thing}"), OPEN_PORT),
-    };
-    Missing::to_supply(what, end.place, help)
+    }
 }
 
 /// A value that loading only takes to be final.
-fn guesses(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let guesses = &Inferred::of(guard.cx.model).guesses;
-    if !guesses.may_replace_text() {
+fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
+    let doubts = &Inferred::of(guard.cx.model).doubts;
+    if !doubts.may_replace_text() {
         return None;
     }
-
-    for key in guard.reliance.keys {
-        let Some(place) = node.settings.get(key).map(|setting| setting.value.span()) else { continue };
-        if guesses.at(place).any(|guess| matches!(guess.premise, Premise::AsWritten))
-            && let Some(thing) = guard.touched(node, Touch::Key(key))
-        {
-            return Some(Missing::to_supply(
-                format!("{thing} may be replaced"),
-                place,
-                supply::FINISHED_FILE,
-            ));
-        }
-    }
-    None
+    guard.reliance.keys.iter().filter(|key| guard.may_change(node, key)).find_map(|key| {
+        let place = node.settings.get(key)?.value.span();
+        let doubt = doubts.at(place).find(|doubt| doubt.about == About::AsWritten)?;
+        let (what, help) = explain(doubt, &format!("{key} of {node}"));
+        Some(Missing::to_supply(what, place, help))
+    })
 }
 
 /// Containers and policies that were read, but of which no rule can tell whether they close the port.

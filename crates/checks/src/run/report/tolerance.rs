@@ -155,13 +155,11 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
     let observers = Vec::from_iter(controllers.iter().filter(|node| starts_as_observer(node)));
     let Some(first) = observers.first() else { return Vec::new() };
 
-    let scripts = model.scripts.iter().flat_map(|script| &script.actions.commands);
-    let mut commands = scripts.chain(model.processes().flat_map(|(_, process)| &process.actions().commands));
     let adds_voter = |command: &Command| {
         command.has_word("add-controller") && model.concerns(sources.name(command.span.file), first)
     };
     // Without any first voter, the quorum was made before these files.
-    if observers.len() == controllers.len() || commands.any(adds_voter) {
+    if observers.len() == controllers.len() || model::commands::all(model).any(adds_voter) {
         return Vec::new();
     }
     observers.iter().map(|node| node.title()).collect()

@@ -1,7 +1,8 @@
 //! Whether a finding rests on a setting that is not in the files.
 
 use crate::base::prelude::*;
-use model::guess::{Guess, Premise, Program};
+use model::doubts::{About, Doubt, Program, Target};
+use model::inferred::Inferred;
 
 /// Does it name a key that is not set, or point at the program for lack of a better place?
 pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> bool {
@@ -12,16 +13,20 @@ pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> b
         || is_at_program && finding.keys.first().is_none_or(is_variable)
 }
 
-/// A doubt about a key that one of its nodes lacks, as a guess.
-pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Guess> {
+/// A doubt about a key that one of its nodes lacks, as an assumption.
+pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
     let node = cx.model.node(*finding.nodes.first()?)?;
-    for doubt in cx.model.doubts(node, Aspect::Settings) {
+    let own = Inferred::of(cx.model).doubts.about(Target::Node(node.at));
+    for doubt in model::doubts_of(cx.model, node)
+        .chain(own)
+        .filter(|doubt| doubt.about == About::Aspect(Aspect::Settings))
+    {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
         let program = Program::Node(node.at);
         if lacks(program, key, cx.model) {
-            let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.span).file));
+            let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));
             let text = format!("This assumes that {key} stays unset, but {file} may set it.");
-            return Some(Guess::new(Premise::AllSettings(program), text));
+            return Some(Doubt::assumed(About::AllSettings(program), text));
         }
     }
     None

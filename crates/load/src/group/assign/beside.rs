@@ -5,7 +5,7 @@ use super::unproven::Unproven;
 use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use model::guess::{Guess, Premise};
+use model::doubts::{About, Doubt};
 use model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
 pub(super) struct Beside<'m> {
@@ -105,13 +105,13 @@ impl Beside<'_> {
 }
 
 /// What is assumed of such a file.
-pub(crate) fn guess(file: &str) -> Guess {
+pub(crate) fn doubt(file: &str) -> Doubt {
     let text = format!(
         "This assumes that {} is for the only cluster beside it. If not, list it in the paths of another \
          [[cluster]] in kraftlint.toml.",
         path::file_name(file)
     );
-    Guess::new(Premise::Together, text)
+    Doubt::assumed(About::Together, text)
 }
 
 /// Is the file deep in another part of the repository, or in another stage than the node?

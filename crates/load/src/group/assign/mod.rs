@@ -16,7 +16,7 @@ use beside::Beside;
 use declared::Declared;
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
-use model::guess::Subject;
+use model::doubts;
 use model::inferred::Inferred;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
@@ -201,7 +201,7 @@ pub(crate) fn assign(
     let inferred = Inferred::of_mut(model);
     inferred.topic_files = topic_files;
     for file in assumed {
-        inferred.guesses.add(beside::guess(sources.name(file)), [Subject::File(file)]);
+        inferred.doubts.add(beside::doubt(sources.name(file)), [doubts::Target::File(file)]);
     }
     let mut homeless = Cluster::default();
     for (client, home) in homes.into_iter().enumerate() {

@@ -6,8 +6,8 @@ use super::objects::is_operator_chart;
 use super::words;
 use crate::inputs::files::Opener;
 use crate::platform::kubernetes::commands::Call;
-use crate::platform::launch::routines::{self, Purpose, Routine};
 use crate::shared::prelude::*;
+use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::inferred::Inferred;
@@ -78,7 +78,7 @@ pub(super) fn add(
     let mut all = Vec::new();
     for (candidate, file) in candidates {
         if candidate.role == Role::Script || !of_projects.contains(file) {
-            all.extend(routines::in_file(reader, candidate, *file));
+            all.extend(reader.routines(candidate.role, *file).iter().filter(|one| !one.is_task()).cloned());
         }
     }
     let chosen = search.choose(&all);

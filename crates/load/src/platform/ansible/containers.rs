@@ -47,8 +47,7 @@ pub(super) fn runs(tree: &Tree) -> Vec<DockerRun> {
 
 /// How the tasks in a file change property files.
 pub(crate) fn edits(reader: &mut Reader<'_>, file: FileId) -> Vec<Edit> {
-    let Content::Text(text) = reader.sources.file(file).content() else { return Vec::new() };
-    if !text.contains(".properties") || !EDITING.iter().any(|module| text.contains(module)) {
+    if !reader.mentions(file, &[".properties"]) || !reader.mentions(file, &EDITING) {
         return Vec::new();
     }
     let tree = reader.yaml(file);

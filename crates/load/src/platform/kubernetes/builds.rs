@@ -1,11 +1,12 @@
 //! The images with Kafka whose Dockerfiles are here. A pod only names its image, so something else has to say
 //! where that comes from: `docker build -t`, Compose, Skaffold, a workflow, or the name of a folder.
 
+use super::commands::Call;
 use super::objects::Objects;
+use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::value::Value;
-use crate::shared::{dockerfiles, yaml_parts};
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, dockerfile};
 use knowledge::kafka::mention;
@@ -145,20 +146,17 @@ fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe> {
 }
 
 fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
-    if !matches!(role, Role::Script | Role::Yaml) || !reader.mentions(file, &["build"]) {
-        return Vec::new();
-    }
-    if role == Role::Script {
-        return reader.script(file).commands.iter().filter_map(of_command).collect();
+    let scripts = reader.scripts_with(role, file, &["build"]);
+    let mut recipes =
+        Vec::from_iter(scripts.iter().flat_map(|script| &script.commands).filter_map(of_command));
+    if role != Role::Yaml || !reader.mentions(file, &["build"]) {
+        return recipes;
     }
 
-    let tree = reader.yaml(file);
-    let (scripts, documents) = (yaml_parts::scripts(&tree), Value::documents(&tree));
-    let commands = scripts.iter().flat_map(|script| &script.commands);
+    let documents = Value::documents(&reader.yaml(file));
     let artifacts = documents.iter().flat_map(|root| root.items("build.artifacts"));
     let jobs = documents.iter().flat_map(|root| root.get("jobs").entries());
 
-    let mut recipes = Vec::from_iter(commands.filter_map(of_command));
     recipes.extend(artifacts.map(of_artifact));
     recipes.extend(jobs.flat_map(|(_, job)| job.items("steps")).filter_map(of_step));
     recipes
@@ -166,28 +164,19 @@ fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
 
 /// `docker build -t IMAGE CONTEXT`
 fn of_command(command: &Command) -> Option<Recipe> {
-    if !matches!(command.program(), "docker" | "podman" | "nerdctl" | "buildah" | "minikube") {
+    const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
+    if !PROGRAMS.contains(&command.program()) || !command.texts().take(3).any(|word| word == "build") {
         return None;
     }
-    let mut words = command.words.iter().map(|word| word.text.slice());
-    words.by_ref().take(3).find(|word| word.as_str() == "build")?;
-
-    let (mut image, mut build) = (None, Build::default());
-    while let Some(word) = words.next() {
-        if !word.as_str().starts_with('-') {
-            build.folder = Some(word.as_str().to_owned());
-        } else if !SWITCHES.contains(&word.as_str()) {
-            let (option, value) = word.split_once(b'=').or_else(|| Some((word, words.next()?)))?;
-            match option.as_str() {
-                "-t" | "--tag" => image = Some(value.as_str().to_owned()),
-                "-f" | "--file" => build.dockerfile = Some(value.to_text()),
-                "--target" => build.target = Some(value.to_text()),
-                "--build-arg" => build.args.push(argument(value)),
-                _ => {}
-            }
-        }
-    }
-    Some(Recipe { image: image?, build })
+    let call = Call::with(command, &PROGRAMS, |option| !SWITCHES.contains(&option))?;
+    let build = Build {
+        folder: call.arguments.last().map(|folder| folder.as_str().to_owned()),
+        dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),
+        target: call.all(&["--target"]).last().map(Slice::to_text),
+        args: call.all(&["--build-arg"]).map(argument).collect(),
+        ..Build::default()
+    };
+    Some(Recipe { image: call.all(&["-t", "--tag"]).last()?.as_str().to_owned(), build })
 }
 
 /// `NAME=value`. The caller's shell or a template may fill in the value.

@@ -5,17 +5,24 @@ use crate::shared::prelude::*;
 use knowledge::script::Input;
 
 /// The options whose value may be the next word.
-const WITH_VALUE: [&str; 16] = [
+const WITH_VALUE: [&str; 23] = [
     "-n",
     "--namespace",
     "--context",
     "--kube-context",
     "--kubeconfig",
     "-f",
+    "--filename",
+    "-k",
+    "--kustomize",
     "--values",
     "--set",
     "--version",
     "-p",
+    "--patch",
+    "--patch-file",
+    "-l",
+    "-c",
     "--type",
     "--name",
     "--port",
@@ -24,28 +31,46 @@ const WITH_VALUE: [&str; 16] = [
     "--address",
 ];
 
-/// A call of kubectl or Helm.
+/// A call of kubectl, Helm or `docker build`.
 pub(crate) struct Call<'c> {
     pub(crate) verb: &'c str,
     /// The words after it, without options.
-    pub(crate) arguments: Vec<&'c Text>,
+    pub(crate) arguments: Vec<Slice<'c>>,
+    /// Each option with its value, or with itself if it has none.
+    options: Vec<(&'c str, Slice<'c>)>,
 }
 
 impl<'c> Call<'c> {
     /// The command, if it runs one of these programs. Another one may come first, as in `microk8s kubectl`.
     pub(crate) fn of(command: &'c Command, programs: &[&str]) -> Option<Call<'c>> {
-        let mut words = command.words.iter().map(|word| &word.text);
+        Call::with(command, programs, |option| WITH_VALUE.contains(&option))
+    }
+
+    pub(super) fn with(
+        command: &'c Command,
+        programs: &[&str],
+        takes_value: fn(&str) -> bool,
+    ) -> Option<Call<'c>> {
+        let mut words = command.words.iter().map(|word| word.text.slice());
         words.by_ref().take(2).find(|word| programs.contains(&path::file_name(word.as_str())))?;
-        let mut arguments = Vec::new();
+        let (mut arguments, mut options) = (Vec::new(), Vec::new());
         while let Some(word) = words.next() {
-            match word.as_str() {
-                option if WITH_VALUE.contains(&option) => _ = words.next(),
-                option if option.starts_with('-') => {}
-                _ => arguments.push(word),
+            match (word.as_str(), word.split_once(b'=')) {
+                (argument, _) if !argument.starts_with('-') => arguments.push(word),
+                (_, Some((option, value))) => options.push((option.as_str(), value)),
+                (option, None) if takes_value(option) => {
+                    options.extend(words.next().map(|value| (option, value)))
+                }
+                (switch, None) => options.push((switch, word)),
             }
         }
         let (verb, arguments) = arguments.split_first()?;
-        Some(Call { verb: verb.as_str(), arguments: arguments.to_vec() })
+        Some(Call { verb: verb.as_str(), arguments: arguments.to_vec(), options })
+    }
+
+    /// The values of these options.
+    pub(super) fn all(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
+        self.options.iter().filter(move |(option, _)| names.contains(option)).map(|(_, value)| *value)
     }
 
     pub(crate) fn of_kubectl(command: &'c Command) -> Option<Call<'c>> {
@@ -97,23 +122,30 @@ impl Commands {
                 found.local.insert(top(object.file()));
             }
         }
-        for (_, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script && !folders.is_empty()) {
-            let script = reader.script(*file);
-            found.substituted.extend(substituted(&script).map(|file| path::file_name(file.as_str()).into()));
-            for command in &script.commands {
-                if let Some((verb, (kind, name))) =
-                    Call::of_kubectl(command).and_then(|call| Some((call.verb, call.object()?)))
-                {
-                    found.calls.insert([verb.to_owned(), plain_kind(kind), name.to_owned()]);
-                }
-                if ["minikube", "kind", "k3d", "k3s"].contains(&command.program())
-                    || command.has_word("docker-desktop")
-                {
-                    found.local.insert(top(*file));
-                }
+        if folders.is_empty() {
+            return found;
+        }
+        for (candidate, file) in candidates {
+            for script in reader.scripts_with(candidate.role, *file, &["kubectl", "oc ", "envsubst"]) {
+                found.add(&script);
+            }
+            // A pipeline only tests in such a cluster.
+            if candidate.role == Role::Script
+                && reader.script(*file).commands.iter().any(is_for_local_cluster)
+            {
+                found.local.insert(top(*file));
             }
         }
         found
+    }
+
+    fn add(&mut self, script: &Script) {
+        self.substituted.extend(substituted(script).map(|file| path::file_name(file.as_str()).into()));
+        for call in script.commands.iter().filter_map(Call::of_kubectl) {
+            if let Some((kind, name)) = call.object() {
+                self.calls.insert([call.verb.to_owned(), plain_kind(kind), name.to_owned()]);
+            }
+        }
     }
 
     /// Does kubectl do one of these with the object?
@@ -130,6 +162,10 @@ impl Commands {
     pub(super) fn is_local(&self, folder: &str) -> bool {
         path::upwards(folder).chain([""]).any(|top| self.local.contains(top))
     }
+}
+
+fn is_for_local_cluster(command: &Command) -> bool {
+    ["minikube", "kind", "k3d", "k3s"].contains(&command.program()) || command.has_word("docker-desktop")
 }
 
 /// The files in `envsubst < FILE` and `cat FILE | envsubst`.

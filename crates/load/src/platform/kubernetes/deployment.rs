@@ -10,14 +10,15 @@ use super::{bad_values, network_policies, operators, ordinals, pods, processes, 
 use crate::shared::prelude::*;
 use knowledge::neighbour;
 use model::admission::Admission;
-use model::{Aspect, Doubt, Phase, Platform, Resources, Unread};
+use model::doubts::{Cause, Doubt};
+use model::{Aspect, Phase, Platform, Resources, Unread};
 use reading::container::Gap;
 
 pub(super) fn read<'m>(
     group: &'m Group<'m>,
     unread: &mut Vec<Unread>,
     left_out: &mut Vec<Gap>,
-) -> (Deployment, Admission) {
+) -> (Deployment, Admission, Vec<Doubt>) {
     let services = Services::new(group);
     let mut workloads: Vec<Workload<'_>> =
         group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
@@ -69,14 +70,13 @@ pub(super) fn read<'m>(
         deployment.other_endpoints = services.other_endpoints(&deployment.processes);
         deployment.namespace = namespace(group, &workloads);
     }
-    deployment.doubts.extend(Some(doubts(group, &workloads)).filter(|all| !all.is_empty()).map(Arc::from));
     deployment.platform = Platform::Kubernetes(Box::new(resources));
 
     let admission = Admission {
         workloads: updates::read(group, &workloads, &services),
         bad_values: bad_values::find(&workloads, &services),
     };
-    (deployment, admission)
+    (deployment, admission, doubts(group, &workloads))
 }
 
 /// The namespace of all workloads, if it is certain and decides which names they know.
@@ -104,15 +104,14 @@ fn doubts(group: &Group<'_>, workloads: &[Workload<'_>]) -> Vec<Doubt> {
     };
     let mut found = Vec::new();
     for overlay in group.patches() {
-        found.extend(overlay.renames.map(|key| Doubt::new(Aspect::Names, key)));
+        found.extend(overlay.renames.map(|key| Cause::Overlay.may_change(Aspect::Names, key)));
+        let Some(patch) = overlay.patches else { continue };
         for object in changeable().filter(|object| overlay.may_edit(object)) {
-            let aspects =
-                [Aspect::Settings].into_iter().chain(overlay.may_scale(object).then_some(Aspect::Count));
-            found.extend(
-                aspects.filter_map(|about| {
-                    Some(Doubt::new(about, overlay.patches?).workload(Some(object.name())))
-                }),
-            );
+            let doubt = |aspect| Cause::Overlay.may_change(aspect, patch).workload(Some(object.name()));
+            found.push(doubt(Aspect::Settings));
+            if overlay.may_scale(object) {
+                found.push(doubt(Aspect::Count));
+            }
         }
     }
     found

@@ -46,7 +46,9 @@ use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
 use model::applied::Applied;
-use model::{Aspect, Doubt, Operator, Platform};
+use model::doubts::{Cause, Target};
+use model::inferred::Inferred;
+use model::{Aspect, Operator, Platform};
 use objects::Objects;
 use operators::release::{Installed, STRIMZI};
 use operators::strimzi_clients;
@@ -121,8 +123,11 @@ pub(crate) fn read(
     let (mut unread, mut left_out) = (Vec::new(), Vec::new());
     let mut deployed = Vec::new();
     for group in &groups {
-        let (deployment, admission) = deployment::read(group, &mut unread, &mut left_out);
+        let (deployment, admission, mut doubts) = deployment::read(group, &mut unread, &mut left_out);
+        let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
+        doubts.extend(other_name.map(|place| Cause::Code.may_change(Aspect::Names, *place)));
         let at = model.deployments.push(deployment);
+        Inferred::of_mut(model).doubts.add_all(doubts, [Target::Deployment(at)]);
         admission.add_to(model, at);
         deployed.push((at, group));
     }
@@ -134,10 +139,6 @@ pub(crate) fn read(
         _ => &mut [],
     });
     strimzi_clients::add(reader, &objects, candidates, clusters.collect());
-    for deployment in &mut model.deployments {
-        let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
-        deployment.doubts.extend(other_name.map(|span| [Doubt::new(Aspect::Names, *span)].into()));
-    }
     Manifests { objects, overlays, charts, rendered }
 }
 

@@ -1,7 +1,7 @@
 //! Finds `docker compose up` and `down` in a routine, and the project that each is for.
 
-use super::routines::{PROJECT_NAME, Routine, Shell};
 use crate::shared::prelude::*;
+use crate::shared::routines::{PROJECT_NAME, Routine};
 use model::launch::StartOptions;
 use reading::compose::{self, CommandLine};
 use reading::text::{HOLE, Holes as _};
@@ -82,20 +82,21 @@ impl Projects {
 
 pub(super) fn actions(sources: &Sources, projects: &Projects, routine: &Routine) -> Vec<Action> {
     let mut actions = Vec::from_iter(routine.needs.iter().cloned().map(Action::Make));
-    for Shell { folder, project_name, commands } in &routine.shells {
+    for shell in &routine.shells {
         let mut state = State {
             sources,
             projects,
             file: sources.name(routine.file),
-            folder: path_in("", folder),
-            project_name: project_name.clone(),
+            folder: path_in("", &shell.folder),
+            project_name: shell.project_name.clone(),
             has_read_file: false,
         };
-        for command in commands {
+        for command in shell.commands() {
+            let is_conditional = command.is_conditional || shell.is_optional;
             state.follow(command);
-            match state.call(command) {
+            match state.call(command, is_conditional) {
                 Some(call) => actions.push(Action::Call(call)),
-                None if command.is_conditional => {}
+                None if is_conditional => {}
                 None => actions.extend(state.other_routines(command)),
             }
         }
@@ -139,7 +140,7 @@ impl State<'_> {
         folders
     }
 
-    fn call(&self, command: &Command) -> Option<Call> {
+    fn call(&self, command: &Command, is_conditional: bool) -> Option<Call> {
         let start = match command.program() {
             "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => {
                 command.texts().position(|word| word.ends_with("compose"))?
@@ -185,7 +186,7 @@ impl State<'_> {
             has_more: is_variable
                 || self.has_read_file
                 || line.values("--project-directory").next().is_some(),
-            is_conditional: command.is_conditional,
+            is_conditional,
         })
     }
 

@@ -1,8 +1,8 @@
 //! Follows each routine into the targets and scripts that it runs, to see what it deploys and deletes.
 
 use super::calls::{Action, Call, Verb};
-use super::routines::{Purpose, Routine};
 use crate::shared::prelude::*;
+use crate::shared::routines::{Purpose, Routine};
 use model::launch::{Deploy, Removal};
 use reading::budget::Budget;
 use reading::source::is_makefile;

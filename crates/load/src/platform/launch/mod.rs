@@ -3,11 +3,11 @@
 mod calls;
 mod deploys;
 mod reread;
-pub(crate) mod routines;
 
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
+use crate::shared::routines::{PROJECT_NAME, Purpose, Routine};
 use calls::{Action, Call, Projects, Verb};
 use deploys::{Read, leave_running};
 use model::inferred::Inferred;
@@ -16,7 +16,6 @@ use model::{DeploymentRef, Platform};
 use reading::budget::{Budget, beyond};
 use reading::compose;
 use reading::text::Holes as _;
-use routines::{PROJECT_NAME, Purpose, Routine};
 
 /// A `docker compose up` that leaves its project running.
 type Up<'r> = (&'r Routine, &'r Call);
@@ -62,9 +61,16 @@ fn routines_of(
         if of_projects.contains(file) || !reader.mentions(*file, words) {
             continue;
         }
-        for routine in routines::in_file(reader, candidate, *file) {
-            let actions = calls::actions(&reader.sources, projects, &routine);
-            all.push((routine, actions));
+        for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
+            let mut steps = routine.shells.iter().flat_map(|shell| &shell.steps);
+            if candidate.role == Role::Yaml
+                && !reader.options.is_compared
+                && !steps.any(|step| step.mentions(words))
+            {
+                continue;
+            }
+            let actions = calls::actions(&reader.sources, projects, routine);
+            all.push((routine.clone(), actions));
         }
     }
     all

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::routines::PROJECT_NAME;
 use crate::platform::docker;
 use crate::shared::prelude::*;
+use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use model::launch::{Disks, StartOptions};
 use model::storage::disks::behind_mount;

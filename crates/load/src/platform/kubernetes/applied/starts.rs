@@ -8,7 +8,6 @@ use super::application_sets::{self, Parameters};
 use super::paths::Paths;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use crate::shared::yaml_parts;
 use model::applied::{Applier, Deployer};
 use reading::source::Glob;
 
@@ -88,7 +87,7 @@ fn of_flux(file: &str, object: &Object) -> Option<Start> {
         path: named.to_owned(),
         deployer: Some(Deployer::Flux),
         prunes: prunes && !spec.is_true("suspend"),
-..Applier::default()
+        ..Applier::default()
     };
     let target = spec.text("targetNamespace");
     let (forced, default) = if is_release { (None, target) } else { (target, None) };
@@ -115,7 +114,7 @@ fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
             release: release.or_else(|| Some(name.clone())).filter(|name| is_plain(name)),
             prunes: has_finalizer && !path::normalise(&named).is_empty(),
             path: named,
- object: None,
+            object: None,
         };
         all.push(Start {
             by,
@@ -140,46 +139,26 @@ fn globs(pattern: &str) -> Vec<Glob> {
 
 /// Those of a script or a pipeline.
 pub(super) fn of_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Start> {
-    let of_script = |script: &Script| -> Vec<Start> {
-        script.commands.iter().flat_map(|command| of_kubectl(&candidate.path, command)).collect()
-    };
-    match candidate.role {
-        Role::Script if reader.mentions(file, &["kubectl", "oc "]) => of_script(&reader.script(file)),
-        Role::Yaml if reader.mentions(file, &["kubectl"]) => {
-            yaml_parts::scripts_with(&reader.yaml(file), "kubectl").iter().flat_map(of_script).collect()
-        }
-        _ => Vec::new(),
-    }
+    let scripts = reader.scripts_with(candidate.role, file, &["kubectl", "oc "]);
+    let commands = scripts.iter().flat_map(|script| &script.commands);
+    commands.flat_map(|command| of_kubectl(&candidate.path, command)).collect()
 }
 
 fn of_kubectl(file: &str, command: &Command) -> Vec<Start> {
-    if !Call::of_kubectl(command).is_some_and(|call| matches!(call.verb, "apply" | "create")) {
+    let Some(call @ Call { verb: "apply" | "create", .. }) = Call::of_kubectl(command) else {
         return Vec::new();
-    }
+    };
 
-    let start = |named: &Text| Start {
+    let start = |named: Slice<'_>| Start {
         by: Applier {
             title: format!("kubectl in {file}"),
             file: file.to_owned(),
             path: named.as_str().to_owned(),
             ..Applier::default()
         },
-        default: values_of(command, &["-n", "--namespace"]).pop(),
+        default: call.all(&["-n", "--namespace"]).last().map(Slice::to_text),
         is_flat: !command.has_word("-R") && !command.has_word("--recursive"),
         ..Start::default()
     };
-    values_of(command, &["-f", "--filename", "-k", "--kustomize"]).iter().map(start).collect()
-}
-
-fn values_of(command: &Command, options: &[&str]) -> Vec<Text> {
-    let mut values = Vec::new();
-    let mut words = command.words.iter().map(|word| &word.text);
-    while let Some(word) = words.next() {
-        match word.slice().split_once(b'=') {
-            Some((option, value)) if options.contains(&option.as_str()) => values.push(value.to_text()),
-            None if options.contains(&word.as_str()) => values.extend(words.next().cloned()),
-            _ => {}
-        }
-    }
-    values
+    call.all(&["-f", "--filename", "-k", "--kustomize"]).map(start).collect()
 }

@@ -1,11 +1,9 @@
 //! `helm install` and `helm upgrade` in scripts, pipelines and task runners.
 
-use std::sync::Arc;
-
+use super::super::commands::Call;
 use super::install::{Chart, Install};
 use super::tree::{self, scalar};
 use crate::shared::prelude::*;
-use crate::shared::yaml_parts;
 use knowledge::script::Input;
 
 /// The options that take no value. Any other does.
@@ -34,68 +32,32 @@ const SWITCHES: [&str; 22] = [
     "-i",
 ];
 
-/// A call of Helm.
-struct Call<'c> {
-    arguments: Vec<Slice<'c>>,
-    /// Each option with its value, or with itself if it has none.
-    options: Vec<(&'c str, Slice<'c>)>,
-}
-
-impl<'c> Call<'c> {
-    fn of(command: &'c Command) -> Option<Call<'c>> {
-        let mut words = command.words.iter().map(|word| word.text.slice());
-        words.by_ref().take(2).find(|word| matches!(path::file_name(word.as_str()), "helm" | "helm3"))?;
-        let mut call = Call { arguments: Vec::new(), options: Vec::new() };
-        while let Some(word) = words.next() {
-            match (word.as_str(), word.split_once(b'=')) {
-                (argument, _) if !argument.starts_with('-') => call.arguments.push(word),
-                (_, Some((option, value))) => call.options.push((option.as_str(), value)),
-                (switch, None) if SWITCHES.contains(&switch) => call.options.push((switch, word)),
-                (option, None) => call.options.extend(words.next().map(|value| (option, value))),
-            }
-        }
-        Some(call)
-    }
-
-    fn all(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
-        self.options.iter().filter(move |(option, _)| names.contains(option)).map(|(_, value)| *value)
-    }
-
-    fn words(&self) -> Vec<&'c str> {
-        self.arguments.iter().map(|word| word.as_str()).collect()
-    }
+fn helm(command: &Command) -> Option<Call<'_>> {
+    Call::with(command, &["helm", "helm3"], |option| !SWITCHES.contains(&option))
 }
 
 pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Install> {
     let mut scripts = Vec::new();
     for (candidate, file) in candidates {
-        let found = scripts_with_helm(reader, candidate.role, *file);
+        // Many manifests have a label with `helm.sh`.
+        let sign = if candidate.role == Role::Yaml { "helm " } else { "helm" };
+        let found = reader.scripts_with(candidate.role, *file, &[sign]);
         scripts.extend(found.into_iter().map(|script| (path::parent(&candidate.path), script)));
     }
     let calls = || {
         scripts.iter().flat_map(|(folder, script)| {
-            script.commands.iter().filter_map(move |command| Some((*folder, command, Call::of(command)?)))
+            script.commands.iter().filter_map(move |command| Some((*folder, command, helm(command)?)))
         })
     };
     let mut repositories = HashMap::default();
     for (.., call) in calls() {
-        if let ["repo", "add", alias, address] = call.words().as_slice() {
-            repositories.insert(*alias, *address);
+        if let ("repo", [_, alias, address]) = (call.verb, call.arguments.as_slice()) {
+            repositories.insert(alias.as_str(), address.as_str());
         }
     }
     calls()
         .filter_map(|(folder, command, call)| install(reader, folder, command, &call, &repositories))
         .collect()
-}
-
-fn scripts_with_helm(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Arc<Script>> {
-    match role {
-        Role::Script if reader.mentions(file, &["helm"]) => vec![reader.script(file)],
-        Role::Yaml if reader.mentions(file, &["helm "]) => {
-            yaml_parts::scripts_with(&reader.yaml(file), "helm").into_iter().map(Arc::new).collect()
-        }
-        _ => Vec::new(),
-    }
 }
 
 fn install(
@@ -106,12 +68,12 @@ fn install(
     repositories: &HashMap<&str, &str>,
 ) -> Option<Install> {
     let is_unnamed = call.all(&["--generate-name", "-g"]).next().is_some();
-    let (verb, name, chart, rest) = match call.arguments.as_slice() {
-        [verb, chart, rest @ ..] if is_unnamed => (verb, "", chart, rest),
-        [verb, name, chart, rest @ ..] => (verb, name.as_str(), chart, rest),
+    let (name, chart, rest) = match call.arguments.as_slice() {
+        [chart, rest @ ..] if is_unnamed => ("", chart, rest),
+        [name, chart, rest @ ..] => (name.as_str(), chart, rest),
         _ => return None,
     };
-    if !matches!(verb.as_str(), "install" | "upgrade") {
+    if !matches!(call.verb, "install" | "upgrade") {
         return None;
     }
 

@@ -33,21 +33,14 @@ impl Installed {
         for (candidate, file) in
             candidates.iter().filter(|(_, file)| !folders.is_empty() && reader.mentions(*file, &[names.word]))
         {
-            let releases: Vec<Text> = match candidate.role {
-                Role::Script => reader
-                    .script(*file)
-                    .commands
-                    .iter()
-                    .filter_map(|command| of_command(names, command))
-                    .collect(),
-                Role::Yaml if reader.mentions(*file, &[names.chart, names.image]) => objects
-                    .values(reader, *file)
-                    .iter()
-                    .flat_map(|root| root.walk())
-                    .filter_map(|(_, value)| of_value(names, value))
-                    .collect(),
-                _ => continue,
-            };
+            let scripts = reader.scripts_with(candidate.role, *file, &[names.chart, "strimzi.io/install/"]);
+            let commands = scripts.iter().flat_map(|script| &script.commands);
+            let mut releases = Vec::from_iter(commands.filter_map(|command| of_command(names, command)));
+            if candidate.role == Role::Yaml && reader.mentions(*file, &[names.chart, names.image]) {
+                for root in objects.values(reader, *file) {
+                    releases.extend(root.walk().filter_map(|(_, value)| of_value(names, value)));
+                }
+            }
             let top = path::upwards(path::parent(&candidate.path)).find(|folder| folders.contains(folder));
             for release in releases {
                 let known =

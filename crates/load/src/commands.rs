@@ -1,0 +1,61 @@
+//! Makes the [list of commands](model::commands).
+
+use std::sync::Arc;
+
+use crate::host::script_files;
+use crate::shared::prelude::*;
+use model::Platform;
+use model::commands::Origin;
+use model::inferred::Inferred;
+use reading::source::role_of;
+
+/// A step in YAML is only parsed if it has a word of a command that somebody asks for.
+const SIGNS: [&[&str]; 5] = [
+    &[".properties", "perl ", "sed ", "yq "],
+    &["chgrp", "chmod", "chown", "install -d", "install -o", "mkdir -m", "setfacl"],
+    &["/etc/hosts", "cloudflared", "port-forward", "socat", "ssh "],
+    &["compose ", "docker cp", "docker run", "docker service", "network connect", "podman", "stack deploy"],
+    &["add-controller", "keytool", "source ", "xargs"],
+];
+const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
+
+pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+    let (all, projects) = (list(reader, model), script_files::projects(model, &reader.sources));
+    let jobs = all.iter().filter(|(origin, _)| *origin == Origin::Job);
+    let starts =
+        jobs.flat_map(|(_, script)| script_files::starts(reader, model, &projects, script)).collect();
+
+    let inferred = Inferred::of_mut(model);
+    (inferred.commands, inferred.starts_in_jobs) = (all, starts);
+}
+
+fn list(reader: &Reader<'_>, model: &Model) -> Vec<(Origin, Arc<Script>)> {
+    let mut all = Vec::new();
+    for script in model.scripts.iter() {
+        let is_inside = reader.in_containers.contains(&script.file);
+        let origin =
+            if is_inside { Origin::Container } else { Origin::of_file(reader.sources.name(script.file)) };
+        all.push((origin, Arc::clone(&script.actions)));
+    }
+
+    let mut words = SIGNS.concat();
+    if model.deployments.iter().any(Deployment::is_kubernetes) {
+        words.extend(SIGNS_FOR_PODS);
+    }
+    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
+    let of_compose: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+
+    for file in reader.sources.ids() {
+        if of_compose.contains(&file) || role_of(reader.sources.name(file)) != Some(Role::Yaml) {
+            continue;
+        }
+        // What a manifest runs stays in its pod, unless it calls the API.
+        let words = if reader.mentions(file, &["\nkind:"]) && reader.mentions(file, &["\nmetadata:"]) {
+            &["kubectl"]
+        } else {
+            words.as_slice()
+        };
+        all.extend(reader.steps_with(file, words, &|_| true));
+    }
+    all
+}

@@ -1,0 +1,38 @@
+//! That a cluster has no brokers but those in the files. The voters only list its controllers.
+
+use crate::shared::prelude::*;
+use crate::shared::search::Search;
+use model::Clusters;
+use model::doubts::{About, Doubt, Doubts, Target};
+
+const TEXT: &str = "This assumes that no broker runs elsewhere. If these are all, pass --one-cluster or list them \
+    in a [[cluster]] in kraftlint.toml.";
+
+pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
+    let model = search.model;
+    for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.declared) {
+        let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+        if nodes.iter().all(|node| node.member.is_some()) || is_one_project(model, &nodes) {
+            continue;
+        }
+
+        // Clusters of such nodes rarely have further brokers.
+        let is_likely = nodes.iter().all(|node| node.is_broker() && node.is_controller())
+            || nodes.iter().all(|node| model.is_pod(node) && node.is_complete());
+        doubts.add(Doubt::assumed(About::AllNodes { is_likely }, TEXT), [Target::Cluster(at)]);
+    }
+}
+
+/// Does one Compose project run the whole cluster, with a quorum that other machines do not reach? A chart or an overlay counts too.
+fn is_one_project(model: &Model, nodes: &[&Node]) -> bool {
+    let deployment = |node: &Node| node.process.map(|at| at.deployment);
+    let Some(first) = nodes.first().and_then(|node| deployment(node)) else { return false };
+    if nodes.iter().any(|node| deployment(node) != Some(first)) {
+        return false;
+    }
+
+    let is_made = model.deployments.get(first).is_some_and(|one| one.is_made);
+    let is_inside = |host: &str| is_made || !host.contains(['.', ':']);
+    let mut lists = nodes.iter().filter(|node| node.is_kraft()).filter_map(|node| node.voters());
+    lists.all(|(_, voters)| voters.iter().all(|voter| voter.host().is_some_and(is_inside)))
+}

@@ -1,0 +1,19 @@
+//! What loading has assumed where the files leave it open.
+
+mod addresses;
+mod brokers;
+mod commands;
+mod placement;
+mod projects;
+mod settings;
+mod values;
+
+use super::notes::Notes;
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    values::find(notes);
+    commands::find(notes.search, notes.budget, &mut notes.doubts);
+    for find in [projects::find, addresses::find, settings::find, brokers::find, placement::find] {
+        find(notes.search, notes.clusters, &mut notes.doubts);
+    }
+}

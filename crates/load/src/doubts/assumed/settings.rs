@@ -1,0 +1,122 @@
+//! That a node, a client or a neighbour has no settings but those in the files.
+
+use crate::shared::prelude::*;
+use crate::shared::search::Search;
+use knowledge::kafka::catalog::{self, Scope};
+use model::doubts::{About, Doubt, Doubts, Program, Target};
+use model::{Cluster, Clusters, is_finished, quorum};
+use reading::container::Gap;
+
+/// An image with this prefix passes all such variables on to Kafka.
+const ONLY_FOR_SETTINGS: &str = "KAFKA_CFG_";
+
+pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
+    let model = search.model;
+    for node in &model.nodes {
+        if let Some(why) = unseen_by_node(model, node) {
+            doubts.add(no_others(Program::Node(node.at), &node.name, why), [Target::Node(node.at)]);
+            place_in_cluster(node, why, doubts);
+        }
+        if !node.image_known {
+            own_variables(node, doubts);
+        }
+    }
+
+    for cluster in clusters.iter().filter(|cluster| !cluster.complete && !cluster.declared) {
+        own_addresses(model, cluster, doubts);
+    }
+
+    for (at, client) in model.clients.iter().enumerate() {
+        let gap = client.incomplete.as_ref().map(|gap| gap.why.as_str());
+        if let Some(why) = unseen_variables(model, client.process).or(gap) {
+            doubts.add(no_others(Program::Client(at), &client.name, why), text_of_client(client));
+        }
+    }
+
+    for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| !one.is_complete) {
+        if let Some(why) = unseen_variables(model, neighbour.process) {
+            let settings = neighbour.settings.iter().map(|setting| setting.value.place());
+            let places = settings.chain([neighbour.anchor]).map(Target::Text);
+            doubts.add(no_others(Program::Neighbour(at), &neighbour.name, why), places);
+        }
+    }
+}
+
+pub(super) fn no_others(program: Program, name: &str, why: &str) -> Doubt {
+    let text = format!("This assumes that {name} has no other settings, but {why}.");
+    Doubt::assumed(About::AllSettings(program), text)
+}
+
+/// The places at which findings about a client point.
+pub(super) fn text_of_client(client: &Client) -> impl Iterator<Item = Target> {
+    let settings = client.all_settings().flat_map(KafkaSettings::iter).map(|setting| &setting.value);
+    let values = settings.chain(client.bootstrap.iter().map(|(_, servers)| servers));
+    values.map(Text::place).chain([client.anchor]).map(Target::Text)
+}
+
+/// The rules know what an operator, an installer or a known image may add.
+fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+    if node.member.is_some() || is_finished(model, node) {
+        return None;
+    }
+    let is_of_image =
+        |gap: &&Gap| gap.span == node.anchor && image_facts(node).is_kafka() && node.image_known;
+    if let Some(gap) = node.owners_gap().filter(|gap| !is_of_image(gap)) {
+        return Some(&gap.why);
+    }
+    if !node.image_known {
+        return Some("its image is unknown");
+    }
+
+    let process = if node.entry.is_some() { node.process } else { None };
+    unseen_variables(model, process)
+}
+
+fn unseen_variables(model: &Model, process: Option<ProcessRef>) -> Option<&str> {
+    Some(&model.process(process?)?.environment_incomplete.as_ref()?.why)
+}
+
+/// Roles and controllers decide which nodes are one cluster, and which are only alternatives.
+fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
+    let has = |key: &str| node.settings.get(key).is_some();
+    let is_placed = has("process.roles") && quorum::list(node).is_some() || has("zookeeper.connect");
+    if node.process.is_some() && !is_placed {
+        let text = format!(
+            "This assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
+        );
+        doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+    }
+}
+
+/// Only its address tells a broker from the same broker in the folder of another environment.
+fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
+    let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+    if nodes.windows(2).all(|pair| matches!(pair, [a, b] if a.folder == b.folder)) {
+        return;
+    }
+
+    for node in nodes {
+        if node.process.is_some()
+            && node.is_broker()
+            && node.settings.get("advertised.listeners").is_none()
+            && let Some(why) = unseen_by_node(model, node)
+        {
+            let text = format!("This assumes that {node} is in this cluster. Its address is unknown: {why}.");
+            doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+        }
+    }
+}
+
+/// The scripts of an unknown image may read any variable, so one that Kafka does not know need not be a mistake.
+fn own_variables(node: &Node, doubts: &mut Doubts) {
+    let is_own = |setting: &&Setting| {
+        setting.mapped.is_some()
+            && setting.origin != Origin::File
+            && !setting.name.as_str().starts_with(ONLY_FOR_SETTINGS)
+            && Scope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
+    };
+    let names = node.settings.iter().filter(is_own).map(|setting| Target::Text(setting.name.place()));
+    let text = "This assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
+        scripts may read it.";
+    doubts.add(Doubt::assumed(About::AsWritten, text), names);
+}

@@ -1,0 +1,33 @@
+//! Cluster ids that have one line in the files, but may have another value in each pod or container.
+
+use super::notes::{Cause, Notes};
+use crate::shared::prelude::*;
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    let (sources, model) = (&notes.reader.sources, notes.model);
+    for node in &model.nodes {
+        let Some(process) = model.process_of(node) else { continue };
+        let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Variable);
+        if let Some(id) = ids.find(|id| is_computed(sources, process, id)) {
+            notes.give(node, Cause::Computed.may_set("cluster.id", id.span));
+        }
+    }
+}
+
+fn is_computed(sources: &Sources, process: &Process, id: &ClusterId) -> bool {
+    match &id.value {
+        // Swarm fills in `{{.Task.Slot}}` for each container.
+        IdValue::Known(text) => text.as_str().contains("{{"),
+        IdValue::Unknown => !is_passed_in(process, id.span) || sources.text(id.span).contains("fieldRef"),
+        IdValue::Random => false,
+    }
+}
+
+/// Is the value at `place` in a variable that the container gets from its platform, and not from its own commands?
+fn is_passed_in(process: &Process, place: Span) -> bool {
+    process.environment.iter().any(|variable| match &variable.value {
+        Some(value) => value.place().contains(place) || value.slice().spans().contains(&place),
+        None => variable.name.place().contains(place),
+    })
+}

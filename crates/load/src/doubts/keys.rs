@@ -1,0 +1,71 @@
+//! Where a text names a key of the founding checks, as a property or as a variable.
+
+use std::ops::Range;
+
+use memchr::memmem;
+use model::doubts::KEYS;
+
+/// What comes before the key in a variable or a path for Kafka.
+const PREFIXES: [&str; 4] = ["kafka.", "kafka.cfg.", "kafka.kraft.", "config."];
+
+/// A file without these names no key.
+pub(super) const SIGNS: [&str; 6] =
+    ["KAFKA_", "afka_", ".properties", "controller.", "inter.broker.", "CLUSTER_ID"];
+
+/// Each key with its first place.
+pub(super) fn named_in(text: &str) -> Vec<(&'static str, Range<usize>)> {
+    let plain = text.to_ascii_lowercase().replace('_', ".");
+    let first = |key: &'static str| {
+        let mut places = memmem::find_iter(plain.as_bytes(), key).map(|start| start..start + key.len());
+        Some((key, places.find(|place| is_key(text, &plain, place) == Some(true))?))
+    };
+    KEYS.into_iter().filter_map(first).collect()
+}
+
+fn is_key(text: &str, plain: &str, place: &Range<usize>) -> Option<bool> {
+    let (before, after) = (plain.get(..place.start)?, plain.get(place.end..)?);
+    if after.strip_prefix('.').unwrap_or(after).starts_with(char::is_alphanumeric) {
+        return Some(false);
+    }
+    // `$KAFKA_NODE_ID` and `{{ kafka_node_id }}` only read a value.
+    let lead = before.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '.');
+    if ["$", "${", "{{", "{{ "].iter().any(|sign| lead.ends_with(sign)) {
+        return Some(false);
+    }
+    if PREFIXES.iter().any(|prefix| before.ends_with(prefix)) {
+        return Some(true);
+    }
+    if before.strip_suffix('.').unwrap_or(before).ends_with(char::is_alphanumeric) {
+        return Some(false);
+    }
+
+    // Other programs have listeners and ids, too.
+    Some(match text.get(place.clone())? {
+        "listeners" | "cluster.id" | "CLUSTER_ID" => after.starts_with('=') || after.starts_with(".*"),
+        "node.id" | "broker.id" => true,
+        written => written.len() > "cluster.id".len(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tells_keys_from_similar_names() {
+        for (text, key) in [
+            ("s/^node.id=.*/node.id=2/", Some("node.id")),
+            ("KAFKA_CFG_NODE_ID=2", Some("node.id")),
+            ("{\"name\":\"KAFKA_LISTENERS\"}", Some("listeners")),
+            ("inter_broker_listener_name: A", Some("inter.broker.listener.name")),
+            ("advertised.listeners=A://b:1", None),
+            ("KAFKA_ADVERTISED_LISTENERS=A://b:1", None),
+            ("-t ${KAFKA_CLUSTER_ID}", None),
+            ("node_id = 2", None),
+            ("aws_eks_cluster.id", None),
+            ("listeners = [80]", None),
+        ] {
+            assert_eq!(named_in(text).first().map(|(key, _)| *key), key, "{text}");
+        }
+    }
+}

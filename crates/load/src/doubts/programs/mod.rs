@@ -1,0 +1,55 @@
+//! What each command may change, with one function for each program. A new one needs a word in `commands::SIGNS`.
+
+mod docker;
+mod edits;
+mod kubernetes;
+mod network;
+mod owners;
+
+use super::notes::{Aspect, Cause, Notes, Whom};
+use crate::platform::kubernetes::commands::Call;
+use crate::shared::prelude::*;
+use model::commands::{self, Origin};
+use reading::text::HOLE;
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    let deployed = notes.model.files_of_deployments();
+    for (origin, script) in commands::scripts(notes.model) {
+        let Some(first) = script.commands.first() else { continue };
+        script.commands.iter().for_each(|command| of_command(notes, command));
+        network::hosts_file(notes, script);
+
+        if !deployed.contains(&first.span.file) {
+            docker::other_containers(notes, script);
+        }
+        // The edits in a container were followed, or have left holes.
+        if origin != Origin::Container {
+            edits::in_script(notes, script);
+        }
+    }
+    edits::in_tasks(notes);
+    owners::in_guides_and_images(notes);
+}
+
+fn of_command(notes: &mut Notes<'_>, command: &Command) {
+    if let Some(call) = Call::of_kubectl(command) {
+        return kubernetes::kubectl(notes, command, &call);
+    }
+    if let Some(call) = Call::of(command, &["helm"]) {
+        return kubernetes::helm(notes, command, &call);
+    }
+    match command.program() {
+        "docker" | "docker-compose" | "podman" | "podman-compose" => docker::docker(notes, command),
+        "kustomize" => kubernetes::kustomize(notes, command),
+        "keytool" => keytool(notes, command),
+        "autossh" | "cloudflared" | "socat" | "ssh" => network::tunnel(notes, command),
+        _ => owners::change(notes, command),
+    }
+}
+
+/// A store whose name is known is among the files that scripts create.
+fn keytool(notes: &mut Notes<'_>, command: &Command) {
+    if command.value("-keystore").is_some_and(|store| store.as_str().ends_with(HOLE)) {
+        notes.add(Whom::All, Cause::Command.may_change(Aspect::Files, command.span).subject(Some("*.jks")));
+    }
+}

@@ -1,0 +1,25 @@
+//! Clusters of Confluent's operator that span several sites. There the user chooses the ids and the voters, site by site.
+
+use super::notes::{Cause, Notes};
+use model::Operator;
+
+const OFFSET: &str = "platform.confluent.io/broker-id-offset";
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    let (model, objects) = (notes.model, notes.objects);
+    for node in &model.nodes {
+        if !node.member.as_ref().is_some_and(|own| own.operator == Operator::Confluent && !own.is_whole) {
+            continue;
+        }
+        let file = notes.reader.sources.origin(node.anchor).file;
+        for object in objects.of(file) {
+            let offset = object.root.at("metadata.annotations").get(OFFSET).place();
+            let voters = object.root.span("spec.controllerQuorumVoters");
+            let chosen = [("node.id", offset), ("controller.quorum.voters", voters), ("cluster.id", voters)];
+            for (key, place) in chosen {
+                let Some(place) = place else { continue };
+                notes.give(node, Cause::OtherSites.may_set(key, place));
+            }
+        }
+    }
+}

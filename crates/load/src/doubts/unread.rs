@@ -1,0 +1,46 @@
+//! The files that were not read, and the nodes beside them that they may change or join.
+//!
+//! A chart beside a compose file is another way to run Kafka, so the kind of the file decides.
+
+use super::notes::{Aspect, Cause, Notes, Whom};
+use crate::shared::prelude::*;
+use model::{Form, Unread, quorum};
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    for unread in &notes.model.unread {
+        let doubt = || Cause::Unread.may_change(Aspect::Settings, unread.span);
+        match unread.form {
+            Form::Overlay => notes.add(Whom::Pods, doubt()),
+            Form::Inventory => notes.add(Whom::PlainHosts, doubt()),
+            Form::Template | Form::Settings => notes.add(Whom::Hosts, doubt()),
+            Form::EnvFile | Form::ManySources(_) | Form::LargeSource(_) | Form::ManyPods(_) => continue,
+            _ => {}
+        }
+        for node in notes.near(&Whom::All, unread.span) {
+            if may_belong_to(notes, unread, node) {
+                notes.give(node, doubt());
+            }
+        }
+    }
+}
+
+fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
+    let (model, file) = (notes.model, unread.span.file);
+    let is_beside = path::parent(notes.path(unread.span)) == path::parent(notes.path(node.anchor));
+    let is_of_kind = match unread.form {
+        Form::Pod | Form::BrokenManifest(..) if model.is_pod(node) => is_beside && node.member.is_none(),
+        Form::Pod => file == node.anchor.file,
+        Form::Resource(_) => is_beside && node.member.is_some(),
+        Form::Release => model.is_from_values(node),
+        Form::Chart(_) if model.is_from_values(node) => false,
+        Form::Chart(_) => path::is_below(notes.path(node.anchor), path::parent(notes.path(unread.span))),
+        _ => false,
+    };
+    is_of_kind || names_controller(notes.reader, file, node)
+}
+
+fn names_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
+    let controllers = quorum::addresses(node).unwrap_or_default();
+    let remote = controllers.iter().find(|one| !address::stays_on_machine(&one.host));
+    remote.is_some_and(|one| reader.says(file, &[&format!("{}:{}", one.host, one.port)]))
+}

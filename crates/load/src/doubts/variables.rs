@@ -1,0 +1,170 @@
+//! Scripts, pipelines and env files that give another value to a variable of a compose file.
+
+use super::notes::{Aspect, Cause, Notes, Whom};
+use crate::shared::prelude::*;
+use knowledge::kafka::cluster_id::IdValue;
+use model::Form;
+use model::doubts::KEYS;
+use reading::source::role_of;
+
+/// A value of a node that depends on a variable.
+struct User<'m> {
+    node: &'m Node,
+    /// `None` for the number of copies.
+    key: Option<&'static str>,
+    value: &'m Text,
+    /// What the file has for the case that it is not set.
+    default: Option<String>,
+}
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    let (reader, model) = (notes.reader, notes.model);
+    let others = other_files(reader, model);
+    if others.is_empty() && model.unread.is_empty() {
+        return;
+    }
+
+    let mut users = users(model, &reader.sources);
+    for (name, _) in &reader.options.compose.env {
+        users.remove(name.as_str());
+    }
+    if users.is_empty() {
+        return;
+    }
+
+    let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
+    for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
+        if !notes.budget.spend(users.len())
+            || !users.keys().any(|name| reader.mentions(file, &[name]))
+            || !reaches_compose(reader, file)
+        {
+            continue;
+        }
+        let code = reader.code(file);
+        for (name, value) in code.slice().split(b'\n').flat_map(assignments) {
+            let Some(users) = users.get(name.as_str()).filter(|users| notes.budget.spend(users.len())) else {
+                continue;
+            };
+            for user in users {
+                if model.concerns(reader.sources.name(file), user.node) && !user.has(value) {
+                    let aspect = if user.key.is_some() { Aspect::Settings } else { Aspect::Count };
+                    notes.give(user.node, Cause::Variable.may_change(aspect, name.span()).subject(user.key));
+                }
+            }
+        }
+    }
+}
+
+impl User<'_> {
+    /// Was it checked with this value?
+    fn has(&self, value: &str) -> bool {
+        let own = self.value.as_str();
+        own == value || (self.default.as_deref() == Some(value) && own.contains(value))
+    }
+}
+
+/// By the name of the variable.
+fn users<'m>(model: &'m Model, sources: &Sources) -> HashMap<String, Vec<User<'m>>> {
+    let mut all: HashMap<_, Vec<User<'_>>> = HashMap::default();
+    for node in model.nodes.iter().filter(|node| Whom::Containers.includes(model, node)) {
+        for (key, value) in values(model, node) {
+            for (name, default) in variables_in(sources, value) {
+                all.entry(name).or_default().push(User { node, key, value, default });
+            }
+        }
+    }
+
+    // Nodes that share the variable have one cluster id, whatever it is.
+    let is_for_id = |user: &User<'_>| user.key == Some("cluster.id");
+    let is_shared =
+        |users: &[User<'_>]| users.first().map(|user| user.node) != users.last().map(|user| user.node);
+    all.retain(|_, users| !(is_shared(users) && users.iter().all(is_for_id)));
+    all
+}
+
+/// Each with its default. A value that is only a default has no trace of its variable, so the text before it counts, too.
+fn variables_in(sources: &Sources, value: &Text) -> Vec<(String, Option<String>)> {
+    const LONGEST_LEAD: usize = 120;
+    let place = value.place();
+    let before = sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
+    let lead = before.iter().rev().take(LONGEST_LEAD).take_while(|byte| !b"\n}".contains(byte)).count();
+    let written = sources.text(Span::new(place.file, before.len() - lead..place.range().end));
+
+    let mut found = Vec::from_iter(written.split('$').skip(1).map(reference));
+    for usage in value.slice().uses() {
+        if found.iter().all(|(name, _)| **name != *usage.name) {
+            found.push((usage.name.to_string(), None));
+        }
+    }
+    found
+}
+
+/// The name and the default in what follows a `$`.
+fn reference(written: &str) -> (String, Option<String>) {
+    let inside = written.trim_start_matches('{').split('}').next().unwrap_or_default();
+    let (name, rest) = inside.split_at(inside.find(|c| !is_in_name(c)).unwrap_or(inside.len()));
+    (name.to_owned(), rest.trim_start_matches(':').strip_prefix('-').map(str::to_owned))
+}
+
+fn is_in_name(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
+}
+
+fn values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
+    let mut all = Vec::new();
+    for key in KEYS {
+        all.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
+    }
+    for id in &node.cluster_ids {
+        if let IdValue::Known(text) = &id.value {
+            all.push((Some("cluster.id"), text));
+        }
+    }
+    let count = model.process_of(node).and_then(|process| process.workload().count.as_ref());
+    all.extend(count.map(|count| (None, count)));
+    all
+}
+
+/// The scripts and pipelines that no deployment or container reads.
+fn other_files(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
+    let mut used = model.files_of_deployments();
+    used.extend(model.deployments.iter().flat_map(|deployment| &deployment.env_files));
+    used.extend(reader.in_containers.iter().chain(&reader.sourced));
+    let may_set =
+        |name: &str| matches!(role_of(name), Some(Role::Script | Role::Yaml)) || is_for_direnv(name);
+    reader.sources.ids().filter(|file| !used.contains(file) && may_set(reader.sources.name(*file))).collect()
+}
+
+/// May the variables of a script, a pipeline or an env file get there?
+fn reaches_compose(reader: &Reader<'_>, file: FileId) -> bool {
+    match role_of(reader.sources.name(file)) {
+        Some(Role::Script) => reader.says(file, &["compose", "stack deploy", "export ", ".env"]),
+        Some(Role::Yaml) => {
+            reader.says(file, &["docker compose", "docker-compose ", "docker_compose", "stack deploy"])
+        }
+        _ => true,
+    }
+}
+
+pub(super) fn is_for_direnv(file: &str) -> bool {
+    path::file_name(file) == ".envrc"
+}
+
+/// `A=1`, `A: 1` and `A ?= 1`, each with its value.
+fn assignments(line: Slice<'_>) -> Vec<(Slice<'_>, &str)> {
+    let text = line.as_str();
+    let mut found = Vec::new();
+    for (sign, _) in text.match_indices(['=', ':']) {
+        let (before, after) = text.split_at(sign);
+        let before = before.trim_end_matches([' ', '?']);
+        let lead = before.trim_end_matches(is_in_name);
+        // `${A:-1}` only uses the variable.
+        if lead.len() == before.len() || lead.ends_with(['{', '$']) {
+            continue;
+        }
+        let value = after.trim_start_matches(['=', ':', ' ', '"', '\'']);
+        let value = value.split([' ', '"', '\'', ';', '\r']).next().unwrap_or_default();
+        found.push((line.range(lead.len()..before.len()), value));
+    }
+    found
+}

@@ -1,0 +1,336 @@
+//! Splits scripts, units, makefiles and pipelines into routines: the commands that run in one go.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use super::references::without_tags;
+use super::yaml_fields::{at, nodes_below};
+use super::yaml_parts::{is_command, pairs};
+use knowledge::script::{self, Command, Script};
+use model::commands::Origin;
+use reading::hash::HashMap;
+use reading::source::{FileId, Sources, Span, path};
+use reading::text::{HOLE, Text};
+use reading::words::contains_any;
+use reading::yaml::{Kind, NodeId, Tree};
+
+pub(crate) const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
+
+/// A script, a unit, a target of make or a job.
+#[derive(Clone)]
+pub(crate) struct Routine {
+    pub(crate) file: FileId,
+    /// All of its text.
+    pub(crate) place: Span,
+    /// Empty if it is the whole file.
+    pub(crate) name: String,
+    pub(crate) purpose: Purpose,
+    /// The targets that make runs first.
+    pub(crate) needs: Vec<String>,
+    pub(crate) shells: Vec<Shell>,
+}
+
+/// Commands that share a working directory and variables.
+#[derive(Clone, Default)]
+pub(crate) struct Shell {
+    pub(crate) origin: Origin,
+    pub(crate) folder: String,
+    /// The value of `COMPOSE_PROJECT_NAME` at its start.
+    pub(crate) project_name: Option<String>,
+    /// It only runs under a condition of its pipeline.
+    pub(crate) is_optional: bool,
+    pub(crate) steps: Vec<Rc<Step>>,
+}
+
+/// What one key such as `run` holds. It is parsed when somebody needs it.
+pub(crate) struct Step {
+    items: Vec<Text>,
+    /// The items are the lines of one script, and not the words of one command.
+    has_lines: bool,
+    parsed: OnceCell<Arc<Script>>,
+}
+
+impl Step {
+    fn of(script: impl Into<Arc<Script>>) -> Rc<Step> {
+        Rc::new(Step { items: Vec::new(), has_lines: true, parsed: OnceCell::from(script.into()) })
+    }
+
+    pub(crate) fn mentions(&self, words: &[&str]) -> bool {
+        self.items.iter().any(|item| contains_any(item.as_str(), words))
+    }
+
+    pub(crate) fn script(&self) -> &Arc<Script> {
+        self.parsed.get_or_init(|| Arc::new(self.parse().without_messages()))
+    }
+
+    fn parse(&self) -> Script {
+        let mut items = Vec::from_iter(self.items.iter().map(without_tags));
+        if !self.has_lines {
+            // The shell for `args: [-c, …]` is under another key, so a word with blanks counts as a script.
+            let is_script = |item: &Text| item.as_str().contains(char::is_whitespace);
+            let prints = items.first().is_some_and(|program| matches!(program.as_str(), "echo" | "printf"));
+            if prints || !items.iter().any(is_script) {
+                return script::parse_argv(&items);
+            }
+            items.retain(is_script);
+        }
+
+        let text = items.into_iter().reduce(|mut text, line| {
+            text.push_decoded("\n", line.place());
+            text.push(line.slice());
+            text
+        });
+        text.map(|text| script::parse_words(text.slice())).unwrap_or_default()
+    }
+}
+
+impl Shell {
+    fn under(&self, key: &str) -> Shell {
+        let origin = match key {
+            "containers" | "initContainers" | "data" => Origin::Container,
+            "post_start" => Origin::Hook,
+            _ => self.origin,
+        };
+        Shell { origin, ..self.clone() }
+    }
+
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.steps.iter().flat_map(|step| &step.script().commands)
+    }
+}
+
+/// What a routine seems to be for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// It starts a copy that is thrown away.
+    Test,
+    /// Whoever runs it wants the data gone.
+    Reset,
+    Deploy,
+    Unknown,
+}
+
+const WORDS: [(Purpose, &[&str]); 3] = [
+    (Purpose::Reset, &["clean", "cleanup", "destroy", "fresh", "nuke", "purge", "reset", "teardown", "wipe"]),
+    (Purpose::Deploy, &["deploy", "deployment", "redeploy", "rollout"]),
+    (Purpose::Test, &["bench", "benchmark", "e2e", "integration", "smoke", "test", "tests"]),
+];
+
+impl Purpose {
+    fn of(name: &str) -> Option<Purpose> {
+        let name = name.to_ascii_lowercase();
+        let words = Vec::from_iter(name.split(|c: char| !c.is_ascii_alphanumeric()));
+        let (purpose, _) = WORDS.iter().find(|(_, known)| words.iter().any(|word| known.contains(word)))?;
+        Some(*purpose)
+    }
+}
+
+impl Routine {
+    /// It has the `usual` purpose if neither its name nor that of its file says another.
+    fn new(sources: &Sources, file: FileId, name: &str, usual: Purpose) -> Routine {
+        let of_file = Purpose::of(path::file_name(sources.name(file)));
+        let purpose = Purpose::of(name).or(of_file).unwrap_or(usual);
+        let place = Span::new(file, 0..sources.file(file).bytes().len());
+        Routine { file, place, name: name.to_owned(), purpose, needs: Vec::new(), shells: Vec::new() }
+    }
+
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.shells.iter().flat_map(Shell::commands)
+    }
+
+    /// Is it from a playbook or the like? Then it is not known where its commands run.
+    pub(crate) fn is_task(&self) -> bool {
+        self.shells.iter().any(|shell| shell.origin == Origin::Task)
+    }
+
+    /// Is it no job, but a part of a pipeline from which jobs get variables or commands?
+    pub(crate) fn is_shared(&self) -> bool {
+        const KEYS: [&str; 6] = ["after_script", "before_script", "default", "image", "include", "variables"];
+        self.name.starts_with('.') || KEYS.contains(&self.name.as_str())
+    }
+
+    /// What it is known by in another revision.
+    pub(crate) fn key(&self, sources: &Sources) -> String {
+        format!("{} {}", sources.name(self.file), self.name)
+    }
+}
+
+pub(super) fn whole(sources: &Sources, file: FileId, script: Arc<Script>) -> Routine {
+    let shells = vec![Shell { steps: vec![Step::of(script)], ..Shell::default() }];
+    Routine { shells, ..Routine::new(sources, file, "", Purpose::Unknown) }
+}
+
+/// What a restart of the unit runs.
+pub(super) fn unit(sources: &Sources, file: FileId, script: Arc<Script>) -> Routine {
+    let name = script.exports().find(|(name, _)| name.as_str() == PROJECT_NAME);
+    let mut shell = Shell {
+        origin: Origin::Unit,
+        project_name: name.map(|(_, value)| value.to_string()),
+        ..Shell::default()
+    };
+
+    for (key, value) in script::unit_settings(file, sources.file(file).bytes()) {
+        match key.as_str() {
+            "WorkingDirectory" => shell.folder = value.to_string(),
+            "ExecStop" | "ExecStopPost" => shell.steps.push(Step::of(script::parse_words(value.slice()))),
+            _ => {}
+        }
+    }
+    shell.steps.push(Step::of(script));
+    Routine { shells: vec![shell], ..Routine::new(sources, file, "", Purpose::Deploy) }
+}
+
+pub(super) fn targets(sources: &Sources, file: FileId, script: &Script, code: &Text) -> Vec<Routine> {
+    let project_name = code.as_str().lines().find_map(exported_name);
+    let mut commands = script.commands.iter().peekable();
+    // The other words may come from a variable further up.
+    let last_byte = |command: &Command| command.words.iter().map(|word| word.span.range().end).max();
+
+    let mut targets: Vec<Routine> = Vec::new();
+    let mut end = 0;
+    for line in code.as_str().split_inclusive('\n') {
+        let place = Span::new(file, end..end + line.len());
+        end += line.len();
+        if let Some((name, needs)) = rule(line) {
+            let needs = needs.split_whitespace().map(str::to_owned).collect();
+            targets.push(Routine { needs, place, ..Routine::new(sources, file, name, Purpose::Unknown) });
+        } else if line.starts_with('\t')
+            && let Some(target) = targets.last_mut()
+        {
+            target.place = target.place.cover(place);
+        }
+        if line.trim_end().ends_with('\\') {
+            continue;
+        }
+
+        // make starts a shell for each line.
+        let Some(target) = targets.last_mut() else { continue };
+        let mut own = Script::default();
+        while let Some(command) = commands.next_if(|command| last_byte(command) <= Some(end)) {
+            own.commands.push(command.clone());
+        }
+        let (project_name, steps) = (project_name.clone(), vec![Step::of(own)]);
+        target.shells.push(Shell { origin: Origin::Target, project_name, steps, ..Shell::default() });
+    }
+    targets
+}
+
+/// The target and the prerequisites in `deploy: pull stop`.
+fn rule(line: &str) -> Option<(&str, &str)> {
+    if line.starts_with(char::is_whitespace) || line.starts_with('.') || line.contains('=') {
+        return None;
+    }
+    line.split_once(':').map(|(name, needs)| (name.trim(), needs))
+}
+
+fn exported_name(line: &str) -> Option<String> {
+    let (_, value) = line.strip_prefix("export ")?.strip_prefix(PROJECT_NAME)?.split_once('=')?;
+    Some(value.trim().replace('$', &HOLE.to_string()))
+}
+
+/// The jobs of each document, and one routine for all of its other commands.
+pub(super) fn in_yaml(sources: &Sources, tree: &Tree) -> Vec<Routine> {
+    let mut steps = Steps { tree, known: HashMap::default() };
+    let mut routines = Vec::new();
+    for &root in tree.documents() {
+        let shared = inside(tree, root, &Shell { origin: Origin::Job, ..Shell::default() });
+        let list = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
+
+        for &(key, job) in pairs(tree, list) {
+            let name = tree.str(key).unwrap_or_default();
+            let mut shells = steps.below(job, None, shared.under(name));
+            shells.extend(steps.at(key, job).map(|step| Shell { steps: vec![step], ..shared.clone() }));
+
+            let usual = if has_own_docker(tree, job) { Purpose::Test } else { Purpose::Unknown };
+            let place = tree.span(key).cover(tree.span(job));
+            routines.push(Routine { place, shells, ..Routine::new(sources, tree.file(), name, usual) });
+        }
+
+        let shells = steps.below(root, Some(list), Shell { origin: Origin::Task, ..shared });
+        if !shells.is_empty() {
+            routines.push(Routine { shells, ..Routine::new(sources, tree.file(), "", Purpose::Unknown) });
+        }
+    }
+    routines
+}
+
+/// Do the containers of a job end with it?
+fn has_own_docker(tree: &Tree, job: NodeId) -> bool {
+    let has = |word: &str| {
+        nodes_below(tree, vec![job]).any(|node| tree.str(node).is_some_and(|text| text.contains(word)))
+    };
+    if has("ssh") || has("--context") {
+        return false;
+    }
+    let runner = at(tree, job, &["runs-on"]).and_then(|runner| tree.str(runner)).unwrap_or_default();
+    has("dind") || (runner.starts_with("ubuntu-") && !has("DOCKER_HOST"))
+}
+
+/// The steps of a file. All aliases of a value share one.
+struct Steps<'t> {
+    tree: &'t Tree,
+    known: HashMap<NodeId, Rc<Step>>,
+}
+
+impl Steps<'_> {
+    /// Those below `top` in their order, apart from the mapping that is `done`.
+    fn below(&mut self, top: NodeId, done: Option<NodeId>, shared: Shell) -> Vec<Shell> {
+        let tree = self.tree;
+        let mut shells = Vec::new();
+        let mut open = vec![(top, shared)];
+        while let Some((node, outer)) = open.pop() {
+            if let Kind::Sequence(items) = tree.kind(node) {
+                open.extend(items.iter().rev().map(|item| (*item, outer.clone())));
+            }
+            let pairs = pairs(tree, node);
+            if pairs.is_empty() || Some(node) == done {
+                continue;
+            }
+
+            let shell = inside(tree, node, &outer);
+            for (key, value) in pairs.iter().rev().filter(|(_, value)| tree.str(*value).is_none()) {
+                open.push((*value, shell.under(tree.str(*key).unwrap_or_default())));
+            }
+            let steps = Vec::from_iter(pairs.iter().filter_map(|(key, value)| self.at(*key, *value)));
+            if !steps.is_empty() {
+                shells.push(Shell {
+                    steps,
+                    is_optional: node != top && tree.get(node, "if").is_some(),
+                    ..shell
+                });
+            }
+        }
+        shells
+    }
+
+    fn at(&mut self, key: NodeId, value: NodeId) -> Option<Rc<Step>> {
+        let tree = self.tree;
+        let key = tree.str(key).filter(|key| is_command(key))?;
+        let step = self.known.entry(tree.resolve(value)?).or_insert_with(|| {
+            let items = tree.listed(&value).iter().filter_map(|item| tree.text(*item)).collect();
+            let has_lines = !tree.is_sequence(value)
+                || key.ends_with("script")
+                || matches!(key, "cmds" | "commands" | "runcmd");
+            Rc::new(Step { items, has_lines, parsed: OnceCell::new() })
+        });
+        Some(Rc::clone(step))
+    }
+}
+
+/// The shell that a pipeline, a job or a step gives its commands.
+fn inside(tree: &Tree, node: NodeId, outer: &Shell) -> Shell {
+    let first = |paths: &[&[&str]]| {
+        let text = paths.iter().find_map(|keys| tree.str(at(tree, node, keys)?))?;
+        Some(text.replace('$', &HOLE.to_string()))
+    };
+    let folder = first(&[&["working-directory"], &["defaults", "run", "working-directory"], &["dir"]]);
+    let name = first(&[&["env", PROJECT_NAME], &["variables", PROJECT_NAME]]);
+
+    Shell {
+        folder: folder.unwrap_or_else(|| outer.folder.clone()),
+        project_name: name.or_else(|| outer.project_name.clone()),
+        origin: outer.origin,
+        ..Shell::default()
+    }
+}

@@ -1,0 +1,33 @@
+//! Where a command is written.
+
+use reading::source::is_makefile;
+
+/// The kinds of place.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// A shell script.
+    #[default]
+    Script,
+    /// A systemd unit.
+    Unit,
+    /// A target of make.
+    Target,
+    /// A job of a pipeline or a task runner.
+    Job,
+    /// Any other YAML, such as a playbook.
+    Task,
+    /// The command of a container, or a script that it runs.
+    Container,
+    /// `post_start` of Compose.
+    Hook,
+}
+
+impl Origin {
+    /// That of a file which is not YAML.
+    pub fn of_file(name: &str) -> Origin {
+        if is_makefile(name) {
+            return Origin::Target;
+        }
+        if name.ends_with(".service") { Origin::Unit } else { Origin::Script }
+    }
+}
