@@ -4,6 +4,7 @@
 //! file, in which `«slot»` stands for a value. A form lacks the slots that its operator or chart fills.
 
 mod guard;
+mod known;
 mod origins;
 mod output;
 mod sizes;
@@ -62,6 +63,7 @@ const RENDERED: [(&str, &str); 2] = [
 pub(super) fn trials() -> Vec<Trial> {
     let mut all = output::trials();
     all.extend(guard::trials());
+    all.extend(known::trials());
     all.extend(origins::trials());
     all.extend(sizes::trials());
     for name in FORMS {

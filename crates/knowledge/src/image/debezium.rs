@@ -3,6 +3,7 @@
 //! From debezium/container-images, `kafka/2.7` to `kafka/3.7`.
 
 use super::Family;
+use super::apache::default_file;
 use super::contents::{Contents, USUAL};
 use super::demand::FIRST;
 use super::facts::Facts;
@@ -66,12 +67,26 @@ fn start(s: &mut Start<'_>) {
     }
     let runs_kraft = runs_kraft(s);
     configure(s, runs_kraft);
+    let has_known_sample = runs_kraft == Some(true) && is_alone(s) && s.more_variables.is_none();
     s.write(Writer::Lines, property);
+    if has_known_sample {
+        let mut sample = default_file(s.versions);
+        sample.retain(|(key, _)| s.out.settings.get(key).is_none());
+        s.add_file(&sample);
+    }
     s.out.is_server |= runs_kraft == Some(true);
-    if runs_kraft != Some(false) {
+    if runs_kraft != Some(false) && !has_known_sample {
         s.note_gap(s.anchor, "it starts from a sample file inside the image");
     }
     s.note_more_variables();
+}
+
+/// Is it a combined node with known listeners, and the only voter? The samples of the releases differ in how a node finds others.
+fn is_alone(s: &Start<'_>) -> bool {
+    let voters = s.filled("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known);
+    voters.is_some_and(|list| !list.contains(','))
+        && s.filled("KAFKA_LISTENERS").and_then(Text::known).is_some()
+        && s.filled("NODE_ROLE").is_none_or(|role| role.as_str() == "combined")
 }
 
 /// Whether it starts in KRaft mode: always since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID. `None`

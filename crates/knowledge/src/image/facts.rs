@@ -65,7 +65,7 @@ pub struct Facts {
     pub has_built_in_id: bool,
     /// It adds no roles, id or quorum to the user's settings.
     pub has_no_kraft_defaults: bool,
-    /// It starts from Kafka's sample file, and `start` does not add the settings of that file.
+    /// It starts from Kafka's sample file, and `start` may not add the settings of that file.
     pub starts_from_sample: bool,
     /// It starts no other program that listens on a port.
     pub opens_only_kafkas_ports: bool,

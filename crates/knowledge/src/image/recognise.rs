@@ -114,7 +114,7 @@ fn is_tool(name: &str) -> bool {
         "kowl",
         "burrow",
     ];
-    const PARTS: [&str; 12] = [
+    const PARTS: [&str; 13] = [
         "kafka-ui",
         "kafka-connect",
         "schema-registry",
@@ -126,7 +126,8 @@ fn is_tool(name: &str) -> bool {
         "kafka-bridge",
         "kafka-topics-ui",
         "cp-kafka-mqtt",
-        "mirror",
+        "mirrormaker",
+        "mirror-maker",
     ];
     EXACT.contains(&name) || PARTS.iter().any(|part| part.len() <= name.len() && name.contains(part))
 }
@@ -165,6 +166,7 @@ mod tests {
             ("apache/kafka:\u{fdd0}", Family::Apache, "3.7 and later"),
             ("hub.corp:5000/corp/broker:3.9.1", Family::Bitnami, "3.9.1"),
             ("\u{fdd0}/corp/broker", Family::Bitnami, "3.0 and later"),
+            ("corp/kafka-mirrored", Family::Unknown, "3.0 and later"),
             ("othercorp/broker", Family::Unknown, "3.0 and later"),
             ("docker.redpanda.com/redpandadata/redpanda:v23", Family::NotKafka, "3.0 and later"),
         ] {

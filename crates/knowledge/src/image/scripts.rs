@@ -1,6 +1,6 @@
 //! The images' own scripts, by their paths.
 
-use super::{IMAGES, variable};
+use super::{Facts, Family, IMAGES, variable};
 use crate::script::{Command, Script};
 use reading::container::Mount;
 use reading::hash::HashSet;
@@ -105,6 +105,13 @@ pub fn replaces_scripts(target: &str) -> bool {
     folders.any(|f| path::is_below(target, f)) && !is_data()
         || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
         || target.ends_with(".sh") && STARTED.iter().any(|part| target.contains(part))
+}
+
+/// Is this a script that the image's own start leaves alone? Bitnami's has links to its scripts in `/`.
+pub fn never_runs(image: &Facts, file: &str) -> bool {
+    let mut own = image.script_folders.iter().chain(image.entrypoint).chain(&["/opt/kafka/bin"]);
+    let are_all_known = image.whole_entrypoint.is_some() && image.family != Family::Bitnami;
+    are_all_known && file.ends_with(".sh") && !own.any(|path| file.starts_with(path))
 }
 
 /// Where the host folder `source` needs the start scripts of Apache's images, if it is mounted over them.

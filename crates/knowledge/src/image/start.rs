@@ -118,7 +118,7 @@ pub(super) struct Start<'c> {
     received: &'c Environment<'c>,
     /// The variables with the entrypoint's changes, without those that have become settings.
     environment: Environment<'c>,
-    more_variables: Option<&'c Gap>,
+    pub(super) more_variables: Option<&'c Gap>,
     overrides: &'c [(Text, Text)],
 }
 

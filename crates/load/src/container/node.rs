@@ -13,6 +13,7 @@ use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
 use reading::compose::Problem;
+use reading::words::ends_with_any;
 
 /// The node that the container runs, if it runs one.
 pub(super) fn read(
@@ -205,12 +206,19 @@ fn by_entrypoint(
     }
     let doubt = mount.as_ref().map(|(_, path)| PossibleEdits::about_path(path, &run.script.edits));
     let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
+    let own_sample = container
+        .mounts()
+        .find(|mount| {
+            facts.starts_from_sample
+                && ends_with_any(mount.path(), &["/config", "/kraft", "/server.properties"])
+        })
+        .map(|mount| gap(mount.target.span(), "this mount may replace the sample file that it starts from"));
     let started = facts.start(image::Container {
         family: facts.family,
         versions: node.versions,
         anchor: node.anchor,
         environment,
-        more_variables: container.unseen_variables(run),
+        more_variables: container.unseen_variables(run).or(own_sample.as_ref()),
         file,
         overrides: &run.overrides,
     });

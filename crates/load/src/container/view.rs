@@ -7,7 +7,7 @@ use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{mentions_entrypoint, replaces_scripts};
+use knowledge::image::scripts::{mentions_entrypoint, never_runs, replaces_scripts};
 use knowledge::image::{self, Environment, Family, Recognised};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
@@ -143,7 +143,12 @@ impl<'s> Container<'s> {
         // Bash reads this file before each script.
         let is_it = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
         let is_prepared = self.process.environment.iter().any(is_it) || self.of_image(&[]).any(|v| is_it(&v));
-        official && plain && !is_prepared && !self.mounts().any(|m| replaces_scripts(m.target.as_str()))
+        official && plain && !is_prepared && !self.mounts().any(|m| self.may_run(m.target.as_str()))
+    }
+
+    /// May the start run something from a mount at `target`?
+    fn may_run(&self, target: &str) -> bool {
+        replaces_scripts(target) && !(self.words.is_empty() && never_runs(self.image(&[]).facts, target))
     }
 
     /// The variables of the Dockerfile that the service's `own` do not override.

@@ -18,7 +18,8 @@ pub(crate) fn source(id: &ClusterId) -> &'static str {
 pub(crate) fn comparable(id: &ClusterId, versions: VersionSet) -> Option<String> {
     let IdValue::Known(text) = &id.value else { return None };
     let text = text.known()?.trim();
-    if placeholder::is_blanked(text) {
+    // Demos really run with an id of zeros.
+    if placeholder::is_blanked(text) && text != "0000000000000000000000" {
         return None;
     }
     Some(if id.source == IdSource::Meta { text.to_owned() } else { as_stored(text, versions) })

@@ -5,6 +5,7 @@ use super::wiring::{State, Wire};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
 use crate::base::wording::supply::is_left_to_operator;
+use crate::rules::startup::values::shows_all_settings;
 use crate::run::report::outside::depends_on_more;
 use model::is_finished;
 
@@ -96,9 +97,12 @@ fn has_hole(node: &Node, key: &str) -> bool {
 }
 
 fn has_hidden_settings(model: &Model, node: &Node) -> bool {
+    let is_built = model.process_of(node).is_some_and(|process| process.build.is_some());
     let is_hidden = |key: &&str| match node.lookup(key) {
         _ if is_left_to_operator(node, key) => false,
         Lookup::Set(setting) => setting.value.known().is_none(),
+        // A private image may set variables that its script reads.
+        _ if is_built && shows_all_settings(node) => false,
         _ => !node.is_complete() && !is_finished(model, node),
     };
     let lacks_id = node.id().is_none() && !is_left_to_operator(node, "node.id");

@@ -393,8 +393,10 @@ fn copied(
         let target = place(folder, to.as_str());
         let name = path::file_name(from.as_str().trim_end_matches('/'));
         // The name is the only clue to whether the base has such a folder.
-        let is_folder_there =
-            target.ends_with('/') || name.ends_with(".properties") && !path::file_name(&target).contains('.');
+        let is_folder_there = target.ends_with('/')
+            || matches!(path::file_name(&target), "bin" | "sbin")
+            || matches!(target.as_str(), "/etc" | "/opt" | "/root" | "/tmp")
+            || name.ends_with(".properties") && !path::file_name(&target).contains('.');
         let into = |is_file: bool| match is_file && (several || is_folder_there) {
             true => format!("{}/{name}", target.trim_end_matches('/')),
             false => target.clone(),

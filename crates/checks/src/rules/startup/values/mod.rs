@@ -122,11 +122,7 @@ fn of_client(
 /// The releases for which we cannot know whether `KafkaConfig` accepts the node's settings: a setting is unseen, a variable has no
 /// value, or a class belongs to a plugin.
 pub(crate) fn undecided(node: &Node) -> VersionSet {
-    // If a command starts Kafka with a file, the image does not matter.
-    let has_own_file = node.incomplete.is_none()
-        && node.entry.is_none()
-        && node.settings.iter().any(|s| s.origin == Origin::File);
-    if !node.is_complete() && !has_own_file {
+    if !shows_all_settings(node) {
         return VersionSet::all();
     }
     let providers = node.settings.get("config.providers").is_some();
@@ -148,6 +144,12 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
         }
     }
     open
+}
+
+/// If a command starts Kafka with a file, the image does not matter.
+pub(crate) fn shows_all_settings(node: &Node) -> bool {
+    let has_own_file = || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File);
+    node.is_complete() || node.incomplete.is_none() && has_own_file()
 }
 
 /// The releases that refuse a value, and why. Their reasons may differ; the finding has one.

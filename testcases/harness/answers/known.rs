@@ -1,0 +1,43 @@
+//! Nothing unseen can change these nodes, so they get a verdict. With the second text in place of the first, they do not.
+
+use libtest_mimic::Trial;
+
+use super::write;
+use crate::harness::{run, trial};
+
+const FILES: &str = "
+=== compose.yml
+services:
+  mq: {SERVICE, env_file: mq.env}
+=== mq.env
+CLUSTER_ID=Mx4tG0nVQ7e2rWb9ZyHcuA
+KAFKA_NODE_ID=1
+KAFKA_PROCESS_ROLES=broker,controller
+KAFKA_CONTROLLER_QUORUM_VOTERS=1@mq:9093
+KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER
+KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093
+KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://mq:9092
+KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1
+=== own/go.sh
+";
+
+pub(super) fn trials() -> Vec<Trial> {
+    let cases = [
+        (
+            "unused-script",
+            "image: apache/kafka:4.0.0, volumes: [./own/go.sh:/srv/start.sh]",
+            "/srv",
+            "/opt/kafka/bin",
+        ),
+        ("sample", "image: debezium/kafka:3.0, volumes: [./own:/srv]", "/srv", "/kafka/config"),
+    ];
+    Vec::from(cases.map(|(name, service, harmless, hiding)| {
+        trial(format!("answers::known::{name}"), move |c| {
+            let said = |service: &str| {
+                run::run(&write(name, &FILES.replace("SERVICE", service), "", &[]), &["show"]).out
+            };
+            c.lacks(&said(service), &["not known"]);
+            c.has(&said(&service.replace(harmless, hiding)), &["not known"]);
+        })
+    }))
+}
