@@ -55,7 +55,22 @@ fn list(reader: &Reader<'_>, model: &Model) -> Vec<(Origin, Arc<Script>)> {
         } else {
             words.as_slice()
         };
-        all.extend(reader.steps_with(file, words, &|_| true));
+        let words = Vec::from_iter(words.iter().copied().filter(|word| starts_word(reader, file, word)));
+        all.extend(reader.steps_with(file, &words, &|_| true));
     }
     all
+}
+
+/// `sed ` is also the end of `Licensed `.
+fn starts_word(reader: &Reader<'_>, file: FileId, sign: &str) -> bool {
+    if !reader.mentions(file, &[sign]) {
+        return false;
+    }
+    let text = reader.sources.file(file).bytes();
+    let is_end_of_word = |at: usize| match text.get(..at).unwrap_or_default() {
+        [.., b'\\', b'n'] => false,
+        [.., last] => last.is_ascii_alphabetic(),
+        [] => false,
+    };
+    !matches!(sign, "oc " | "sed " | "source ") || !memchr::memmem::find_iter(text, sign).all(is_end_of_word)
 }

@@ -193,7 +193,11 @@ impl Look<'_, '_> {
                 return None;
             }
             let code = code_settings::find(&text);
-            (!code.settings.is_empty()).then_some((file, code))
+            if code.settings.is_empty() {
+                self.without_settings.insert(file);
+                return None;
+            }
+            Some((file, code))
         });
         let first = found.next()?;
         found.next().is_none().then_some(first)

@@ -257,14 +257,19 @@ pub(super) fn in_yaml(sources: &Sources, tree: &Tree) -> Vec<Routine> {
 
 /// Do the containers of a job end with it?
 fn has_own_docker(tree: &Tree, job: NodeId) -> bool {
-    let has = |word: &str| {
-        nodes_below(tree, vec![job]).any(|node| tree.str(node).is_some_and(|text| text.contains(word)))
+    let has = |top: NodeId, words: &[&str]| {
+        nodes_below(tree, vec![top]).any(|node| tree.str(node).is_some_and(|text| contains_any(text, words)))
     };
-    if has("ssh") || has("--context") {
-        return false;
-    }
     let runner = at(tree, job, &["runs-on"]).and_then(|runner| tree.str(runner)).unwrap_or_default();
-    has("dind") || (runner.starts_with("ubuntu-") && !has("DOCKER_HOST"))
+    let has_dind = ["extends", "image", "runs-on", "services", "tags"]
+        .iter()
+        .filter_map(|key| at(tree, job, &[key]))
+        .any(|part| has(part, &["dind"]));
+
+    if has_dind {
+        return !has(job, &["ssh", "--context"]);
+    }
+    runner.starts_with("ubuntu-") && !has(job, &["ssh", "--context", "DOCKER_HOST"])
 }
 
 /// The steps of a file. All aliases of a value share one.

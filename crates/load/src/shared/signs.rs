@@ -75,7 +75,7 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
         let start = next;
         next += bytes.len() + 1;
         let whole = bytes.utf8_chunks().next()?.valid();
-        let text = whole.trim_start_matches([' ', '\t', '\u{feff}']);
+        let text = whole.strip_prefix('\u{feff}').unwrap_or(whole).trim_ascii_start();
         let code = if text.contains('#') { text.split(" #").next()? } else { text };
         let line = Line { text: code.trim_end(), start: start + whole.len() - text.len() };
         (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)

@@ -24,7 +24,7 @@ pub(super) fn find(sources: &Sources, all: &[Read], budget: &Budget) -> HashMap<
 
     let mut found: HashMap<FileId, Vec<Deploy>> = HashMap::default();
     for read @ (routine, _) in all {
-        if matches!(routine.purpose, Purpose::Test | Purpose::Reset) {
+        if routine.purpose == Purpose::Reset {
             continue;
         }
         let mut by_project: HashMap<FileId, Vec<&Call>> = HashMap::default();
@@ -70,7 +70,6 @@ impl<'r> Index<'r> {
                     .find_map(|folder| self.targets.get(&(folder, target.as_str()))),
             };
             if let Some((routine, actions)) = other
-                && routine.purpose != Purpose::Test
                 && seen.insert((routine.file, &routine.name))
             {
                 open.extend(actions.iter().rev().map(|action| (routine.file, action)));

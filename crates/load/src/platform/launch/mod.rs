@@ -62,6 +62,9 @@ fn routines_of(
             continue;
         }
         for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
+            if routine.purpose == Purpose::Test {
+                continue;
+            }
             let mut steps = routine.shells.iter().flat_map(|shell| &shell.steps);
             if candidate.role == Role::Yaml
                 && !reader.options.is_compared
@@ -129,7 +132,7 @@ fn env_file_of_host(reader: &Reader<'_>, project: &Deployment) -> Option<String>
 
 fn ups_by_project(routines: &[Read]) -> HashMap<FileId, Vec<Up<'_>>> {
     let mut ups: HashMap<FileId, Vec<Up<'_>>> = HashMap::default();
-    for (routine, actions) in routines.iter().filter(|(routine, _)| routine.purpose != Purpose::Test) {
+    for (routine, actions) in routines {
         let mut copies = Groups::default();
         for action in actions {
             if let Action::Call(call) = action {

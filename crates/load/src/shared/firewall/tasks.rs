@@ -54,7 +54,7 @@ pub(crate) fn of_command(command: &Command, place: Span) -> Vec<Step> {
     found
 }
 
-/// What a packet filter may close is a loose end, with or without a firewall.
+/// What a packet filter may close is a doubt, with or without a firewall.
 fn of_iptables(place: Span) -> Vec<Step> {
     changes::in_any(&Change::may_open(place), place)
 }
