@@ -19,6 +19,21 @@ KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093
 KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://mq:9092
 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1
 === own/go.sh
+=== built/Dockerfile
+FROM apache/kafka:4.0.0
+COPY serve.sh /usr/local/bin
+COPY mq.properties /srv/mq.properties
+=== built/serve.sh
+#!/bin/bash
+/opt/kafka/bin/kafka-storage.sh format --ignore-formatted -t Mx4tG0nVQ7e2rWb9ZyHcuA -c /srv/mq.properties
+/opt/kafka/bin/kafka-server-start.sh /srv/mq.properties
+=== built/mq.properties
+process.roles=broker,controller
+node.id=4
+listeners=PLAINTEXT://mq:9092,CONTROLLER://mq:9093
+controller.listener.names=CONTROLLER
+controller.quorum.voters=4@mq:9093
+offsets.topic.replication.factor=1
 ";
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -30,6 +45,7 @@ pub(super) fn trials() -> Vec<Trial> {
             "/opt/kafka/bin",
         ),
         ("sample", "image: debezium/kafka:3.0, volumes: [./own:/srv]", "/srv", "/kafka/config"),
+        ("script-on-path", "build: built, command: [serve.sh]", "serve.sh", "other.sh"),
     ];
     Vec::from(cases.map(|(name, service, harmless, hiding)| {
         trial(format!("answers::known::{name}"), move |c| {

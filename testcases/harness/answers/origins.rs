@@ -16,16 +16,44 @@ const ORIGINS: [&str; 4] = [
     ".gitlab-ci.yml\nup:\n  script:\n    - |\n      ",
 ];
 
+/// These only start a Kafka on the runner.
+const THROWAWAY: [&str; 3] = [
+    "kafka-storage.sh format -t Tq8vB1mXR3a5sYc0WzJduQ -c b7/server.properties",
+    "ssh gate true; docker exec mq kafka-storage.sh format -t Tq8vB1mXR3a5sYc0WzJduQ -c mq.properties",
+    "docker run -d --name b7 -p 9092:9092 apache/kafka:4.1.0",
+];
+
 pub(super) fn trials() -> Vec<Trial> {
     let lines = include_str!("origins.txt").lines().enumerate();
     lines
         .map(|(at, line)| trial(format!("answers::origins::{line}"), move |c| try_each(at, line, c)))
+        .chain([trial("answers::origins::throwaway".to_owned(), try_throwaway)])
         .collect()
+}
+
+/// No finding comes, and that of the producer stays.
+fn try_throwaway(c: &mut Complaints) {
+    let findings = |files: &str| {
+        let folder = write("origins-throwaway", files, "limit", &[]);
+        let out = run::run(&folder, &["--format", "github"]).out;
+        let is_serious = |line: &&str| line.starts_with("::error") || line.starts_with("::warning");
+        Vec::from_iter(out.lines().filter(is_serious).map(str::to_owned))
+    };
+    for base in ["properties", "compose"].map(form) {
+        let before = findings(&base);
+        c.check(!before.is_empty(), || "the fault was not found".to_owned());
+        for pipeline in &ORIGINS[2..] {
+            for command in THROWAWAY {
+                c.equal(command, &before, &findings(&format!("{base}=== {pipeline}{command}\n")));
+            }
+        }
+    }
 }
 
 fn try_each(number: usize, line: &str, c: &mut Complaints) {
     let (base, command) = line.split_once(": ").unwrap();
-    let with = |file: &str| result(number, &format!("{}=== {file}\n", form(base)));
+    let base = if base == "nothing" { "\n".to_owned() } else { form(base) };
+    let with = |file: &str| result(number, &format!("{base}=== {file}\n"));
 
     let results = ORIGINS.map(|origin| with(&format!("{origin}{command}")));
     c.check(results[0] != with("up.sh\ntrue"), || "the command changes nothing".to_owned());
@@ -40,7 +68,7 @@ fn result(number: usize, files: &str) -> Vec<String> {
     let shown: Value = serde_json::from_str(&run::run(&folder, &["show", "--format", "json"]).out).unwrap();
     let cluster = &shown["clusters"][0];
 
-    let rows = [&cluster["answers"], &shown["doubts"]].into_iter().flat_map(|list| list.as_array().unwrap());
+    let rows = [&cluster["answers"], &shown["doubts"]].into_iter().filter_map(Value::as_array).flatten();
     let fields =
         rows.flat_map(|row| ["status", "reason", "about", "subject", "workload"].map(|key| &row[key]));
     fields.chain([&cluster["verdict"]]).filter(|field| !field.is_null()).map(Value::to_string).collect()

@@ -1,4 +1,4 @@
-//! Cluster ids that have one line in the files, but may have another value in each pod or container.
+//! Cluster ids that may not be the ones compared: each container computes its own, or two files format one node.
 
 use super::notes::{Cause, Notes};
 use crate::shared::prelude::*;
@@ -7,12 +7,31 @@ use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 pub(super) fn find(notes: &mut Notes<'_>) {
     let (sources, model) = (&notes.reader.sources, notes.model);
     for node in &model.nodes {
+        if let Some(place) = second_id(node) {
+            notes.give(node, Cause::Edit.may_set("cluster.id", place));
+        }
+
         let Some(process) = model.process_of(node) else { continue };
         let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Variable);
         if let Some(id) = ids.find(|id| is_computed(sources, process, id)) {
             notes.give(node, Cause::Computed.may_set("cluster.id", id.span));
         }
     }
+}
+
+/// Only the first format command of a node is compared, but it is not known which file runs first.
+fn second_id(node: &Node) -> Option<Span> {
+    if node.process.is_some() || node.host.is_some() || !node.metas.is_empty() {
+        return None;
+    }
+    let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Format);
+    let first = ids.next()?;
+    let differs = |other: &ClusterId| match (&first.value, &other.value) {
+        (IdValue::Known(one), IdValue::Known(other)) => one.as_str() != other.as_str(),
+        (_, IdValue::Unknown) => false,
+        _ => true,
+    };
+    ids.find(|other| other.span.file != first.span.file && differs(other)).map(|other| other.span)
 }
 
 fn is_computed(sources: &Sources, process: &Process, id: &ClusterId) -> bool {

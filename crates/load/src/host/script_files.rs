@@ -1,6 +1,7 @@
 //! The facts about one script, unit or makefile.
 
 use super::line_ends;
+use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use knowledge::java;
 use model::{DeploymentRef, Platform, ScriptFile, Start};
@@ -101,9 +102,7 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects, command: &Comm
         return None;
     }
 
-    let folder = path::parent(reader.sources.name(command.span.file));
-    // The steps of a workflow run at the top of the repository.
-    let folder = folder.strip_suffix(".github/workflows").map_or(folder, |top| top.trim_end_matches('/'));
+    let folder = pipelines::start_folder(reader.sources.name(command.span.file));
     let deployment = (*match files.as_slice() {
         [file] => projects.get(&path::join(folder, file))?,
         [] if !is_stack => projects.get(folder)?,

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::{installs, script_files};
 use crate::platform::ansible;
-use crate::shared::cloud_init;
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
+use crate::shared::{cloud_init, pipelines};
 use knowledge::script::Shell;
 use model::{Stack, Topic};
 
@@ -75,6 +75,8 @@ pub(crate) fn scripts(
         model.scripts.push(script_files::read(reader, model, &projects, file, false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+        out.extend(of_pipeline(reader, model, &candidate.path, *file));
+
         let lines = cloud_init::commands(reader, *file, "kafka-");
         let mut script = lines.as_ref().map(|lines| {
             let parsed = script::parse_words(lines.slice()).without_messages();
@@ -95,6 +97,20 @@ pub(crate) fn scripts(
         );
     }
     out
+}
+
+/// The format commands that jobs send to other machines. They say nothing about a cluster in containers.
+fn of_pipeline(reader: &mut Reader<'_>, model: &Model, name: &str, file: FileId) -> Option<ScriptFile> {
+    let formats = pipelines::remote_formats(reader, file, script::parse_words).formats();
+    let folder = pipelines::top(name)?.to_owned();
+    let is_on_host = |node: &Node| node.process.is_none() && path::is_below(&node.folder, &folder);
+    if formats.is_empty() || !model.nodes.iter().any(is_on_host) {
+        return None;
+    }
+
+    reader.log.note(name, true, "commands for Kafka");
+    reader.log.comments.extend(reader.yaml(file).comments());
+    Some(ScriptFile { folder, script: Commands { formats, ..Commands::default() } })
 }
 
 /// A `docker run` for Kafka that ends before its image leaves lines that start with an option.

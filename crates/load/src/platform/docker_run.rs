@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use super::docker;
-use crate::shared::cloud_init;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use crate::shared::yaml_fields::{at, items};
+use crate::shared::routines::Routine;
+use crate::shared::{cloud_init, pipelines};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
 use knowledge::script::{DockerRun, Shell};
 use knowledge::{image, neighbour};
@@ -20,8 +20,6 @@ use reading::text::HOLE;
 
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";
-
-pub(crate) const WORKFLOWS: &str = ".github/workflows/";
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut deployments = Vec::new();
@@ -37,11 +35,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
                     && names.insert((run.span, text(run.name.as_ref())))
             });
 
-            // The steps of a workflow run at the top of the repository.
-            let folder = match candidate.path.split_once(WORKFLOWS) {
-                Some((top, _)) if candidate.role == Role::Yaml => top.trim_end_matches('/'),
-                _ => path::parent(&candidate.path),
-            };
+            let folder = pipelines::start_folder(&candidate.path);
             for run in &mut runs {
                 if candidate.role == Role::Script
                     && run.env_files.iter().all(|file| is_untouched(&script, file))
@@ -69,7 +63,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
     deployments
 }
 
-/// The scripts in a file that may start containers: the file itself, the jobs of a workflow, or cloud-init's `runcmd`.
+/// The scripts in a file that may start containers: the file itself, the jobs of a pipeline, or cloud-init's `runcmd`.
 fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<Script>> {
     let bytes = reader.sources.file(file).bytes();
     // A loop or a function may give each container its name. It may also choose another machine for each.
@@ -89,7 +83,9 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
             let text = script::is_shell_script(&candidate.path).then(|| script::text_of(file, bytes));
             return vec![text.and_then(|text| repeated(&script, &text)).map_or(script, Arc::new)];
         }
-        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run(bytes) => steps(&reader.yaml(file)),
+        Role::Yaml if pipelines::top(&candidate.path).is_some() && may_run(bytes) => {
+            reader.routines(Role::Yaml, file).iter().flat_map(steps).collect()
+        }
         Role::Yaml => {
             cloud_init::commands(reader, file, " run ").map(|text| vec![text]).into_iter().collect()
         }
@@ -103,8 +99,14 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         commands: steps.iter().flat_map(commands).collect(),
         ..Script::default()
     };
-    let starts_container = |steps: &&Vec<Text>| steps.iter().any(|step| may_run(step.as_str().as_bytes()));
-    texts.iter().filter(starts_container).map(join).map(Arc::new).collect()
+    // Jobs may share their steps through an alias.
+    let mut seen = HashSet::default();
+    let starts_new_containers = |steps: &&Vec<Text>| {
+        let starting = steps.iter().filter(|step| may_run(step.as_str().as_bytes()));
+        let places = Vec::from_iter(starting.map(Text::place));
+        !places.is_empty() && seen.insert(places)
+    };
+    texts.iter().filter(starts_new_containers).map(join).map(Arc::new).collect()
 }
 
 /// Every workflow has `run:` and `runs-on:`, and those are not the command.
@@ -114,31 +116,22 @@ fn may_run(text: &[u8]) -> bool {
     memmem::find_iter(text, RUN).any(is_word) && has_any(text, &["docker", "podman", "nerdctl"])
 }
 
-/// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
-fn steps(tree: &Tree) -> Vec<Vec<Text>> {
-    let jobs = tree
-        .documents()
-        .iter()
-        .filter_map(|root| at(tree, *root, &["jobs"]))
-        .flat_map(|jobs| tree.entries(jobs));
-    let mut all = Vec::new();
-    for job in jobs {
-        let mut together = Vec::new();
-        for step in items(tree, at(tree, job.value, &["steps"])) {
-            let Some(run) = at(tree, step, &["run"]).and_then(|run| tree.text(run)) else { continue };
-            if ["docker rm", "docker stop", "docker kill"]
-                .iter()
-                .any(|command| run.as_str().contains(command))
-            {
+/// The steps of a job, in groups whose containers run at the same time.
+fn steps(job: &Routine) -> Vec<Vec<Text>> {
+    let (mut all, mut together) = (Vec::new(), Vec::new());
+    for shell in job.shells.iter().filter(|shell| !shell.is_remote) {
+        for step in &shell.steps {
+            if step.mentions(&["docker rm", "docker stop", "docker kill"]) {
                 all.push(std::mem::take(&mut together));
             }
-            match at(tree, step, &["if"]) {
-                Some(_) => all.push(vec![run]),
-                None => together.push(run),
+            if shell.is_optional {
+                all.push(Vec::from_iter(step.lines()));
+            } else {
+                together.extend(step.lines());
             }
         }
-        all.push(together);
     }
+    all.push(together);
     all
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::drawn_ids::{self, Run};
 use super::reach;
+use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use knowledge::script::Format;
 use model::scripted::{DrawnId, Scripted};
@@ -68,7 +69,10 @@ fn formatting_scripts(reader: &Reader<'_>, model: &Model, cluster: &Cluster) -> 
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_plain(node));
     let formats = nodes.flat_map(|node| &node.formats).chain(&cluster.formats);
     let mut files = BTreeSet::from_iter(formats.map(|format| format.span.file));
-    files.retain(|file| model.scripts.get(*file).is_some() && !reader.in_containers.contains(file));
+    files.retain(|file| {
+        model.scripts.get(*file).is_some() || pipelines::top(reader.sources.name(*file)).is_some()
+    });
+    files.retain(|file| !reader.in_containers.contains(file));
     files
 }
 

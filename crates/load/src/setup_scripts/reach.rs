@@ -1,6 +1,7 @@
 //! The nodes on whose machines a script runs.
 
 use crate::shared::likeness::shared_end;
+use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use model::{Stack, machine};
 use reading::source::Kind;
@@ -119,6 +120,9 @@ pub(super) fn is_installed(written: &str) -> bool {
 /// The commands of a script, with those of its loops and functions repeated.
 pub(super) fn unrolled(reader: &Reader<'_>, file: FileId) -> Script {
     let source = reader.sources.file(file);
+    if pipelines::top(source.name()).is_some() {
+        return pipelines::remote_formats(reader, file, |lines| script::Shell::default().unrolled(lines));
+    }
     if !script::is_shell_script(source.name()) {
         return Script::clone(&reader.script(file));
     }

@@ -18,6 +18,7 @@ pub(crate) mod limit_names;
 pub(crate) mod log;
 pub(crate) mod names;
 pub(crate) mod owner;
+pub(crate) mod pipelines;
 pub(crate) mod prelude;
 pub(crate) mod program;
 pub(crate) mod reader;

@@ -40,6 +40,8 @@ pub(crate) struct Shell {
     pub(crate) project_name: Option<String>,
     /// It only runs under a condition of its pipeline.
     pub(crate) is_optional: bool,
+    /// An action such as `appleboy/ssh-action` runs it on a `host`.
+    pub(crate) is_remote: bool,
     pub(crate) steps: Vec<Rc<Step>>,
 }
 
@@ -64,6 +66,11 @@ impl Step {
         self.parsed.get_or_init(|| Arc::new(self.parse().without_messages()))
     }
 
+    /// Its text, unless it is a list of words.
+    pub(crate) fn lines(&self) -> Option<Text> {
+        if self.has_lines { joined(self.items.iter().map(without_tags)) } else { None }
+    }
+
     fn parse(&self) -> Script {
         let mut items = Vec::from_iter(self.items.iter().map(without_tags));
         if !self.has_lines {
@@ -75,14 +82,16 @@ impl Step {
             }
             items.retain(is_script);
         }
-
-        let text = items.into_iter().reduce(|mut text, line| {
-            text.push_decoded("\n", line.place());
-            text.push(line.slice());
-            text
-        });
-        text.map(|text| script::parse_words(text.slice())).unwrap_or_default()
+        joined(items).map(|text| script::parse_words(text.slice())).unwrap_or_default()
     }
+}
+
+fn joined(lines: impl IntoIterator<Item = Text>) -> Option<Text> {
+    lines.into_iter().reduce(|mut text, line| {
+        text.push_decoded("\n", line.place());
+        text.push(line.slice());
+        text
+    })
 }
 
 impl Shell {
@@ -293,17 +302,17 @@ impl Steps<'_> {
                 continue;
             }
 
-            let shell = inside(tree, node, &outer);
+            let shell = Shell {
+                is_optional: outer.is_optional || node != top && tree.get(node, "if").is_some(),
+                is_remote: tree.get(node, "host").is_some(),
+                ..inside(tree, node, &outer)
+            };
             for (key, value) in pairs.iter().rev().filter(|(_, value)| tree.str(*value).is_none()) {
                 open.push((*value, shell.under(tree.str(*key).unwrap_or_default())));
             }
             let steps = Vec::from_iter(pairs.iter().filter_map(|(key, value)| self.at(*key, *value)));
             if !steps.is_empty() {
-                shells.push(Shell {
-                    steps,
-                    is_optional: node != top && tree.get(node, "if").is_some(),
-                    ..shell
-                });
+                shells.push(Shell { steps, ..shell });
             }
         }
         shells

@@ -16,7 +16,7 @@ use std::ops::Range;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
-use crate::shared::{signs, yaml_parts};
+use crate::shared::{pipelines, signs, yaml_parts};
 use model::file_note::FileNote;
 use model::{Form, Unread};
 use other_tools::is_data;
@@ -36,6 +36,7 @@ pub(crate) fn find(
     let note = |name: &str| notes.get(notes.binary_search_by(|note| note.path.as_str().cmp(name)).ok()?);
     let is_used = |name: &str| note(name).is_some_and(|note| note.used);
     let of_nodes = LazyCell::new(|| files_of_nodes(model));
+    let deployed = LazyCell::new(|| model.files_of_deployments());
     let mut others: Vec<FileId> = candidates
         .iter()
         .filter(|(candidate, _)| match candidate.role {
@@ -63,8 +64,10 @@ pub(crate) fn find(
     found.extend(inventories::find(reader, inventories, &others));
     for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
         let source = reader.sources.file(*file);
-        // A script counts as used for any command of Kafka's.
-        if is_used(source.name()) && !by_name::is_script(source) {
+        // A script or a pipeline counts as used for any command of Kafka's.
+        let has_commands =
+            by_name::is_script(source) || pipelines::top(source.name()).is_some() && !deployed.contains(file);
+        if is_used(source.name()) && !has_commands {
             continue;
         }
         if sign_of_server(source.name(), source.bytes()).is_some()

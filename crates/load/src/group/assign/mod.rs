@@ -11,6 +11,7 @@ use std::cell::OnceCell;
 
 use super::grouping;
 use crate::shared::commands::{self, ScriptFile};
+use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use beside::Beside;
 use declared::Declared;
@@ -36,8 +37,9 @@ pub(crate) fn assign(
     let topic_files = Inferred::of_mut(model).topic_files.remove(&None).unwrap_or_default();
     let declared = Declared::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
-    let near = Near::new(model, clusters, &cluster_of);
-    let mut search = Search::new(model, &cluster_of);
+    let for_tests = pipelines_with_own_kafka(sources, model);
+    let near = Near::new(model, clusters, &cluster_of, &for_tests);
+    let mut search = Search::new(model, &cluster_of, &for_tests);
 
     let services = OnceCell::new();
     let mut client = |client: &Client| {
@@ -160,6 +162,9 @@ pub(crate) fn assign(
         if let Some(node) = t.owner {
             return cluster_of.get(node).copied().flatten();
         }
+        if t.process.is_none() && !t.is_remote && for_tests.contains(&t.span.file) {
+            return None;
+        }
 
         let mut home = command(t.bootstrap.as_ref(), t.process, &t.folder);
         if home.is_none()
@@ -247,6 +252,14 @@ pub(crate) fn assign(
         homeless.evidence.push("no node in these files matches the servers of these clients".to_owned());
         clusters.push(homeless);
     }
+}
+
+/// Those that start a node with `docker run`, although other files have nodes. What is near them is for those others.
+fn pipelines_with_own_kafka(sources: &Sources, model: &Model) -> HashSet<FileId> {
+    let files = model.nodes.iter().filter(|node| !model.is_in_workflow(node)).map(|node| node.anchor.file);
+    let (found, others): (HashSet<_>, _) =
+        files.partition(|file| pipelines::top(sources.name(*file)).is_some());
+    if others.is_empty() { HashSet::default() } else { found }
 }
 
 /// Are these all full names that no node here has?
@@ -342,6 +355,7 @@ impl<'m> Sight<'m> {
 struct Search<'m, 'p> {
     model: &'m Model,
     cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
+    for_tests: &'p HashSet<FileId>,
     /// Nodes by address, with a port of the host if the address alone is not enough.
     addresses: HashMap<(String, Option<u16>), Sight<'m>>,
     /// Nodes by a port that they open.
@@ -351,7 +365,11 @@ struct Search<'m, 'p> {
 }
 
 impl<'m, 'p> Search<'m, 'p> {
-    fn new(model: &'m Model, cluster_of: &'p Table<NodeRef, Option<ClusterRef>>) -> Search<'m, 'p> {
+    fn new(
+        model: &'m Model,
+        cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
+        for_tests: &'p HashSet<FileId>,
+    ) -> Search<'m, 'p> {
         let mut ports: HashMap<u16, Sight<'_>> = HashMap::default();
         // Only clients in files look for nodes on their own host.
         let asks = model.clients.iter().any(|c| c.process.is_none())
@@ -359,6 +377,9 @@ impl<'m, 'p> Search<'m, 'p> {
             || model.tools.iter().any(|t| t.process().is_none());
         if asks {
             for (node, cluster) in model.nodes.iter().zip(cluster_of) {
+                if for_tests.contains(&node.anchor.file) {
+                    continue;
+                }
                 let Some(cluster) = *cluster else { continue };
                 let Some((_, listeners)) = node.listeners() else { continue };
                 for port in listeners.iter().filter_map(|l| l.port()) {
@@ -367,7 +388,14 @@ impl<'m, 'p> Search<'m, 'p> {
             }
         }
 
-        Search { model, cluster_of, addresses: HashMap::default(), ports, published: HashMap::default() }
+        Search {
+            model,
+            cluster_of,
+            for_tests,
+            addresses: HashMap::default(),
+            ports,
+            published: HashMap::default(),
+        }
     }
 
     /// The cluster that the nearest matches are in, if it is the same for all of them.
@@ -436,6 +464,7 @@ impl<'m, 'p> Search<'m, 'p> {
                 let cluster = cluster_of.get(*n).copied().flatten();
                 if let Some((node, cluster)) = model.node(*n).zip(cluster)
                     && !model.is_in_workflow(node)
+                    && (anywhere || !self.for_tests.contains(&node.anchor.file))
                     && port.is_none_or(|p| model.is_machine_port(node, p))
                 {
                     sight.add(node, cluster);
@@ -477,6 +506,7 @@ impl<'m> Near<'m> {
         model: &'m Model,
         clusters: &Clusters,
         cluster_of: &'m Table<NodeRef, Option<ClusterRef>>,
+        for_tests: &HashSet<FileId>,
     ) -> Near<'m> {
         let mut near =
             Near { model, cluster_of, by_folder: HashMap::default(), by_project: HashMap::default() };
@@ -492,7 +522,7 @@ impl<'m> Near<'m> {
                     add(near.by_project.entry(at.deployment).or_default(), c);
                 }
                 // The tests of a repository say nothing about the application.
-                if model.is_in_workflow(node) {
+                if model.is_in_workflow(node) || for_tests.contains(&node.anchor.file) {
                     continue;
                 }
 

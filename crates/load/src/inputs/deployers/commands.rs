@@ -6,6 +6,7 @@ use super::objects::is_operator_chart;
 use super::words;
 use crate::inputs::files::Opener;
 use crate::platform::kubernetes::commands::Call;
+use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
@@ -69,7 +70,9 @@ pub(super) fn add(
 ) {
     let reader = opener.reader;
     let search = Search::new(reader, model, deployed);
-    let of_projects = model.files_of_deployments();
+    let mut of_projects = model.files_of_deployments();
+    // One job may start a Kafka for its tests, while another deploys.
+    of_projects.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
     let mut add = |file: FileId, words: Vec<Text>| {
         let part = Part { content: Content::Values(words), takes: Takes::NoRestart };
         found.entry(reader.sources.name(file).to_owned()).or_default().insert(TITLE.to_owned(), part);
