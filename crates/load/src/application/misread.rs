@@ -2,7 +2,7 @@
 
 use super::code;
 use super::mounted_settings::is_settings;
-use super::script_tools::leaves_folder;
+use crate::shared::commands::leaves_folder;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::reference::Reference;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::clients;
 use crate::shared::addresses::is_local;
+use crate::shared::commands::leaves_folder;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use crate::shared::setups::Setups;
@@ -176,11 +177,6 @@ fn of_application(script: &Script) -> Option<(Text, Text)> {
 /// A tool's file, if it is beside the script or below it.
 fn beside(reader: &mut Reader<'_>, folder: &str, file: &str) -> Option<Text> {
     reader.text(&(!file.starts_with(['/', '~'])).then(|| path::join(folder, file))?)
-}
-
-/// Does it change to another folder than that of its script, `cd "$(dirname "$0")"`?
-pub(super) fn leaves_folder(command: &Command) -> bool {
-    matches!(command.words.as_slice(), [program, folder] if matches!(program.text.as_str(), "cd" | "pushd") && !folder.text.slice().is_all_hole())
 }
 
 fn starts_compose(line: &str) -> bool {

@@ -2,6 +2,7 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
+use crate::shared::references::is_in_name;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Form;
 use model::doubts::KEYS;
@@ -104,10 +105,6 @@ fn reference(written: &str) -> (String, Option<String>) {
     let inside = written.trim_start_matches('{').split('}').next().unwrap_or_default();
     let (name, rest) = inside.split_at(inside.find(|c| !is_in_name(c)).unwrap_or(inside.len()));
     (name.to_owned(), rest.trim_start_matches(':').strip_prefix('-').map(str::to_owned))
-}
-
-fn is_in_name(c: char) -> bool {
-    c.is_ascii_alphanumeric() || c == '_'
 }
 
 fn values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {

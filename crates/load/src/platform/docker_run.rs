@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use super::docker;
+use crate::shared::commands::leaves_folder;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::routines::Routine;
@@ -76,7 +77,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
             .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()).without_messages())
             .filter(|repeated| !repeated.commands.is_empty())
     };
-    let texts = match candidate.role {
+    let texts: Vec<Vec<Text>> = match candidate.role {
         Role::Script if !may_run(bytes) && !reader.mentions(file, &["[Container]"]) => return Vec::new(),
         Role::Script => {
             let script = reader.script(file);
@@ -189,16 +190,11 @@ fn create_bridge(project: &mut Project, command: &Command) {
 
 /// Does the script use the file as it is, and where it is?
 fn is_untouched(script: &Script, file: &Text) -> bool {
-    let is_it = |text: &Text| path::file_name(text.as_str()) == path::file_name(file.as_str());
+    let is_it = |text: &str| path::file_name(text) == path::file_name(file.as_str());
     script.commands.iter().all(|command| {
-        let words: Vec<&Text> = command.words.iter().map(|word| &word.text).collect();
-        // `cd "$(dirname "$0")"` is unknown, and leads to the script's own folder.
-        let moves = match words.as_slice() {
-            [first, to] => matches!(first.as_str(), "cd" | "pushd") && !to.slice().is_all_hole(),
-            _ => false,
-        };
-        let reads = words.iter().any(|word| word.as_str().starts_with("--env-file"));
-        !moves && !command.writes.iter().any(is_it) && (reads || !words.into_iter().any(is_it))
+        let reads = command.texts().any(|word| word.starts_with("--env-file"));
+        let writes = command.writes.iter().map(Text::as_str).any(is_it);
+        !leaves_folder(command) && !writes && (reads || !command.texts().any(is_it))
     })
 }
 

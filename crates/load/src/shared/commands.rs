@@ -5,7 +5,7 @@ use knowledge::script::{
     self, Call, CreateTopic, DockerRun, Edit, Format, Request, ScramUser, Script, ServerStart,
 };
 use model::JaasFile;
-use reading::source::{Span, path};
+use reading::source::Span;
 use reading::text::{Slice, Text};
 
 /// The commands that matter for a cluster.
@@ -66,13 +66,10 @@ pub(crate) fn jaas(script: &Script) -> Option<String> {
 fn altered_topics(script: &Script) -> Vec<CreateTopic> {
     let mut out = Vec::new();
     for command in &script.commands {
-        let mut words = command.words.iter().map(|w| &w.text);
-        let program = words.next().map_or("", |w| path::file_name(w.as_str()));
-        if program.strip_suffix(".sh").unwrap_or(program) != "kafka-configs" {
+        if !matches!(command.program(), "kafka-configs" | "kafka-configs.sh") {
             continue;
         }
-        let words: Vec<&Text> = words.collect();
-        let has = |word: &str| words.iter().any(|w| w.as_str() == word);
+        let has = |word: &str| command.has_word(word);
         let value = |option: &str| command.value(option).map(Slice::to_text);
         if !has("--alter") || !(has("topics") || has("--entity-type=topics") || value("--topic").is_some()) {
             continue;
@@ -99,6 +96,11 @@ fn altered_topics(script: &Script) -> Vec<CreateTopic> {
         });
     }
     out
+}
+
+/// Does it change to another folder than that of its script, `cd "$(dirname "$0")"`?
+pub(crate) fn leaves_folder(command: &script::Command) -> bool {
+    matches!(command.words.as_slice(), [program, folder] if matches!(program.text.as_str(), "cd" | "pushd") && !folder.text.slice().is_all_hole())
 }
 
 /// The cluster id of a format command, if it has one.

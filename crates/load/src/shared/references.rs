@@ -5,6 +5,11 @@ use reading::text::{Text, Use};
 /// Values that refer to each other could grow without end.
 const LONGEST: usize = 1024;
 
+/// May it be in the name of a variable?
+pub(crate) fn is_in_name(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
+}
+
 /// Without the references that another program replaces, from `open` to `close`.
 pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text {
     replaced(value, open, close, |_| None)

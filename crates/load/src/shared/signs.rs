@@ -124,8 +124,7 @@ pub(crate) fn says_kafka(text: &str) -> bool {
 
 /// False if no word in it passes [`names_server`] or is among the [`OPERATOR_KINDS`].
 pub(crate) fn may_name_server(text: &[u8]) -> bool {
-    let text = text.to_ascii_lowercase();
-    ["kafka", "kraft", "cp-"].iter().any(|word| memmem::find(&text, word.as_bytes()).is_some())
+    has_any(&text.to_ascii_lowercase(), &["kafka", "kraft", "cp-"])
 }
 
 /// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?

@@ -1,6 +1,7 @@
 //! The words of a script, a makefile or a pipeline that may decide what it does.
 
 use crate::shared::prelude::*;
+use crate::shared::references::is_in_name;
 use reading::comments;
 use reading::source::{Role, is_makefile, role_of};
 
@@ -8,7 +9,8 @@ use reading::source::{Role, is_makefile, role_of};
 const PUNCTUATION: [&str; 8] = ["&&", "-", ";", "@", "\\", "run:", ">", "|"];
 
 /// The starts of the lines that are for people, or that fetch one of GitHub's own actions.
-const HARMLESS_LINES: [&str; 6] = [".PHONY", "Description=", "Documentation=", "desc:", "timeout-minutes:", "uses: actions/"];
+const HARMLESS_LINES: [&str; 6] =
+    [".PHONY", "Description=", "Documentation=", "desc:", "timeout-minutes:", "uses: actions/"];
 
 /// All of them, without comments and the places that are `left_out`.
 pub(super) fn of(reader: &Reader<'_>, file: FileId, left_out: &[Span]) -> Vec<Text> {
@@ -21,7 +23,9 @@ pub(super) fn of(reader: &Reader<'_>, file: FileId, left_out: &[Span]) -> Vec<Te
     }
     let exports_all = code.lines().any(|line| line.trim() == "export" || line.starts_with(".EXPORT_ALL"));
     let is_for_other_targets = |line: &str| {
-        is_makefile(name) && !exports_all && assigned(line).is_some_and(|variable| uses.get(variable) == Some(&1))
+        is_makefile(name)
+            && !exports_all
+            && assigned(line).is_some_and(|variable| uses.get(variable) == Some(&1))
     };
 
     let (mut words, mut start) = (Vec::new(), 0);
@@ -66,8 +70,4 @@ fn is_harmless(file: &str, line: &str) -> bool {
 fn assigned(line: &str) -> Option<&str> {
     let name = line.split_once('=')?.0.trim_end_matches([' ', ':', '?', '+']);
     name.chars().all(is_in_name).then_some(name)
-}
-
-fn is_in_name(c: char) -> bool {
-    c.is_ascii_alphanumeric() || c == '_'
 }
