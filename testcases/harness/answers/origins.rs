@@ -52,10 +52,17 @@ fn try_throwaway(c: &mut Complaints) {
 
 fn try_each(number: usize, line: &str, c: &mut Complaints) {
     let (base, command) = line.split_once(": ").unwrap();
-    let base = if base == "nothing" { "\n".to_owned() } else { form(base) };
+    let base = match base {
+        "nothing" => "\n".to_owned(),
+        "unformatted" => form("properties").replace("kafka-storage.sh format -t \"«cluster»\"", "true"),
+        name => form(name),
+    };
     let with = |file: &str| result(number, &format!("{base}=== {file}\n"));
 
-    let results = ORIGINS.map(|origin| with(&format!("{origin}{command}")));
+    let results = ORIGINS.map(|origin| {
+        let dollar = if origin.starts_with("Makefile") { "$$" } else { "$" };
+        with(&format!("{origin}{}", command.replace('$', dollar)))
+    });
     c.check(results[0] != with("up.sh\ntrue"), || "the command changes nothing".to_owned());
     for (origin, result) in ORIGINS.iter().zip(&results) {
         c.equal(origin, &results[0], result);
@@ -71,5 +78,7 @@ fn result(number: usize, files: &str) -> Vec<String> {
     let rows = [&cluster["answers"], &shown["doubts"]].into_iter().filter_map(Value::as_array).flatten();
     let fields =
         rows.flat_map(|row| ["status", "reason", "about", "subject", "workload"].map(|key| &row[key]));
-    fields.chain([&cluster["verdict"]]).filter(|field| !field.is_null()).map(Value::to_string).collect()
+    // The name of a node begins with the folder of its file.
+    let text = |field: &Value| field.to_string().replace(".github/workflows/", "");
+    fields.chain([&cluster["verdict"]]).filter(|field| !field.is_null()).map(text).collect()
 }

@@ -28,7 +28,6 @@ fn second_id(node: &Node) -> Option<Span> {
     let first = ids.next()?;
     let differs = |other: &ClusterId| match (&first.value, &other.value) {
         (IdValue::Known(one), IdValue::Known(other)) => one.as_str() != other.as_str(),
-        (_, IdValue::Unknown) => false,
         _ => true,
     };
     ids.find(|other| other.span.file != first.span.file && differs(other)).map(|other| other.span)

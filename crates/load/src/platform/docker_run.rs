@@ -96,10 +96,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         let script = script::parse_words(step.slice()).without_messages();
         repeated(&script, step).unwrap_or(script).commands
     };
-    let join = |steps: &Vec<Text>| Script {
-        commands: steps.iter().flat_map(commands).collect(),
-        ..Script::default()
-    };
+    let join = |steps: &Vec<Text>| split_at_removals(steps.iter().flat_map(commands).collect());
     // Jobs may share their steps through an alias.
     let mut seen = HashSet::default();
     let starts_new_containers = |steps: &&Vec<Text>| {
@@ -107,7 +104,23 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         let places = Vec::from_iter(starting.map(Text::place));
         !places.is_empty() && seen.insert(places)
     };
-    texts.iter().filter(starts_new_containers).map(join).map(Arc::new).collect()
+    texts.iter().filter(starts_new_containers).flat_map(join).map(Arc::new).collect()
+}
+
+/// A job may remove one of its containers, and give the next one the same port.
+fn split_at_removals(commands: Vec<Command>) -> Vec<Script> {
+    let (mut all, mut current, mut names) = (Vec::new(), Script::default(), HashSet::<String>::default());
+    for command in commands {
+        let removes = command.texts().take(3).skip(1).any(|word| matches!(word, "kill" | "rm" | "stop"));
+        if removes && command.texts().any(|word| names.contains(word) || word.starts_with(HOLE)) {
+            all.push(std::mem::take(&mut current));
+            names.clear();
+        }
+        names.extend(command.value("--name").map(|name| name.as_str().to_owned()));
+        current.commands.push(command);
+    }
+    all.push(current);
+    all
 }
 
 /// Every workflow has `run:` and `runs-on:`, and those are not the command.
@@ -121,15 +134,14 @@ fn may_run(text: &[u8]) -> bool {
 fn steps(job: &Routine) -> Vec<Vec<Text>> {
     let (mut all, mut together) = (Vec::new(), Vec::new());
     for shell in job.shells.iter().filter(|shell| !shell.is_remote) {
-        for step in &shell.steps {
-            if step.mentions(&["docker rm", "docker stop", "docker kill"]) {
-                all.push(std::mem::take(&mut together));
-            }
-            if shell.is_optional {
-                all.push(Vec::from_iter(step.lines()));
-            } else {
-                together.extend(step.lines());
-            }
+        if shell.steps.iter().any(|step| step.mentions(&["docker rm", "docker stop", "docker kill"])) {
+            all.push(std::mem::take(&mut together));
+        }
+        let lines = shell.steps.iter().filter_map(|step| step.lines());
+        if shell.is_optional {
+            all.push(lines.collect());
+        } else {
+            together.extend(lines);
         }
     }
     all.push(together);
