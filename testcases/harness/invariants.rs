@@ -35,7 +35,7 @@ pub(super) fn trials() -> Vec<Trial> {
             only(&["fs::write", "fs::rename", "OpenOptions"], &["cli/"], c)
         }),
         trial("invariants::nothing reads the environment of the process", |c| {
-            only(&["env::var"], &["cli/check.rs", "cli/tools.rs"], c);
+            only(&["env::var"], &["cli/check.rs", "cli/hook.rs", "cli/tools.rs"], c);
         }),
         trial("invariants::only checks of syntax see the bytes of files", bytes_in_checks),
         trial("invariants::only checks of platforms ask which one it is", platforms_in_checks),
@@ -124,7 +124,7 @@ fn order_of_stages(complaints: &mut Complaints) {
 fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
     let homes = "rules/syntax/ base/advice/new_lines.rs base/advice/yaml_lines.rs base/diagnostic/ \
-        run/consequences.rs run/directives.rs run/examine.rs run/filled_in.rs run/report/ \
+        run/consequences.rs run/directives.rs run/filled_in.rs run/ignored.rs run/log/terms.rs run/report/ \
         run/suppression.rs run/unfilled.rs run/variants/";
     // These make an id from the files, or look at how one value is written.
     let rest = "rules/identity/missing_cluster_id.rs rules/files/partly_seen/mod.rs \

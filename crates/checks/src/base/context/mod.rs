@@ -11,8 +11,8 @@ use std::ops::Deref;
 
 use crate::base::finding::Finding;
 use crate::base::lookups::calls::{self, Call, Side};
-use crate::base::lookups::links;
 use crate::base::lookups::voter_lists::{self, Listed};
+use crate::base::lookups::{brokers, links};
 use crate::base::nested;
 use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
@@ -37,6 +37,7 @@ pub(crate) struct Context<'m> {
     all_clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
+    pub(crate) brokers_without_quorum: HashMap<DeploymentRef, Vec<&'m Node>>,
 }
 
 impl<'m> Context<'m> {
@@ -50,6 +51,7 @@ impl<'m> Context<'m> {
             all_clusters: clusters,
             cluster_of,
             mirrors: HashMap::default(),
+            brokers_without_quorum: brokers::without_quorum(model),
         };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx

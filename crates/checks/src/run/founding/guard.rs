@@ -4,6 +4,7 @@
 //! touches that, the answer is "not known".
 
 use crate::base::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};
+use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::platform::reserved_keys;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
@@ -73,7 +74,7 @@ impl Guard<'_> {
             (Aspect::Ports, Some(own)) if own.parse().ok() == self.port => port(),
             (Aspect::Ports, None) if doubt.cause != Cause::Command => port(),
             // The voters keep the old names.
-            (Aspect::Names, _) if doubt.cause == Cause::Overlay && node.member.is_none() => port(),
+            (Aspect::Names, _) if doubt.cause == Cause::Overlay && !operator_sets_quorum(node) => port(),
             _ => None,
         }
     }
