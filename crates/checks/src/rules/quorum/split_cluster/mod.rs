@@ -267,7 +267,13 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         }
     }
 
-    for (_, group) in alike.into_iter().filter(|((_, least), group)| group.len() >= *least) {
+    for ((_, least), group) in alike {
+        // The nodes of one template are not copies, whatever the folders above it are called.
+        let files = group.iter().filter_map(|node| node.files.first()).map(|file| cx.sources.name(*file));
+        if HashSet::from_iter(files).len() < least {
+            continue;
+        }
+
         let Some(first) = group.first() else { continue };
         let Some((setting, _)) = first.voters() else { continue };
         let ids: Vec<String> =
