@@ -66,7 +66,7 @@ fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node, process: 
 
 fn is_in_definition(name: &str) -> bool {
     !is_content(name)
- && !name.starts_with(VOLUME)
+        && !name.starts_with(VOLUME)
         && !is_among(name, OPTIONS.no_restart)
         && !is_among(name, &["deploy.replicas", "healthcheck.test"])
 }

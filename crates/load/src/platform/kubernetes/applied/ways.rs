@@ -111,7 +111,7 @@ impl<'s> Search<'s> {
         }
 
         for mut start in starts::of_object(&self.paths, file, object) {
- start.by.object = Some(object.kind.span());
+            start.by.object = Some(object.kind.span());
             if !is_plain(&start.by.path) {
                 self.applied.open_deployers.insert(file.to_owned());
             }
