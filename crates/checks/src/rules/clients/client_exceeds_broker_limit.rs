@@ -108,7 +108,7 @@ fn beyond(rule: &Rule, client: &Side<'_>, node: &Node, limit: Number<'_>) -> Opt
     is_beyond.then(|| {
         let message = format!(
             "{} sets {} to {value}, but {node} allows {word} {}",
-            mention(&client.name),
+            mention(client.name),
             rule.key,
             limit.value
         );
