@@ -20,7 +20,7 @@ fn add_broker(folder: &Path, host: &str) {
         "process.roles=broker\nnode.id=7\ncontroller.quorum.voters=1@boss:9093\ncontroller.listener.names=CONTROLLER\n\
          listeners=PLAINTEXT://{host}:9092\nlog.dirs=/srv/{host}\n"
     );
-    run::write(folder, &format!("{host}/server.properties"), settings);
+    run::write(folder, format!("{host}/server.properties"), settings);
 }
 
 fn two_with_one_id(name: &str) -> PathBuf {

@@ -58,6 +58,26 @@ const NO_PROMISE: [&str; 18] = [
 const CHART: &str = "=== Chart.yaml\napiVersion: v2\nname: bus\nversion: 1.0.0\n";
 const BITNAMI_VERSION: &str = "--version 31.0.0 ";
 
+const PLAY_FOR_VARIABLE: &str = "
+=== hosts.ini
+[trees]
+oak number=1
+elm number=2
+ash number=3
+=== site.yml
+- hosts: \"{{ group }}\"
+  tasks:
+    - template: src=server.properties.j2 dest=/opt/kafka/config/server.properties
+    - command: kafka-storage.sh format -g -t Mx4tG0nVQ7e2rWb9ZyHcuA -c /opt/kafka/config/server.properties
+=== templates/server.properties.j2
+process.roles=broker,controller
+node.id={{ number }}
+controller.quorum.voters=1@oak:9093,2@elm:9093,3@ash:9093
+controller.listener.names=CONTROLLER
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+advertised.listeners=PLAINTEXT://{{ inventory_hostname }}:9092
+";
+
 struct Way {
     /// A part of the advice.
     advice: &'static str,
@@ -130,6 +150,11 @@ fn of_values() -> Vec<Way> {
             "Write the number there",
             || form("compose").replace("=5000000", "={{ size }}"),
             |at| edited(at, "producer.properties", "{{ size }}", "5000000"),
+        ),
+        way(
+            "name one of its groups",
+            || PLAY_FOR_VARIABLE.to_owned(),
+            |at| edited(at, "site.yml", "group", "group | default('trees')"),
         ),
         way("Write one replica", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
         way("Set it in the resource", without_limit_in_resource, |at| {
