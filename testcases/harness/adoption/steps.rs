@@ -172,11 +172,17 @@ fn trust(c: &mut Complaints) {
 }
 
 fn effects(c: &mut Complaints) {
+    // On one machine, KL315 is otherwise a hint.
+    let args = [&SIDES[..], &["--deployment", "prod"]].concat();
+    let steps = |before: &str, after: &str| {
+        outline(&plan(&sides("effects", "compose.yml", before, after), &args)["clusters"][0])
+    };
+
     let unclean = project(3).replace("NUM_IO_THREADS: 8", "UNCLEAN_LEADER_ELECTION_ENABLE: 'true'");
-    c.has(&outline(&cluster("effects", &project(3), &unclean)), &["manual-steps"]);
+    c.has(&steps(&project(3), &unclean), &["manual-steps"]);
 
     let upgraded = unclean.replace("4.1.0", "4.1.1");
-    c.has(&outline(&cluster("effects", &unclean, &upgraded)), &["rolling-restart"]);
+    c.has(&steps(&unclean, &upgraded), &["rolling-restart"]);
 }
 
 fn neighbour(c: &mut Complaints) {
