@@ -115,7 +115,7 @@ mod tests {
     use super::super::tests::{find, three_hosts};
     use super::*;
     use crate::output::wrap::width;
-    use engine::diagnostic::{Code, Diagnostic, Edit, Fix};
+    use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Remedy, layout};
     use reading::source::{FileId, Span};
 
     fn end(report: &Report, hints: bool, width: usize) -> String {
@@ -136,7 +136,10 @@ mod tests {
         let unseen = Diagnostic::new(Code::KL903, find(&report, file, "a.env", 0), "a.env is in the image")
             .help("Mount it.");
         report.unread.push(unseen.clone());
-        report.diagnostics.extend([unset.key("TAG").severity(Severity::Info), unseen]);
+        report.diagnostics.extend([
+            layout::with_remedy(unset, Remedy::Variable).key("TAG").severity(Severity::Info),
+            unseen,
+        ]);
         let expected = "
 Found 1 error, 1 warning, 3 hints
   kraftlint explain KL101  says more about the first finding
@@ -178,7 +181,9 @@ Cluster hosts (host1, host2, host3)";
         for name in names {
             let unset =
                 Diagnostic::new(Code::KL008, Span::new(FileId(0), 0..1), format!("{name} has no value"));
-            report.diagnostics.push(unset.key(name).severity(Severity::Info));
+            report
+                .diagnostics
+                .push(layout::with_remedy(unset, Remedy::Variable).key(name).severity(Severity::Info));
         }
         let narrow = end(&report, false, 40);
         assert!(

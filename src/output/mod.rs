@@ -347,8 +347,9 @@ impl<'r> View<'r> {
 pub(crate) mod tests {
     use super::*;
     use engine::cluster::{ClusterRef, Ref};
-    use engine::diagnostic::Code;
+    use engine::diagnostic::{Code, layout};
     use engine::kafka::version::VersionSet;
+    use engine::mention::{Mention, marking};
     use engine::report::{Cluster, Node};
 
     pub(crate) fn render(report: &Report, format: Format) -> String {
@@ -392,6 +393,7 @@ pub(crate) mod tests {
 
     /// Three hosts with one fault in common, an error and a hint.
     pub(crate) fn three_hosts() -> Report {
+        let _marking = marking();
         let mut report = Report::default();
         let mut cluster = Cluster { name: "hosts".into(), complete: true, ..Cluster::default() };
         for host in 1..=3 {
@@ -399,14 +401,16 @@ pub(crate) mod tests {
             let text = format!("# {name}\nnode.id={host}\nlog.dirs=/tmp/data{host}\n");
             let file = report.sources.add(&format!("host{host}/server.properties"), text.as_bytes());
             let value = find(&report, file, &format!("/tmp/data{host}"), 0);
-            let message = format!("{name} (id {host}) keeps its data in a folder that is lost");
-            let shared = Diagnostic::new(Code::KL304, value, message)
+            let mention = Mention { name: &name, id: &format!(" (id {host})") };
+            let message = format!("{mention} keeps its data in a folder that is lost");
+            let mut shared = Diagnostic::new(Code::KL304, value, message)
                 .severity(Severity::Warning)
                 .label("not on a volume")
                 .help("Data is lost with the container. Mount a volume there.")
                 .key("log.dirs")
                 .node(&name)
                 .cluster(ClusterRef::of(0));
+            layout::set_marks_aside(&mut shared);
             let id = find(&report, file, &host.to_string(), 1);
             let hint = Diagnostic::new(Code::KL607, id, "a hint")
                 .severity(Severity::Info)

@@ -11,8 +11,8 @@ use std::ops::Deref;
 
 use crate::base::finding::Finding;
 use crate::base::lookups::calls::{self, Call, Side};
+use crate::base::lookups::links;
 use crate::base::lookups::voter_lists::{self, Listed};
-use crate::base::lookups::{brokers, links};
 use crate::base::nested;
 use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
@@ -51,7 +51,7 @@ impl<'m> Context<'m> {
             all_clusters: clusters,
             cluster_of,
             mirrors: HashMap::default(),
-            brokers_without_quorum: brokers::without_quorum(model),
+            brokers_without_quorum: brokers_without_quorum(model),
         };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx
@@ -158,6 +158,20 @@ impl<'m> Context<'m> {
         let model = self.model;
         cluster.nodes.iter().filter_map(|n| model.node(*n))
     }
+}
+
+/// The brokers of each project that name no controller.
+fn brokers_without_quorum(model: &Model) -> HashMap<DeploymentRef, Vec<&Node>> {
+    let mut found: HashMap<_, Vec<_>> = HashMap::default();
+    for node in &model.nodes {
+        let Some(at) = node.process else { continue };
+        let has_quorum =
+            node.voters().is_some() || node.settings.get("controller.quorum.bootstrap.servers").is_some();
+        if node.is_broker() && !has_quorum {
+            found.entry(at.deployment).or_default().push(node);
+        }
+    }
+    found
 }
 
 /// The whole run: every file, and the clusters next to each other.

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::{Diagnostic, HelpPart, Label, Remedy};
 use model::mention::unmarked;
+use reading::source::Span;
 
 /// The message, the help or a label of `d` with its mentions. A text that a program has replaced has none.
 pub fn marked<'d>(d: &'d Diagnostic, text: &'d str) -> &'d str {
@@ -20,13 +21,25 @@ pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
     d.help_layout.remedy
 }
 
+/// `d` with its [`remedy`], for a finding that no rule has made.
+pub fn with_remedy(mut d: Diagnostic, remedy: Remedy) -> Diagnostic {
+    d.help_layout.remedy = Some(remedy);
+    d
+}
+
+/// `d` with a label that [`leads_to_value`].
+pub fn with_trail(mut d: Diagnostic, span: Span, message: &'static str) -> Diagnostic {
+    d.push_trail(span, message);
+    d
+}
+
 /// Does this label of `d` only show how a value comes about, and nothing to compare the value with?
 pub fn leads_to_value(d: &Diagnostic, label: &Label) -> bool {
     d.help_layout.trail.contains(&label.span)
 }
 
 /// Makes the public texts plain. They must have been masked.
-pub(crate) fn set_marks_aside(d: &mut Diagnostic) {
+pub fn set_marks_aside(d: &mut Diagnostic) {
     let labels = [&mut d.primary].into_iter().chain(&mut d.related).map(|label| &mut label.message);
     let owned = labels.chain([&mut d.help]).filter(|text| matches!(text, Cow::Owned(_))).map(Cow::to_mut);
     let of_fixes = d.fixes.iter_mut().map(|fix| &mut fix.message);

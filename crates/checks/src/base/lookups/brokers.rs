@@ -57,17 +57,3 @@ fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
     let strays = cx.brokers_without_quorum.get(&at.deployment);
     strays.into_iter().flatten().any(|node| cx.cluster_of(node) != Some(cx.at))
 }
-
-/// The brokers of each project that name no controller.
-pub(crate) fn without_quorum(model: &Model) -> HashMap<DeploymentRef, Vec<&Node>> {
-    let mut found: HashMap<_, Vec<_>> = HashMap::default();
-    for node in &model.nodes {
-        let Some(at) = node.process else { continue };
-        let has_quorum =
-            node.voters().is_some() || node.settings.get("controller.quorum.bootstrap.servers").is_some();
-        if node.is_broker() && !has_quorum {
-            found.entry(at.deployment).or_default().push(node);
-        }
-    }
-    found
-}
