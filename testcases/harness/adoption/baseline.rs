@@ -11,6 +11,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("baseline prune", pruning),
     ("baseline with a mistake", broken_baseline),
     ("a baseline that holds a part of a secret", secret_baseline),
+    ("a known warning that is now a hint in one of its two projects", split_finding),
     ("many findings of one rule in a file", many),
 ];
 
@@ -138,6 +139,45 @@ fn stays_known(c: &mut Complaints, (file, text): (&str, &str), [code, key, finge
         let new = fs::read_to_string(&path).unwrap();
         c.check(new.contains(code) && !new.contains(key), || format!("{command}: {new}"));
         c.equal(&format!("known after {command}"), &1, &suppressed(&known()));
+    }
+}
+
+fn split_finding(c: &mut Complaints) {
+    const KAFKA: &str = "\
+services:
+  kafka:
+    image: apache/kafka:4.0.0
+    ports: ['9092:9092']
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9090,CONTROLLER://:9093,OUT://:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9090,OUT://:9092
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT,OUT:PLAINTEXT,PLAINTEXT:PLAINTEXT
+";
+    const PROJECT: &str = "services:\n  kafka:\n    extends: {file: kafka.yml, service: kafka}\n";
+    const SHOP: &str = "  shop: {image: shop, environment: {SPRING_KAFKA_BOOTSTRAP_SERVERS: 'kafka:9092'}}\n";
+    const RELEASED: &str = r#"{"version": 1, "findings": [{"code": "KL228", "file": "kafka.yml", "node": "b.yml:kafka",
+        "key": "advertised.listeners", "severity": "warning", "fingerprint": "4f606a81994a8282"}]}"#;
+
+    for with_client in ["a.yml", "b.yml"] {
+        let folder = empty("split-finding");
+        fs::create_dir(folder.join(".git")).unwrap();
+        for (name, text) in [("kafka.yml", KAFKA), ("a.yml", PROJECT), ("b.yml", PROJECT)] {
+            run::write(&folder, name, text);
+        }
+        run::write(&folder, with_client, format!("{PROJECT}{SHOP}"));
+        run::write(&folder, "kraftlint-baseline.json", RELEASED);
+        c.equal("all", &"KL228 KL228", &told(&folder, &["--select", "KL228"]).as_str());
+
+        let new = || told(&folder, &["--select", "KL228", "--baseline", "kraftlint-baseline.json"]);
+        c.equal("new", &"", &new().as_str());
+        for command in ["prune", "update", "prune"] {
+            run::run(&folder, &["baseline", command, "--select", "KL228"]);
+            c.equal(&format!("new after {command}"), &"", &new().as_str());
+        }
     }
 }
 

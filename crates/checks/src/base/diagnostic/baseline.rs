@@ -160,11 +160,12 @@ impl Baseline {
     pub fn pruned(&self, found: &Baseline, folders: &[String]) -> Baseline {
         let outside = |file: &str| !folders.iter().any(|folder| path::is_below(file, folder));
         let kept = |(fingerprint, entry): (&u64, &Known)| {
+            if found.known.contains_key(fingerprint) {
+                return Some((*fingerprint, entry.clone()));
+            }
             // A fingerprint that depended on part of a secret is replaced.
-            let now = found.former.get(fingerprint).unwrap_or(fingerprint);
-            match found.known.get(now) {
-                Some(found) if now != fingerprint => Some((*now, found.clone())),
-                Some(_) => Some((*fingerprint, entry.clone())),
+            match found.former.get(fingerprint).and_then(|now| found.known.get_key_value(now)) {
+                Some((now, found)) => Some((*now, found.clone())),
                 None => outside(&entry.file).then(|| (*fingerprint, entry.clone())),
             }
         };

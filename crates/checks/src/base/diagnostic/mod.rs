@@ -147,7 +147,8 @@ pub struct Diagnostic {
     pub fixes: Vec<Fix>,
     /// A stable identity: see [`fingerprint`].
     pub fingerprint: u64,
-    /// Its fingerprint in older baselines, if these differ in whether its key is part of a secret.
+    /// Its fingerprint in older baselines, if these differ in whether its key is part of a secret, or know it
+    /// together with another finding.
     pub former_fingerprint: Option<u64>,
     /// The file under which baselines know it, if that may not be the file of its primary label.
     pub fingerprint_file: Option<FileId>,

@@ -92,14 +92,40 @@ fn each_once(mut variants: Vec<&Variant>) -> Vec<&Variant> {
     variants
 }
 
+/// Findings that would be repeats, but one is a warning and the other a hint. A baseline may have one entry for both.
+pub(crate) struct Twins(HashMap<Twin, Twin>);
+
+/// The rule, the place, the severity and the first node.
+type Twin = (Code, Span, Severity, Option<String>);
+
+fn as_twin(finding: &Diagnostic) -> Twin {
+    (finding.code, finding.primary.span, finding.severity, finding.nodes.first().cloned())
+}
+
+impl Twins {
+    /// Lets baselines also know each by the fingerprint of the other.
+    pub(crate) fn share_fingerprints(&self, findings: &mut [Diagnostic]) {
+        if self.0.is_empty() {
+            return;
+        }
+
+        let fingerprints = HashMap::from_iter(findings.iter().map(|one| (as_twin(one), one.fingerprint)));
+        for finding in findings {
+            let of_twin = self.0.get(&as_twin(finding)).and_then(|twin| fingerprints.get(twin));
+            finding.former_fingerprint = finding.former_fingerprint.or(of_twin.copied());
+        }
+    }
+}
+
 /// The first of each, which names the nodes and the variants of its repeats.
-pub(crate) fn once(all: Vec<Printed<'_>>) -> Vec<Diagnostic> {
-    let mut positions = HashMap::default();
+pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
+    let mut positions: HashMap<_, HashMap<Severity, usize>> = HashMap::default();
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
     for Printed { mut diagnostic, gist, variants } in all {
-        let identity = (gist, diagnostic.policy.clone(), diagnostic.severity, diagnostic.changed_cluster());
-        let position = *positions.entry(identity).or_insert(kept.len());
+        let identity = (gist, diagnostic.policy.clone(), diagnostic.changed_cluster());
+        let position =
+            *positions.entry(identity).or_default().entry(diagnostic.severity).or_insert(kept.len());
         let Some((first, known)) = kept.get_mut(position) else {
             kept.push((diagnostic, variants));
             continue;
@@ -115,7 +141,16 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> Vec<Diagnostic> {
         first.related.retain(|label| !names_variant(label.span) || diagnostic.related.contains(label));
         known.extend(variants);
     }
-    kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants))).collect()
+
+    let mut twins = HashMap::default();
+    for by_severity in positions.values().filter(|by_severity| by_severity.len() > 1) {
+        let find = |severity| Some(as_twin(&kept.get(*by_severity.get(&severity)?)?.0));
+        if let (Some(warning), Some(hint)) = (find(Severity::Warning), find(Severity::Info)) {
+            twins.extend([(warning.clone(), hint.clone()), (hint, warning)]);
+        }
+    }
+    let named = kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants)));
+    (named.collect(), Twins(twins))
 }
 
 fn naming(mut diagnostic: Diagnostic, variants: &[&Variant]) -> Diagnostic {
