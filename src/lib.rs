@@ -21,21 +21,37 @@
 #![doc = include_str!("../examples/library.rs")]
 //! ```
 
+#![cfg_attr(
+    target_family = "wasm",
+    allow(dead_code, unused_imports, reason = "only the command line uses these")
+)]
+
+#[cfg(not(target_family = "wasm"))]
 pub mod cli;
+mod config;
+mod example;
+mod failure;
 pub mod fix;
 mod ignore;
 mod input;
 mod key_names;
 mod library;
+#[cfg(not(target_family = "wasm"))]
 mod lsp;
 mod members;
 mod names;
 pub mod output;
 pub mod pages;
+mod paths;
 mod plan;
+#[cfg(target_family = "wasm")]
+mod playground;
 pub mod upgrade;
 
 pub use library::{
     cluster, compose, diagnostic, dotenv, image, interpolate, kafka, lint, properties, report, rules, script,
     settings, source, text, yaml,
 };
+
+/// With the commit, if the build knows it.
+const VERSION: &str = env!("KRAFTLINT_LONG_VERSION");

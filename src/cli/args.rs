@@ -18,6 +18,7 @@ const RUFFS_FORMAT: &str = "output-format";
 #[command(
     name = "kraftlint",
     version,
+    long_version = crate::VERSION,
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true,
     max_term_width = 100,

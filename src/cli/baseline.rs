@@ -5,7 +5,7 @@ use std::path::Path;
 use super::args::{BaselineArgs, BaselineCommand};
 use super::write::{self, Change};
 use super::{Failure, Outcome, check, note, read, saved_state};
-use crate::input::Input;
+use crate::input::{Input, open};
 use crate::output::plain;
 use crate::output::text::{Audience, tame};
 use engine::diagnostic::{self, Baseline};
@@ -27,7 +27,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
             return Err(Failure(format!("{path} exists already; `kraftlint baseline update` rewrites it")));
         }
         BaselineCommand::Create(_) => Baseline::default(),
-        _ => read::baseline(path)?,
+        _ => open::baseline(path)?,
     };
     let (mut report, model) = input.lint();
     saved_state::require_use(&input, &model, &report)?;

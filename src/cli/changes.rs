@@ -4,6 +4,7 @@ use super::args::{Changes, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
 use super::{Failure, Outcome, print, read, saved_state};
+use crate::input::open;
 use crate::output::plan;
 use crate::plan::{Cluster, Plan};
 use engine::diagnostic::Severity;
@@ -17,7 +18,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    read::use_baseline(&mut input, args.baseline.as_deref())?;
+    open::use_baseline(&mut input, args.baseline.as_deref())?;
     input.settings.detail = Detail::Names;
     input.settings.is_for_plan = true;
     let progress = Progress::start(&input.reads, false);

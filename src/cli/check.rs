@@ -5,12 +5,12 @@ use std::io::{self, IsTerminal as _};
 use terminal_size::{Height, Width, terminal_size_of};
 
 use super::args::{Check, Color, FormatName};
-use super::mend::mend;
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, note, read, review, saved_state, settings_notes};
-use crate::fix;
-use crate::input::Input;
+use super::{Failure, Outcome, add_ignore, note, read, review, saved_state};
+use crate::config;
+use crate::fix::{self, mend::mend};
+use crate::input::{Input, open};
 use crate::output::{self, Format, Options};
 use engine::cluster::Model;
 use engine::diagnostic::{Diagnostic, Severity};
@@ -36,7 +36,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    read::use_baseline(&mut input, args.baseline.as_deref())?;
+    open::use_baseline(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
 
@@ -65,7 +65,10 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         review = review::of(&mended, &input, args);
         match &input.stdin {
             Some(stdin) => write::stdout(mended.texts().next().map_or(&stdin.text, |(_, _, new)| new))?,
-            None => write::files(&mended.changes())?,
+            None => {
+                let changes = mended.texts().map(|(path, old, new)| Change { path, old: Some(old), new });
+                write::files(&Vec::from_iter(changes))?;
+            }
         }
         notes = mended.list().chain(mended.notes((&model, &report.sources))).collect();
         (report, fixed) = (mended.report, mended.fixed);
@@ -83,7 +86,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         }
     }
     if args.show_files {
-        for line in settings_notes::files(&input.settings) {
+        for line in config::notes::files(&input.settings) {
             note(&output::plain(&line));
         }
         for file in &report.files {

@@ -7,15 +7,8 @@ use clap::CommandFactory as _;
 use super::args::{Args, Example};
 use super::write::{self, Change};
 use super::{Failure, Outcome, note};
+use crate::example::THREE_HOSTS;
 use reading::source::path;
-
-/// The files of `examples/three-hosts`.
-const FILES: [(&str, &str); 4] = [
-    ("README.md", include_str!("../../examples/three-hosts/README.md")),
-    ("host1/compose.yml", include_str!("../../examples/three-hosts/host1/compose.yml")),
-    ("host2/compose.yml", include_str!("../../examples/three-hosts/host2/compose.yml")),
-    ("host3/compose.yml", include_str!("../../examples/three-hosts/host3/compose.yml")),
-];
 
 pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     let folder = path::normalise(&args.folder);
@@ -24,7 +17,7 @@ pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     if fs::symlink_metadata(shown).is_ok() && !fs::read_dir(shown).is_ok_and(|mut all| all.next().is_none()) {
         return Err(Failure(format!("{shown} exists already; name a new folder: `kraftlint example DIR`")));
     }
-    let paths = FILES.map(|(name, text)| (path::child(&folder, name), text));
+    let paths = THREE_HOSTS.map(|(name, text)| (path::child(&folder, name), text));
     for (file, _) in &paths {
         let parent = path::parent(file);
         fs::create_dir_all(if parent.is_empty() { "." } else { parent })

@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::args::{Init, Reading, RuleArgs};
-use super::config::{NAME, find};
-use super::paths::folder_of;
 use super::write::{self, Change};
 use super::{Failure, Outcome, note, read};
+use crate::config::{NAME, find};
 use crate::output;
+use crate::paths::folder_of;
 use engine::diagnostic::Code;
 use engine::report::{Cluster, Report, may_lack_nodes};
 use reading::sort::{Groups, Order as _};

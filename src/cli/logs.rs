@@ -14,7 +14,7 @@ use engine::diagnostic::{Baseline, Severity};
 use engine::report::Report;
 use engine::rules::log::{KnownLine, faults_in};
 use reading::sort::Order as _;
-use reading::source::{Content, Role, path, role_of};
+use reading::source::{Role, path, role_of};
 
 /// The rest of a longer log is not read, in bytes.
 const LONGEST_LOG: u64 = 64 << 20;
@@ -43,7 +43,6 @@ impl Log {
     }
 }
 
-/// The text of a log, in any of the encodings and with any of the line ends that files may have.
 fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
     let mut bytes = Vec::new();
     let read = source.take(LONGEST_LOG).read_to_end(&mut bytes);
@@ -57,7 +56,7 @@ fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
             LONGEST_LOG >> 20
         )));
     }
-    Ok(String::from_utf8_lossy(Content::from(bytes).bytes()).replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(output::log::decode(bytes))
 }
 
 /// Explains `first`, and the logs among the paths of `args`.
@@ -150,12 +149,7 @@ impl Section {
     fn of(log: &Log, report: &Report, options: &Options) -> Section {
         let faults = faults_in(&log.text, report);
         let mut text = format!("=== {} ===\n\n", tame(&plain(&log.name), Audience::People)).into_bytes();
-        match faults.as_deref() {
-            None => text.extend(b"No known lines\n"),
-            Some([]) => text.extend(b"No errors and no known faults\n"),
-            // Into memory, writing cannot fail.
-            Some(faults) => _ = output::log::write(&log.text, faults, report, options, &mut text),
-        }
+        text.extend(output::log::text(&log.text, faults.as_deref(), report, options));
 
         let unknown = if log.text.trim().is_empty() { Cause::NoFault } else { Cause::Unknown };
         Section { cause: faults.as_deref().map_or(unknown, Cause::of), text }

@@ -5,9 +5,8 @@ use std::io::{self, BufReader};
 use super::args::{Reading, RuleArgs};
 use super::read;
 use super::{Failure, Outcome};
-use crate::input::Input;
+use crate::input::{Input, open};
 use crate::lsp::{self, Opener};
-use engine::settings::Detail;
 
 pub(super) fn run(render: bool) -> Result<Outcome, Failure> {
     let report = std::panic::take_hook();
@@ -35,13 +34,8 @@ impl Opener for Disk {
     }
 
     fn open(&self, root: &str) -> Result<Input, String> {
-        let reading = Reading { paths: vec![root.to_owned()], render: self.render, ..Reading::default() };
-        let open = || -> Result<Input, Failure> {
-            let mut input = read::input(&reading, &RuleArgs::default())?;
-            read::use_baseline(&mut input, None)?;
-            input.settings.detail = Detail::Settings;
-            Ok(input)
-        };
-        open().map_err(|failure| failure.to_string())
+        let reading = Reading { render: self.render, ..Reading::default() };
+        open::for_editor(root, &read::overrides(&reading, &RuleArgs::default()))
+            .map_err(|failure| failure.to_string())
     }
 }

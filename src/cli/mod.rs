@@ -9,7 +9,6 @@ mod baseline;
 mod changes;
 mod check;
 mod completions;
-mod config;
 mod example;
 pub(crate) mod explain;
 mod graph;
@@ -17,18 +16,11 @@ mod hook;
 mod init;
 mod logs;
 mod lsp;
-mod mend;
-mod nested;
-mod outer;
-mod overrides;
-mod paths;
 mod progress;
 pub(crate) mod quick_check;
 mod read;
-mod releases;
 mod review;
 mod saved_state;
-mod settings_notes;
 mod short_help;
 mod show;
 mod signals;
@@ -40,7 +32,6 @@ mod words;
 mod write;
 
 use std::ffi::OsString;
-use std::fmt;
 use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
@@ -48,20 +39,11 @@ use std::process::ExitCode;
 use clap::error::ErrorKind;
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _, Subcommand as _};
 
+use crate::failure::Failure;
+use crate::output::rules;
 use crate::output::text::{Audience, tame};
-use crate::output::{self, rules};
 use args::{Args, Check, Color, Command, TextOrJson};
 use engine::diagnostic::Code;
-
-/// Why a command failed, in one line without a line end.
-#[derive(Debug)]
-struct Failure(String);
-
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&output::plain(&self.0))
-    }
-}
 
 /// The result of a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -182,7 +164,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
                 },
             )
         }
-        Some(Command::Version) => print(|out| write!(out, "{}", Args::command().render_version())),
+        Some(Command::Version) => print(|out| write!(out, "{}", Args::command().render_long_version())),
     }
 }
 

@@ -1,18 +1,16 @@
 //! Turns the arguments and the settings files into an [`Input`].
 
-use std::fs;
 use std::path::Path;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
-use super::args::{Reading, RuleArgs};
-use super::config::{self, Config};
-use super::overrides::{self, Overridden};
-use super::paths::slashes;
-use super::{Failure, hook, nested, paths, stdin};
-use crate::input::{Input, Known};
-use engine::diagnostic::Baseline;
+use super::args::{Deployment, FailOn, Reading, RuleArgs};
+use super::tools::{self, Tools};
+use super::{Failure, hook, nearest_rule, stdin};
+use crate::input::{Input, Overrides, nested, open};
+use crate::paths::{self, slashes};
 use engine::path_base::PathBase;
-use reading::source::{Nearest, ReadError, path};
+use engine::settings::{Choice, Pattern, Settings};
+use reading::compose;
 
 /// The [`PathBase`] for paths relative to the top of the repository, whatever the settings file says.
 pub(super) fn repository(input: &Input) -> Option<PathBase> {
@@ -43,55 +41,34 @@ pub(super) fn top(args: &Reading, rules: &RuleArgs, git: Git) -> Result<Input, F
     let stdin = stdin::read(args, &mut roots)?;
     for root in roots.iter().filter(|root| stdin.as_ref().is_none_or(|stdin| stdin.name != **root)) {
         if !git.compares || Path::new(root).try_exists().unwrap_or(true) {
-            openable(root)?;
+            open::openable(root)?;
         }
     }
 
     let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
-    let config = match (&args.config, args.isolated) {
-        (_, true) => Config::default(),
-        (Some(path), _) => config::read(path)?,
-        (None, _) => match config::find::for_top(&roots, untracked.as_ref()) {
-            Some(path) => config::read(&path)?,
-            None => Config::default(),
+    open::top(roots, &overrides(args, rules), stdin, untracked)
+}
+
+pub(super) fn overrides(args: &Reading, rules: &RuleArgs) -> Overrides {
+    Overrides {
+        config: args.config.clone(),
+        isolated: args.isolated,
+        exclude: args.exclude.clone(),
+        compose: compose::Options {
+            files: slashes(&args.file),
+            profiles: args.compose_profile.clone(),
+            env_files: slashes(&args.env_file),
+            env: args.env.clone(),
+            ..compose::Options::default()
         },
-    };
-    // Absolute and relative paths have no folder in common, in which their nodes could meet.
-    if stdin.is_none()
-        && roots.iter().any(|root| root.starts_with('/'))
-        && let Some(here) = paths::working_directory()
-    {
-        for root in &mut roots {
-            *root = path::join(&path::of_real(&here), root);
-        }
+        renderer: (args.render || tools::is_switched_on()).then(|| Arc::new(Tools::default()) as _),
+        kafka_version: args.kafka_version.clone(),
+        one_cluster: args.one_cluster,
+        production: args.deployment.map(|purpose| purpose == Deployment::Prod),
+        fail_on: rules.fail_on.map(FailOn::severity),
+        strict: rules.strict,
+        require_reason: rules.require_reason,
     }
-
-    let Overridden { mut settings, excluded, baseline_file } = overrides::apply(config, args, rules, &roots)?;
-    for files in [&mut settings.compose.files, &mut settings.compose.env_files] {
-        for file in files {
-            openable(file)?;
-            *file = path::normalise(file);
-        }
-    }
-    *engine::nested::folders_mut(&mut settings) = Nearest::new(&settings.path_base.working_directory);
-
-    let mut allowed = roots.clone();
-    allowed.extend(stdin.as_ref().map(|stdin| stdin.folder().to_owned()));
-    allowed.extend(settings.compose.files.iter().chain(&settings.compose.env_files).cloned());
-    allowed.extend(overrides::named_paths(&settings));
-    Ok(Input {
-        roots,
-        allowed,
-        settings,
-        baseline_file,
-        known: Known::default(),
-        reads: Arc::default(),
-        stdin,
-        excluded,
-        untracked: untracked.map(Arc::new),
-        notes: Vec::new(),
-        walked: Mutex::default(),
-    })
 }
 
 /// Adds the settings files further down, and the rules that the command line chooses, which may be theirs. `copy` is that of `--before`.
@@ -101,8 +78,8 @@ pub(super) fn complete(
     rules: &RuleArgs,
     copy: Option<&str>,
 ) -> Result<(), Failure> {
-    nested::add(input, args, rules, copy)?;
-    let choice = overrides::choice(rules, &input.settings)?;
+    nested::add(input, &overrides(args, rules), copy)?;
+    let choice = choice(rules, &input.settings)?;
     input.settings.choose(&choice);
     Ok(())
 }
@@ -125,56 +102,27 @@ pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&st
     }
 }
 
-/// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
-pub(super) fn use_baseline(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
-    input.known.baseline = named.or(input.baseline_file.as_deref()).map(baseline).transpose()?;
-    for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
-        let own = folder.baseline_file.as_deref();
-        folder.baseline = match (named, folder.is_outer) {
-            // It may have been written further up.
-            (Some(_), true) => input.known.baseline.clone(),
-            (Some(_), false) => None,
-            (None, true) => own.map(baseline).transpose().unwrap_or_else(|Failure(why)| {
-                input.notes.push(why);
-                None
-            }),
-            (None, false) => own.map(baseline).transpose()?,
-        };
-    }
-    Ok(())
+/// The rules that the command line selects.
+fn choice(rules: &RuleArgs, settings: &Settings) -> Result<Choice, Failure> {
+    Ok(Choice {
+        select: patterns("--select", &rules.select, settings)?,
+        extend_select: patterns("--extend-select", &rules.extend_select, settings)?,
+        ignore: patterns("--ignore", &rules.ignore, settings)?,
+    })
 }
 
-/// Reads a baseline.
-pub(super) fn baseline(path: &str) -> Result<Baseline, Failure> {
-    let text = fs::read_to_string(path).map_err(|e| match e.kind() {
-        std::io::ErrorKind::NotFound => {
-            Failure(format!("{path}: it does not exist; `kraftlint baseline create` writes it"))
-        }
-        _ => Failure(format!("{path}: {e}")),
-    })?;
-    Baseline::parse(&text).map_err(|why| Failure(format!("{path}: {why}")))
-}
-
-/// An error unless `path` is a file or a folder that can be opened.
-fn openable(path: &str) -> Result<(), Failure> {
-    let opened = fs::metadata(path).and_then(|meta| {
-        if meta.is_dir() {
-            fs::read_dir(path).map(|_| true)
-        } else if meta.is_file() {
-            fs::File::open(path).map(|_| true)
-        } else {
-            Ok(false)
-        }
-    });
-    match opened {
-        Ok(true) => Ok(()),
-        Ok(false) => Err(Failure(format!("{path}: {}", ReadError::NotRegular))),
-        Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
-            Err(Failure(format!("{path}: {}", ReadError::Missing)))
-        }
-        Err(e) if e.kind() == std::io::ErrorKind::PermissionDenied => {
-            Err(Failure(format!("{path}: {}", ReadError::Denied)))
-        }
-        Err(e) => Err(Failure(format!("{path}: {e}"))),
-    }
+/// The rules that `texts` name. On the command line, a text that names none is an error.
+fn patterns(option: &str, texts: &[String], settings: &Settings) -> Result<Vec<Pattern>, Failure> {
+    texts
+        .iter()
+        .map(|text| {
+            let pattern = Pattern::new(text.trim());
+            if pattern.codes().is_empty()
+                && !engine::nested::all(settings).any(|one| one.has_policy(text.trim()))
+            {
+                return Err(Failure(format!("{option}: there is no rule `{text}`{}", nearest_rule(text))));
+            }
+            Ok(pattern)
+        })
+        .collect()
 }

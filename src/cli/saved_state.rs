@@ -4,8 +4,8 @@ use std::path::Path;
 
 use super::Failure;
 use super::args::StateArgs;
-use super::paths::slashes;
 use crate::input::Input;
+use crate::paths::slashes;
 use engine::cluster::Model;
 use engine::cluster::state::{Owner, SavedState};
 use engine::report::Report;

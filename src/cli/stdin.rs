@@ -2,10 +2,10 @@
 
 use std::io::{self, Read as _};
 
+use super::Failure;
 use super::args::Reading;
-use super::paths::slashes;
-use super::{Failure, paths};
 use crate::input::Stdin;
+use crate::paths::{self, slashes};
 use reading::source::{SIZE_LIMIT, path, role_of_text};
 
 /// The PATH that means standard input. A file of that name is `./-`.

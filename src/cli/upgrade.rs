@@ -2,7 +2,8 @@
 
 use super::args::{RuleArgs, TextOrJson, Upgrade};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, print, read, releases};
+use super::{Failure, Outcome, print, read};
+use crate::config::releases;
 use crate::output;
 use crate::upgrade::compare;
 use engine::kafka::version::VersionSet;

@@ -150,17 +150,6 @@ fn fill(file: &mut File, bytes: &[u8]) -> io::Result<()> {
     file.sync_all()
 }
 
-/// The same for two paths that lead to one file, through whatever links.
-pub(super) fn identity(path: &str) -> Option<String> {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::MetadataExt as _;
-        fs::metadata(path).ok().map(|m| format!("{}:{}", m.dev(), m.ino()))
-    }
-    #[cfg(not(unix))]
-    fs::canonicalize(path).ok().map(|p| p.to_string_lossy().into_owned())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

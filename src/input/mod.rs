@@ -1,9 +1,13 @@
-//! What a run reads, and with which settings. The command line and the language server both check through it.
+//! What a run reads, and with which settings. The command line, the language server and the playground all check through it.
 
 mod earlier;
 mod merge;
 mod moved;
+pub(crate) mod nested;
 mod node_files;
+pub(crate) mod open;
+mod outer;
+mod overrides;
 mod remarks;
 mod stdin;
 
@@ -24,6 +28,7 @@ use reading::hash::HashSet;
 use reading::source::{DiskFiles, Excluded, Files, Sources, Untracked, path, without_untracked};
 use remarks::{Remarks, Since};
 
+pub(crate) use overrides::Overrides;
 pub(crate) use stdin::{Given, Stdin};
 
 /// What a run reads, and its settings.

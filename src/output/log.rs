@@ -8,6 +8,7 @@ use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
 use engine::diagnostic::{Code, Severity};
 use engine::report::Report;
 use engine::rules::log::{KnownLine, LogMask, findings_behind, without_colours};
+use reading::source::Content;
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -40,6 +41,23 @@ pub fn write(
             more => writeln!(out, "\nThe log has {}. Fix these first.", count(more, "more fault")),
         }
     })
+}
+
+/// The same for any result of `faults_in`.
+pub(crate) fn text(log: &str, faults: Option<&[KnownLine]>, report: &Report, options: &Options) -> Vec<u8> {
+    let mut text = Vec::new();
+    match faults {
+        None => text.extend(b"No known lines\n"),
+        Some([]) => text.extend(b"No errors and no known faults\n"),
+        // Into memory, writing cannot fail.
+        Some(faults) => _ = write(log, faults, report, options, &mut text),
+    }
+    text
+}
+
+/// A log in any of the encodings and with any of the line ends that files may have.
+pub(crate) fn decode(bytes: Vec<u8>) -> String {
+    String::from_utf8_lossy(Content::from(bytes).bytes()).replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// The line itself, and for an unknown error the exception below it.

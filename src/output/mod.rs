@@ -16,7 +16,7 @@ pub(crate) mod diff;
 mod full;
 mod github;
 mod gitlab;
-mod html;
+pub(crate) mod html;
 mod json;
 mod junit;
 pub mod key;
@@ -41,7 +41,7 @@ pub mod text;
 pub mod upgrade;
 mod verdict;
 mod wrap;
-mod xml;
+pub(crate) mod xml;
 
 use std::borrow::Cow;
 use std::cell::OnceCell;

@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use super::text::plain;
 
 /// Any text as content, without line breaks and escape sequences.
-pub(super) fn text(text: &str) -> String {
+pub(crate) fn text(text: &str) -> String {
     escape(&plain(text)).into_owned()
 }
 
 /// `text` as the content of an element or of a quoted attribute.
-pub(super) fn escape(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape(text: &str) -> Cow<'_, str> {
     let special = |c: char| matches!(c, '&' | '<' | '>' | '"') || !is_char(c);
     if !text.contains(special) {
         return text.into();

@@ -26,10 +26,11 @@ pub(super) fn trials() -> Vec<Trial> {
                 "stdout()",
                 "stderr()",
                 "stdin()",
-                "File::open",
                 "use std::env",
             ];
             only(&outside, &["source/", "cli/", "main.rs"], c);
+            let with_settings = ["source/", "cli/", "config/", "input/", "paths.rs"];
+            only(&["fs::read", "fs::File", "fs::metadata", "fs::canonicalize"], &with_settings, c);
         }),
         trial("invariants::only cli writes", |c| {
             only(&["fs::write", "fs::rename", "OpenOptions"], &["cli/"], c)

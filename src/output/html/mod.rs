@@ -1,6 +1,7 @@
 //! One page for people who did not run the program: for each cluster its verdict, a picture, the findings with their source lines, and what
 //! each node runs with. It needs no network and runs no scripts. Its markup is also valid XML, so that tests can read it.
 
+mod controls;
 mod source;
 
 use std::cmp::Reverse;
@@ -17,11 +18,15 @@ use super::{Views, capital, show};
 use crate::members::Members;
 use crate::names::Names;
 use crate::output::text::{Audience, tamed};
+use controls::NoControls;
 use engine::cluster::Ref as _;
 use engine::diagnostic::Severity;
 use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
+use reading::source::Span;
+
+pub(crate) use controls::Controls;
 
 const HEAD: &str = concat!(
     "<meta charset=\"utf-8\"/>\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n",
@@ -34,14 +39,16 @@ const OTHER_FILES: &str = "Files of no cluster, or of several";
 const MOST_PLACES: usize = 20;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    let page = Page { report, views: Views::new(&report.sources), members: Members::new(report) };
-    tamed(Audience::Xml, out, |out| page.write(out))
+    tamed(Audience::Xml, out, |out| Page::new(report, &NoControls).write(out))
 }
 
-struct Page<'r> {
+/// The report, or parts of it.
+pub(crate) struct Page<'r> {
     report: &'r Report,
     views: Views<'r>,
     members: Members<'r>,
+    sections: Vec<Section<'r>>,
+    controls: &'r dyn Controls,
 }
 
 /// What the page has about one cluster.
@@ -61,12 +68,35 @@ impl Part<'_> {
     }
 }
 
-impl Page<'_> {
+impl<'r> Page<'r> {
+    pub(crate) fn new(report: &'r Report, controls: &'r dyn Controls) -> Page<'r> {
+        let (views, members) = (Views::new(&report.sources), Members::new(report));
+        Page { report, controls, views, members, sections: sections(report, true) }
+    }
+
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
+        let found = text(&self.summary());
+        writeln!(
+            out,
+            "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n{HEAD}<title>kraftlint: {found}</title>"
+        )?;
+        writeln!(out, "<style>\n{}{}</style>\n</head>\n<body>", include_str!("page.css"), picture::STYLE)?;
+        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{found}</p>\n</header>\n<main>")?;
+        self.clusters(out)?;
+        writeln!(out, "</main>\n</body>\n</html>")
+    }
+
+    /// `Found 3 errors`, as plain text.
+    pub(crate) fn summary(&self) -> String {
+        let found = found(&Vec::from_iter(self.faults()), "");
+        format!("{found}{}{}", left_out(self.report), not_checked(self.report))
+    }
+
+    /// All that is below the summary.
+    pub(crate) fn clusters(&self, out: &mut dyn io::Write) -> io::Result<()> {
         let report = self.report;
-        let (sections, verdicts, pictures) =
-            (sections(report, true), verdict::all(report), picture::all(report));
-        let faults = by_cluster(&sections);
+        let (verdicts, pictures) = (verdict::all(report), picture::all(report));
+        let faults = by_cluster(&self.sections);
         let faults: HashMap<_, _> = faults.iter().map(|(at, own)| (*at, own.as_slice())).collect();
         let parts = report.clusters.entries().zip(verdicts.iter()).zip(&pictures);
         let parts = parts.map(|(((at, cluster), verdict), picture)| {
@@ -86,7 +116,6 @@ impl Page<'_> {
             Reverse((verdict, part.faults.first().map(|fault| fault.first.severity)))
         });
 
-        self.head(&sections, out)?;
         let others = faults.get(&None);
         contents(&parts, others.copied(), out)?;
         parts.iter().try_for_each(|part| self.cluster(part, out))?;
@@ -95,27 +124,29 @@ impl Page<'_> {
             self.findings("other", faults, out)?;
             writeln!(out, "</section>")?;
         }
-        writeln!(out, "<p class=\"dim\">Checked {}</p>", text(&checked(report)))?;
-        writeln!(out, "</main>\n</body>\n</html>")
+        writeln!(out, "<p class=\"dim\">Checked {}</p>", text(&checked(report)))
     }
 
-    fn head(&self, sections: &[Section<'_>], out: &mut dyn io::Write) -> io::Result<()> {
-        let faults: Vec<&Fault<'_>> = sections.iter().flat_map(|section| &section.faults).collect();
-        let found =
-            text(&format!("{}{}{}", found(&faults, ""), left_out(self.report), not_checked(self.report)));
-        writeln!(
-            out,
-            "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n{HEAD}<title>kraftlint: {found}</title>"
-        )?;
-        writeln!(out, "<style>\n{}{}</style>\n</head>\n<body>", include_str!("page.css"), picture::STYLE)?;
-        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{found}</p>\n</header>\n<main>")
+    /// The findings alone, whatever their cluster.
+    #[cfg(target_family = "wasm")]
+    pub(crate) fn only_findings(&self, out: &mut dyn io::Write) -> io::Result<()> {
+        self.faults().try_for_each(|fault| self.fault(fault, "", out))
+    }
+
+    fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
+        self.sections.iter().flat_map(|section| &section.faults)
+    }
+
+    /// `path:line`
+    fn place(&self, span: Span) -> String {
+        self.controls.place(text(&show::place(&self.views, span)), span)
     }
 
     fn cluster(&self, part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let Part { id, cluster, names, picture, faults, .. } = part;
         writeln!(out, "<section id=\"c{id}\">\n<h2>{}</h2>", text(&capital(&picture.title)))?;
-        write_verdict(part, out)?;
-        self.answers(cluster, names, out)?;
+        let answer = written(|out| write_verdict(part, out).and_then(|()| self.answers(cluster, names, out)));
+        write!(out, "{}", self.controls.advice(answer))?;
         let all = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
         let places: HashMap<&str, usize> = all.map(String::as_str).zip(0..).collect();
         let anchor = |name: &str| places.get(name).map(|i| format!("c{id}-{i}"));
@@ -145,7 +176,7 @@ impl Page<'_> {
         for answer in &cluster.answers {
             let (check, status) = (capital(&answer.check.title()), capital(answer.status.title()));
             let why = text(&names.shorten(&super::answers::explanation(answer)));
-            let place = text(&answer.span.map(|span| show::place(&self.views, span)).unwrap_or_default());
+            let place = answer.span.map(|span| self.place(span)).unwrap_or_default();
             writeln!(out, "<tr><td>{check}</td><td><b>{status}</b>: {why}</td><td>{place}</td></tr>")?;
         }
         writeln!(out, "</table>")
@@ -176,17 +207,19 @@ impl Page<'_> {
     }
 
     fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
+        let (severity, body) = (noun(fault.first.severity), written(|out| self.explain(fault, out)));
+        write!(out, "<article class=\"{severity}\"{id}>\n{}", self.controls.advice(body))?;
+        writeln!(out, "{}\n</article>", self.controls.footer(fault.first, &fault.others))
+    }
+
+    fn explain(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let d = fault.first;
         let (severity, names) = (noun(d.severity), self.members.short_names(d, self.report));
-        writeln!(
-            out,
-            "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>",
-            prose(&names.in_finding(d, &d.message))
-        )?;
-        source::write(d, &self.views, names, out)?;
+        writeln!(out, "<h4><b>{severity}</b> {}</h4>", prose(&names.in_finding(d, &d.message)))?;
+        source::write(d, &self.views, names, self.controls, out)?;
         if !fault.others.is_empty() {
-            let places =
-                fault.others.iter().take(MOST_PLACES).map(|d| text(&self.views.place(d.primary.span)));
+            let spans = fault.others.iter().take(MOST_PLACES).map(|d| d.primary.span);
+            let places = spans.map(|span| self.controls.place(text(&self.views.place(span)), span));
             let more = fault.others.len().saturating_sub(MOST_PLACES);
             let more = if more > 0 { format!(" and {more} more") } else { String::new() };
             writeln!(
@@ -198,8 +231,7 @@ impl Page<'_> {
         if !d.help.is_empty() {
             writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(names), "\n", text, prose))?;
         }
-        let (code, name) = (d.code.id(), text(d.rule_name()));
-        writeln!(out, "<p class=\"dim\">{code} {name}: <code>kraftlint explain {code}</code></p>\n</article>")
+        Ok(())
     }
 
     fn node(&self, id: &str, node: &Node, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
@@ -214,14 +246,13 @@ impl Page<'_> {
         for setting in node.settings.iter().filter(|s| s.origin != "default") {
             let value = self.views.value(&setting.key, &setting.value, setting.span);
             let value = engine::diagnostic::mask::only_harmless(&setting.key, &value);
-            let place = setting.span.map(|span| show::place(&self.views, span)).unwrap_or_default();
-            let origin = format!("{} {place}", setting.origin.replace('_', " "));
+            let place = setting.span.map(|span| self.place(span)).unwrap_or_default();
+            let origin = format!("{} {place}", text(&setting.origin.replace('_', " ")));
             writeln!(
                 out,
-                "<tr><td>{}</td><td>{}</td><td>{}</td></tr>",
+                "<tr><td>{}</td><td>{}</td><td>{origin}</td></tr>",
                 text(&setting.key),
-                text(&value),
-                text(&origin)
+                text(&value)
             )?;
         }
         writeln!(out, "</table>\n</details>")
@@ -241,16 +272,24 @@ impl Page<'_> {
             client.kind
         )?;
         for connection in &client.connections {
-            let place = show::place(&self.views, connection.span);
+            let place = self.place(connection.span);
             let route = show::route(connection, names);
-            writeln!(out, "<li>{} <span class=\"dim\">{}</span></li>", text(&route), text(&place))?;
+            writeln!(out, "<li>{} <span class=\"dim\">{place}</span></li>", text(&route))?;
         }
         writeln!(out, "</ul>\n</details>")
     }
 }
 
+/// What `write` writes.
+pub(crate) fn written(write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>) -> String {
+    let mut bytes = Vec::new();
+    // Into memory, writing cannot fail.
+    _ = write(&mut bytes);
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
 /// Sentences, with `<code>` for what they have in backticks.
-fn prose(sentences: &str) -> String {
+pub(crate) fn prose(sentences: &str) -> String {
     let (mut html, mut rest) = (String::new(), sentences);
     while let Some((before, open)) = rest.split_once('`')
         && let Some((code, after)) = open.split_once('`')

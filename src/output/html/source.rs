@@ -3,7 +3,7 @@
 use std::io;
 use std::ops::Range;
 
-use super::{prose, text};
+use super::{Controls, prose, text};
 use crate::names::Names;
 use crate::output::{View, Views};
 use engine::diagnostic::{Diagnostic, Label, mask};
@@ -20,11 +20,12 @@ pub(super) fn write(
     d: &Diagnostic,
     views: &Views<'_>,
     names: &Names<'_>,
+    controls: &dyn Controls,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     for (label, is_first) in drawn_labels(d).take(MOST_LABELS) {
         let Some(view) = views.get(label.span.file) else { continue };
-        let place = text(&views.place(label.span));
+        let place = controls.place(text(&views.place(label.span)), label.span);
         let what = prose(&names.in_finding(d, &label.message));
         let what = if what.is_empty() { what } else { format!(": {what}") };
         writeln!(

@@ -125,8 +125,17 @@ fn example(c: &mut Complaints) {
 }
 
 fn version(c: &mut Complaints) {
-    let ran = run::run(&empty("version"), &["--version"]);
-    c.equal("version", &format!("kraftlint {}\n", env!("CARGO_PKG_VERSION")), &ran.out);
+    let (folder, short) = (empty("version"), concat!("kraftlint ", env!("CARGO_PKG_VERSION")));
+    c.equal("-V", &format!("{short}\n"), &run::run(&folder, &["-V"]).out);
+
+    let mut git = std::process::Command::new("git");
+    git.args(["--git-dir=.git", "rev-parse", "--short=9", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    let expected = match String::from_utf8_lossy(&git.output().unwrap().stdout).trim() {
+        "" => format!("{short}\n"),
+        commit => format!("{short} ({commit})\n"),
+    };
+    let ran = run::run(&folder, &["--version"]);
+    c.equal("--version", &expected, &ran.out);
     c.equal("exit code", &0, &ran.code);
 }
 

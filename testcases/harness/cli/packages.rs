@@ -33,7 +33,7 @@ fn python_module(c: &mut Complaints) {
         command.args(["-S", "-m", "kraftlint", arg]).current_dir(&folder).env("PYTHONPATH", "lib");
         command.stdin(Stdio::null()).output()
     };
-    let (Ok(version), Ok(nothing)) = (python("--version"), python("lib/kraftlint")) else { return };
+    let (Ok(version), Ok(nothing)) = (python("-V"), python("lib/kraftlint")) else { return };
     let out =
         String::from_utf8_lossy(&version.stdout).into_owned() + &String::from_utf8_lossy(&version.stderr);
     c.equal("version", &format!("kraftlint {}\n", env!("CARGO_PKG_VERSION")), &out);

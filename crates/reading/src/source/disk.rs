@@ -5,13 +5,13 @@
 //! are therefore rejected before they are opened.
 
 use super::roots::{Allowed, DiskFiles, read_error};
-use std::fs;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
 use super::discovery::{self, Candidate};
+use super::fs;
 use super::names::local;
 use super::search::Search;
 use super::walk;
@@ -21,7 +21,7 @@ use crate::sort::Order as _;
 impl DiskFiles {
     /// git's ignore files in `folder`, which is a real path.
     fn ignore_files(&self, folder: &Path) -> ignore::Folder {
-        let is_tree = folder.join(".git").exists();
+        let is_tree = fs::exists(folder.join(".git"));
         let names: &[&str] = if is_tree { &[".git/info/exclude", ".gitignore"] } else { &[".gitignore"] };
         let read = |name| fs::read(folder.join(name)).unwrap_or_default();
         let patterns = names.iter().flat_map(|name| ignore::patterns(&read(name))).collect();
@@ -113,7 +113,7 @@ impl Files for DiskFiles {
         if self.hides(&root) {
             return Default::default();
         }
-        if !local(&root).is_dir() {
+        if !fs::is_dir(local(&root)) {
             return (discovery::candidate(&root, true).into_iter().collect(), Vec::new());
         }
         let mut known = self.discovered.lock().unwrap_or_else(PoisonError::into_inner);

@@ -10,6 +10,7 @@ mod disk;
 mod elsewhere;
 mod excluded;
 mod filtered;
+pub mod fs;
 mod git;
 mod glob;
 mod ignore;

@@ -1,11 +1,11 @@
 //! The disk within the roots of a run: what may be opened, and what discovery has seen there.
 
-use std::fs::{self, FileType};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::excluded::Excluded;
+use super::fs::{self, FileType};
 use super::names::local;
 use super::untracked::Untracked;
 use super::walk::Listing;
@@ -43,8 +43,8 @@ impl DiskFiles {
         let mut roots = Vec::new();
         for p in paths {
             let Ok(real) = fs::canonicalize(Path::new(p.as_ref())) else { continue };
-            let folder = if real.is_dir() { real.as_path() } else { real.parent().unwrap_or(&real) };
-            let git = folder.ancestors().find(|a| a.join(".git").exists());
+            let folder = if fs::is_dir(&real) { real.as_path() } else { real.parent().unwrap_or(&real) };
+            let git = folder.ancestors().find(|a| fs::exists(a.join(".git")));
             roots.push(git.unwrap_or(folder).to_owned());
         }
         DiskFiles {

@@ -1,10 +1,10 @@
 //! Discovery on disk, and its handling of links: a file and a link to it are one; a linked folder is read
 //! unless its target is also found directly; nothing is read twice, and cycles are not followed.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::discovery::{self, Candidate, Role};
+use super::fs;
 use super::names::local;
 use super::roots::{DiskFiles, read_error};
 use super::walk::{self, Entry, Listing};
@@ -95,7 +95,7 @@ impl<'d> Search<'d> {
         }
         let candidate = discovery::candidate(&link, false);
         let real = fs::canonicalize(local(&link)).ok();
-        let is_folder = real.as_ref().is_some_and(|real| real.is_dir());
+        let is_folder = real.as_ref().is_some_and(fs::is_dir);
         match (real.filter(|real| self.disk.is_inside(real)), candidate) {
             (Some(_), _) if is_folder => Some(link),
             (Some(real), Some(candidate)) if self.disk.kind_of(&link) == Kind::File => {

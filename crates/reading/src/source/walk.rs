@@ -1,13 +1,13 @@
 //! Walks a folder tree, skipping what git and `.ignore` files exclude. Each folder is listed once, and the
 //! lists are kept, so that later lookups of missing files need no disk access.
 
-use std::fs::{self, FileType};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use gix_glob::Pattern;
 
+use super::fs::{self, FileType};
 use super::names::{self, local};
 use super::{ignore, path};
 use crate::sort::Order as _;
@@ -137,7 +137,7 @@ impl Rules {
         let patterns = |file: &str| ignore::patterns(&fs::read(folder.join(file)).unwrap_or_default());
         let own = if own { patterns(".ignore") } else { Vec::new() };
         // Later lines win: the files in the work tree take precedence over those of the clone.
-        let exclude = top && folder.join(".git/info/exclude").is_file();
+        let exclude = top && fs::is_file(folder.join(".git/info/exclude"));
         let mut all = if exclude { patterns(".git/info/exclude") } else { Vec::new() };
         if git {
             all.extend(patterns(".gitignore"));
@@ -176,14 +176,14 @@ fn start_below(folder: &str) -> usize {
 
 /// The rules of the folders above the real path `root`, up to the top of its git work tree.
 fn above(root: &Path) -> Option<Rc<Rules>> {
-    if root.join(".git").exists() {
+    if fs::exists(root.join(".git")) {
         return None;
     }
-    let top = root.ancestors().skip(1).find(|a| a.join(".git").exists())?;
+    let top = root.ancestors().skip(1).find(|a| fs::exists(a.join(".git")))?;
     let mut folders: Vec<&Path> = root.ancestors().skip(1).take_while(|a| a.starts_with(top)).collect();
     folders.reverse();
     folders.into_iter().fold(None, |up, folder| {
-        let is_file = |name: &str| folder.join(name).is_file();
+        let is_file = |name: &str| fs::is_file(folder.join(name));
         Some(Rc::new(Rules::read(
             folder.to_owned(),
             is_file(".ignore"),

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use toml::{Spanned, Value};
 
 use super::{Document, SEVERITIES, Word};
-use crate::cli::Failure;
+use crate::failure::Failure;
 use engine::diagnostic::{Code, Severity};
 use engine::kafka::catalog::{self, Scope};
 use engine::kafka::role::Roles;

@@ -1,32 +1,28 @@
 //! Where the paths that the user gives really are: the working directory, and the git work tree.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
-pub(super) fn working_directory() -> Option<PathBuf> {
-    std::env::current_dir().and_then(fs::canonicalize).ok()
+use reading::source::fs;
+
+pub(crate) fn working_directory() -> Option<PathBuf> {
+    fs::canonicalize(".").ok()
 }
 
 /// The true path of `root`, for a file of its folder. Standard input may replace a file that does not exist yet.
-pub(super) fn folder_of(root: &str) -> Option<PathBuf> {
+pub(crate) fn folder_of(root: &str) -> Option<PathBuf> {
     let existing =
         |path: &Path| fs::canonicalize(if path.as_os_str().is_empty() { Path::new(".") } else { path });
     let real = Path::new(root).ancestors().find_map(|path| existing(path).ok())?;
-    if real.is_dir() { Some(real) } else { real.parent().map(Path::to_owned) }
+    if fs::is_dir(&real) { Some(real) } else { real.parent().map(Path::to_owned) }
 }
 
 /// The top of the git work tree that holds `root`.
-pub(super) fn work_tree(root: &str) -> Option<PathBuf> {
-    folder_of(root)?.ancestors().find(|a| a.join(".git").exists()).map(Path::to_owned)
+pub(crate) fn work_tree(root: &str) -> Option<PathBuf> {
+    folder_of(root)?.ancestors().find(|a| fs::exists(a.join(".git"))).map(Path::to_owned)
 }
 
 /// Paths as [`reading::source`] knows them.
-pub(super) fn slashes(paths: &[String]) -> Vec<String> {
+pub(crate) fn slashes(paths: &[String]) -> Vec<String> {
     let slash = |p: &String| if cfg!(windows) { p.replace('\\', "/") } else { p.clone() };
     paths.iter().map(slash).collect()
-}
-
-/// True if there is a file at `path`.
-pub(super) fn exists(path: &Path) -> bool {
-    fs::metadata(path).is_ok_and(|m| m.is_file())
 }

@@ -2,20 +2,21 @@
 //! directory. Every error names the file and line.
 
 mod extend;
-pub(super) mod find;
+pub(crate) mod find;
+pub(crate) mod notes;
 mod policy;
+pub(crate) mod releases;
 #[cfg(test)]
 mod schema;
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::ops::Range;
 use std::path::PathBuf;
 
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Failure, releases};
+use crate::failure::Failure;
 use engine::diagnostic::Severity;
 use engine::diagnostic::code::nearest;
 use engine::image::Family;
@@ -24,36 +25,36 @@ use engine::policy::Policy;
 use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
 use reading::compose::ProjectFiles;
 use reading::sort::Order as _;
-use reading::source::{Glob, path};
+use reading::source::{Glob, fs, path};
 
 /// The name of the settings file.
-pub(super) const NAME: &str = "kraftlint.toml";
+pub(crate) const NAME: &str = "kraftlint.toml";
 
 /// The contents of the settings file, or the defaults.
 #[derive(Debug, Default)]
-pub(super) struct Config {
-    pub(super) kafka_version: Option<VersionSet>,
-    pub(super) one_cluster: bool,
-    pub(super) production: Option<bool>,
-    pub(super) projects: Vec<ProjectFiles>,
-    pub(super) clusters: Vec<ClusterGroup>,
-    pub(super) releases: Vec<Release>,
-    pub(super) images: Vec<(String, Family)>,
-    pub(super) policies: Vec<Policy>,
-    pub(super) choice: Choice,
-    pub(super) severity: Vec<(Pattern, Severity)>,
-    pub(super) path_ignores: Vec<Ignore>,
-    pub(super) node_ignores: Vec<Ignore>,
+pub(crate) struct Config {
+    pub(crate) kafka_version: Option<VersionSet>,
+    pub(crate) one_cluster: bool,
+    pub(crate) production: Option<bool>,
+    pub(crate) projects: Vec<ProjectFiles>,
+    pub(crate) clusters: Vec<ClusterGroup>,
+    pub(crate) releases: Vec<Release>,
+    pub(crate) images: Vec<(String, Family)>,
+    pub(crate) policies: Vec<Policy>,
+    pub(crate) choice: Choice,
+    pub(crate) severity: Vec<(Pattern, Severity)>,
+    pub(crate) path_ignores: Vec<Ignore>,
+    pub(crate) node_ignores: Vec<Ignore>,
     /// The inner `None` is `never`.
-    pub(super) fail_on: Option<Option<Severity>>,
-    pub(super) strict: Option<bool>,
-    pub(super) require_reason: Option<bool>,
-    pub(super) baseline: Option<String>,
-    pub(super) exclude: Vec<Glob>,
+    pub(crate) fail_on: Option<Option<Severity>>,
+    pub(crate) strict: Option<bool>,
+    pub(crate) require_reason: Option<bool>,
+    pub(crate) baseline: Option<String>,
+    pub(crate) exclude: Vec<Glob>,
     /// What is left of the files that it extends, the nearest first: their choice of rules, and all that has paths.
-    pub(super) extended: Vec<Config>,
+    pub(crate) extended: Vec<Config>,
     /// The file itself; `None` when there is none.
-    pub(super) file: Option<SettingsFile>,
+    pub(crate) file: Option<SettingsFile>,
 }
 
 /// A string in the file, and its position.
@@ -167,7 +168,7 @@ struct WrittenRelease {
 }
 
 /// Reads the settings file at `name`.
-pub(super) fn read(name: &str) -> Result<Config, Failure> {
+pub(crate) fn read(name: &str) -> Result<Config, Failure> {
     let text = fs::read_to_string(name).map_err(|e| match e.kind() {
         std::io::ErrorKind::NotFound => Failure(format!("{name}: it does not exist")),
         _ => Failure(format!("{name}: {e}")),
@@ -176,12 +177,12 @@ pub(super) fn read(name: &str) -> Result<Config, Failure> {
 }
 
 /// The same for a file that was read already.
-pub(super) fn of_text(name: &str, text: &str) -> Result<Config, Failure> {
-    parse(name, text, |p| fs::metadata(p).is_ok())
+pub(crate) fn of_text(name: &str, text: &str) -> Result<Config, Failure> {
+    parse(name, text, |p| fs::exists(p))
 }
 
 /// The patterns for files and nodes in a valid file, as they are written.
-pub(super) fn patterns(file: &SettingsFile) -> Vec<String> {
+pub(crate) fn patterns(file: &SettingsFile) -> Vec<String> {
     let written: Written = toml::from_str(&file.text).unwrap_or_default();
     let of_ignores = written.per_path_ignores.into_keys().chain(written.per_node_ignores.into_keys());
     written.exclude.into_iter().chain(of_ignores).map(Word::into_inner).collect()
@@ -305,7 +306,7 @@ fn at_any_depth(pattern: &str) -> Option<Glob> {
 }
 
 /// Is it a setting that belongs above all tables?
-pub(super) fn is_top_level(key: &str) -> bool {
+pub(crate) fn is_top_level(key: &str) -> bool {
     let is_plain = key.chars().all(|sign| sign.is_ascii_lowercase() || sign == '-');
     is_plain
         && ["''", "['']", "true"]

@@ -1,11 +1,11 @@
 //! Kafka releases as the user names them, in an option or in the settings file.
 
-use super::Failure;
+use crate::failure::Failure;
 use crate::output;
 use engine::kafka::version::{Named, Release, VersionSet};
 
 /// The releases that `text` names. `place` says where it was written.
-pub(super) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
+pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
     let set = VersionSet::parse_range(text);
     if set.is_empty() {
         if let Some((from, to)) = text.split_once("..")
@@ -27,7 +27,7 @@ pub(super) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
 }
 
 /// The releases that `--to` names: also `latest`, or a version of Confluent Platform.
-pub(super) fn target(text: &str) -> Result<VersionSet, Failure> {
+pub(crate) fn target(text: &str) -> Result<VersionSet, Failure> {
     let name = if text == "latest"
         && let Some(newest) = VersionSet::all().newest()
     {

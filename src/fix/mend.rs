@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use super::write::{self, Change};
 use crate::fix::{self, Plan};
 use crate::input::Input;
 use crate::output;
@@ -15,17 +14,17 @@ use engine::fixes::{self, Harm};
 use engine::report::Report;
 use engine::rules::Health;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Overlay, Sources};
+use reading::source::{Overlay, Sources, fs};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
 
 /// Files with fixes, still in memory.
-pub(super) struct Mended {
+pub(crate) struct Mended {
     /// What is found in them.
-    pub(super) report: Report,
+    pub(crate) report: Report,
     /// The number of findings that are fixed.
-    pub(super) fixed: usize,
+    pub(crate) fixed: usize,
     /// For each of them, its file, its rule and what the fix did.
     done: Vec<String>,
     model: Model,
@@ -38,12 +37,12 @@ pub(super) struct Mended {
 
 impl Mended {
     /// Each changed file: its name, and its contents before and after.
-    pub(super) fn texts(&self) -> impl Iterator<Item = (&str, &[u8], &[u8])> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = (&str, &[u8], &[u8])> {
         self.texts.iter().map(|(name, (old, new))| (name.as_str(), old.as_slice(), new.as_slice()))
     }
 
     /// Which effective values differ from those `before` the fixes, and which fixes are left out.
-    pub(super) fn notes(&self, before: (&Model, &Sources)) -> Vec<String> {
+    pub(crate) fn notes(&self, before: (&Model, &Sources)) -> Vec<String> {
         let after = (&self.model, &self.report.sources);
         let changes =
             (self.fixed > 0).then(|| output::changes(&effective::changes(before, after), before.1, after.1));
@@ -55,49 +54,29 @@ impl Mended {
     }
 
     /// What was fixed, below a heading.
-    pub(super) fn list(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn list(&self) -> impl Iterator<Item = String> {
         let lines = self.done.iter().map(|line| format!("  {}", output::plain(line)));
         (self.fixed > 0).then(|| "Applied these fixes:".to_owned()).into_iter().chain(lines)
-    }
-
-    /// The changed files, to be written.
-    pub(super) fn changes(&self) -> Vec<Change<'_>> {
-        self.texts().map(|(path, old, new)| Change { path, old: Some(old), new }).collect()
     }
 }
 
 /// Applies the fixes, safe ones first: then only what unsafe ones do is blamed on them.
-pub(super) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
-    let (report, model, health) = input.lint_for_fixes(&input.disk());
-    let mended = Mended {
-        report,
-        model,
-        health,
-        fixed: 0,
-        done: Vec::new(),
-        left_out: Vec::new(),
-        texts: BTreeMap::new(),
-    };
-    let mut mender = Mender { input, mended, refused: HashMap::default() };
+pub(crate) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
+    let mut mender = Mender::new(input);
     mender.run(false);
     if allow_unsafe {
         mender.run(true);
     }
-    let Mender { mut mended, refused, .. } = mender;
-    // A check without findings does not mark them, but the changed values are printed.
-    engine::rules::hide_secret_variables(&mended.model, &mut mended.report.sources);
-    for d in &mut mended.report.diagnostics {
-        let Some(harm) = refused.get(&d.fingerprint) else { continue };
-        d.fixes.clear();
-        let file = mended.report.sources.file(d.primary.span.file);
-        let (line, _) = file.position(d.primary.span.start);
-        mended.left_out.push(format!(
-            "Left out the fix for {} at {}:{line}, because it would {harm}",
-            d.code.id(),
-            file.name()
-        ));
-    }
-    mended
+    mender.finish()
+}
+
+/// Only applies the fixes of `findings`, which have the same severity.
+#[cfg(target_family = "wasm")]
+pub(crate) fn mend_only(input: &Input, findings: &[&Diagnostic], allow_unsafe: bool) -> Mended {
+    let mut mender = Mender::new(input);
+    let severity = findings.first().map_or(Severity::Info, |first| first.severity);
+    mender.accept(&Vec::from_iter(findings.iter().map(|d| d.fingerprint)), severity, allow_unsafe);
+    mender.finish()
 }
 
 struct Mender<'i> {
@@ -108,6 +87,38 @@ struct Mender<'i> {
 }
 
 impl Mender<'_> {
+    fn new(input: &Input) -> Mender<'_> {
+        let (report, model, health) = input.lint_for_fixes(&input.disk());
+        let mended = Mended {
+            report,
+            model,
+            health,
+            fixed: 0,
+            done: Vec::new(),
+            left_out: Vec::new(),
+            texts: BTreeMap::new(),
+        };
+        Mender { input, mended, refused: HashMap::default() }
+    }
+
+    fn finish(self) -> Mended {
+        let Mender { mut mended, refused, .. } = self;
+        // A check without findings does not mark them, but the changed values are printed.
+        engine::rules::hide_secret_variables(&mended.model, &mut mended.report.sources);
+        for d in &mut mended.report.diagnostics {
+            let Some(harm) = refused.get(&d.fingerprint) else { continue };
+            d.fixes.clear();
+            let file = mended.report.sources.file(d.primary.span.file);
+            let (line, _) = file.position(d.primary.span.start);
+            mended.left_out.push(format!(
+                "Left out the fix for {} at {}:{line}, because it would {harm}",
+                d.code.id(),
+                file.name()
+            ));
+        }
+        mended
+    }
+
     fn run(&mut self, allow_unsafe: bool) {
         for _ in 0..ROUNDS {
             let before = self.mended.fixed;
@@ -211,5 +222,5 @@ impl Mender<'_> {
 }
 
 fn identity(name: &str) -> String {
-    write::identity(name).unwrap_or_else(|| name.to_owned())
+    fs::identity(name).unwrap_or_else(|| name.to_owned())
 }

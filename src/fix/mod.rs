@@ -3,6 +3,9 @@
 //! [`plan()`] chooses the fixes of a report that fit together, [`apply`] gives the new bytes of one file, and [`diff`]
 //! compares them with the old ones.
 
+pub(crate) mod mend;
+pub(crate) mod review;
+
 pub use crate::output::diff::diff;
 pub use engine::fixes::{Plan, apply, plan, plan_for, with_line_ends_of};
 

@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use super::args::{Reading, RuleArgs};
-use super::config::{self, Config, NAME, find};
-use super::overrides::{self, Overridden};
-use super::{Failure, outer, paths, settings_notes};
-use crate::input::Input;
+use super::overrides::{self, Overridden, Overrides};
+use super::{Input, outer};
+use crate::config::{self, Config, NAME, find, notes};
+use crate::failure::Failure;
+use crate::paths;
 use engine::nested::{self, Folder};
 use engine::rules::join_names;
 use engine::settings::ClusterGroup;
@@ -17,23 +17,18 @@ use reading::sort::Order as _;
 use reading::source::{DiskFiles, Files as _, exclude_within, path};
 
 /// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
-pub(super) fn add(
-    input: &mut Input,
-    args: &Reading,
-    rules: &RuleArgs,
-    copy: Option<&str>,
-) -> Result<(), Failure> {
-    if args.isolated {
+pub(crate) fn add(input: &mut Input, overrides: &Overrides, copy: Option<&str>) -> Result<(), Failure> {
+    if overrides.isolated {
         return Ok(());
     }
-    if args.config.is_some() {
-        return outer::add(input, args, rules);
+    if overrides.config.is_some() {
+        return outer::add(input, overrides);
     }
 
     let roots = Vec::from_iter(input.roots.iter().map(|root| path::normalise(root)));
     let seen = BTreeSet::from_iter(input.settings.file.as_ref().and_then(|file| real_folder(&file.name)));
     let copy = copy.and_then(paths::folder_of);
-    let mut search = Search { input, args, rules, roots, seen, copy, test_data: Vec::new() };
+    let mut search = Search { input, overrides, roots, seen, copy, test_data: Vec::new() };
     search.above_roots()?;
     search.below_roots()?;
 
@@ -44,17 +39,16 @@ pub(super) fn add(
             .notes
             .push(format!("{names}: not used in test data; to use such a file, pass its folder as PATH"));
     }
-    input.notes.extend(settings_notes::idle_patterns(&input.settings));
-    if !args.one_cluster {
+    input.notes.extend(notes::idle_patterns(&input.settings));
+    if !overrides.one_cluster {
         leave_nodes_to_nearer_clusters(input, roots);
     }
-    outer::add(input, args, rules)
+    outer::add(input, overrides)
 }
 
 struct Search<'s> {
     input: &'s mut Input,
-    args: &'s Reading,
-    rules: &'s RuleArgs,
+    overrides: &'s Overrides,
     /// Normalised.
     roots: Vec<String>,
     /// The real folders of the files that were found so far.
@@ -147,7 +141,7 @@ impl Search<'_> {
             config.clusters = vec![ClusterGroup { name: None, paths: folders.to_vec() }];
         }
         let Overridden { settings, excluded, baseline_file } =
-            overrides::apply(config, self.args, self.rules, &self.input.roots)?;
+            overrides::apply(config, self.overrides, &self.input.roots)?;
 
         let whole = |name: &str| path::join(&settings.path_base.working_directory, name);
         let own = folders.first().map_or("", String::as_str);

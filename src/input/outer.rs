@@ -1,20 +1,17 @@
 //! The settings files that are above the nearest one, or that are extended. Their baselines, clusters, projects and releases cover all
 //! paths that they name, so they also count if the PATH is a folder with its own file.
 
-use std::fs;
-
-use super::Failure;
-use super::args::{Reading, RuleArgs};
-use super::config::{self, Config, find};
-use super::overrides::{self, Overridden};
-use crate::input::Input;
+use super::Input;
+use super::overrides::{self, Overridden, Overrides};
+use crate::config::{self, Config, find};
+use crate::failure::Failure;
 use engine::nested::{self, Folder};
 use engine::settings::{ClusterGroup, SettingsFile};
 use reading::hash::HashSet;
-use reading::source::path;
+use reading::source::{fs, path};
 
-pub(super) fn add(input: &mut Input, args: &Reading, rules: &RuleArgs) -> Result<(), Failure> {
-    for name in names(input, args) {
+pub(super) fn add(input: &mut Input, overrides: &Overrides) -> Result<(), Failure> {
+    for name in names(input, overrides) {
         // A mistake in it must not stop a team that has its own file.
         let config = match config::read(&name) {
             Ok(config) => for_roots(config, &name, input),
@@ -24,7 +21,7 @@ pub(super) fn add(input: &mut Input, args: &Reading, rules: &RuleArgs) -> Result
             }
         };
 
-        let Overridden { settings, baseline_file, .. } = overrides::apply(config, args, rules, &input.roots)?;
+        let Overridden { settings, baseline_file, .. } = overrides::apply(config, overrides, &input.roots)?;
         input.allowed.extend(overrides::named_paths(&settings));
         if overrides::named_paths(&settings).next().is_some() {
             input.forget_walked();
@@ -37,12 +34,12 @@ pub(super) fn add(input: &mut Input, args: &Reading, rules: &RuleArgs) -> Result
 }
 
 /// Those that the run does not have yet.
-fn names(input: &Input, args: &Reading) -> Vec<String> {
+fn names(input: &Input, overrides: &Overrides) -> Vec<String> {
     let extended = nested::all(&input.settings).flat_map(|one| &nested::surroundings(one).extended);
     let mut names = Vec::from_iter(extended.map(|one| one.file.name.clone()));
     let used = nested::all(&input.settings).filter_map(|one| one.file.as_ref());
     let mut seen = HashSet::from_iter(used.filter_map(|file| fs::canonicalize(&file.name).ok()));
-    if args.config.is_none() && !seen.is_empty() {
+    if overrides.config.is_none() && !seen.is_empty() {
         names.extend(input.roots.iter().flat_map(|root| find::all_above(root, input.untracked.as_deref())));
     }
 

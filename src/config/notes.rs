@@ -1,15 +1,13 @@
 //! What the user is told about the settings files of a run: which ones count, and what has no effect in them.
 
-use std::path::Path;
-
-use super::config;
+use crate::config;
 use engine::nested;
 use engine::rules::join_names;
 use engine::settings::Settings;
-use reading::source::path;
+use reading::source::{fs, path};
 
 /// One line for each file, for `--show-files`.
-pub(super) fn files(top: &Settings) -> Vec<String> {
+pub(crate) fn files(top: &Settings) -> Vec<String> {
     let folders = nested::folders(top).values();
     let used = folders.iter().filter(|folder| !folder.is_outer).map(|folder| &folder.settings);
 
@@ -42,7 +40,7 @@ fn extended_by(settings: &Settings) -> impl Iterator<Item = &str> {
 }
 
 /// One line for each pattern that does not do what it seems to.
-pub(super) fn idle_patterns(top: &Settings) -> Vec<String> {
+pub(crate) fn idle_patterns(top: &Settings) -> Vec<String> {
     let whole = |name: &str| path::join(&top.path_base.working_directory, name);
     let mut notes = Vec::new();
     for file in nested::all(top).filter_map(|settings| settings.file.as_ref()) {
@@ -50,7 +48,7 @@ pub(super) fn idle_patterns(top: &Settings) -> Vec<String> {
         for pattern in config::patterns(file) {
             let place = path::join(path::parent(own), pattern.trim_start_matches('/'));
             let is_bare_key = || file.text.contains(&format!("\n{pattern} ="));
-            if config::is_top_level(&pattern) && is_bare_key() && !Path::new(&place).exists() {
+            if config::is_top_level(&pattern) && is_bare_key() && !fs::exists(&place) {
                 notes.push(format!(
                     "{own}: in a table, `{pattern}` is a pattern. Move `{pattern}` above the first table"
                 ));

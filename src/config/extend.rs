@@ -1,11 +1,10 @@
 //! `extend`: a settings file on top of another one.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use super::{Config, Document, Word, parse_extending};
-use crate::cli::{Failure, paths};
-use reading::source::path;
+use crate::failure::Failure;
+use reading::source::{fs, path};
 
 /// Reads the file that `word` names. `chain` has the real paths of those that lead to the `document`.
 pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> Result<Config, Failure> {
@@ -13,7 +12,7 @@ pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> R
     let wrong = |why: &str| document.wrong(word, &format!("cannot extend {name}: {why}"));
     let real = fs::canonicalize(&name).map_err(|_| wrong("it does not exist"))?;
     // The user may not have named this file, and an error would quote from it.
-    if !paths::exists(&real) || real.extension().is_none_or(|ending| ending != "toml") {
+    if !fs::is_file(&real) || real.extension().is_none_or(|ending| ending != "toml") {
         return Err(wrong("it is not a .toml file"));
     }
 
@@ -24,7 +23,7 @@ pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> R
     }
 
     let text = fs::read_to_string(&real).map_err(|why| wrong(&why.to_string()))?;
-    parse_extending(&name, &text, &|path| Path::new(path).exists(), &chain)
+    parse_extending(&name, &text, &|path| fs::exists(path), &chain)
 }
 
 /// Takes from `base` what `config` does not set. All that has paths stays in `base`, because they are relative to it.

@@ -1,37 +1,48 @@
 //! Turns one settings file into [`Settings`], with the options of the command line on top.
 
-use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use super::args::{Deployment, FailOn, Reading, RuleArgs};
-use super::config::Config;
-use super::paths::slashes;
-use super::releases::versions;
-use super::tools::{self, Tools};
-use super::{Failure, nearest_rule, paths};
+use crate::config::Config;
+use crate::config::releases::versions;
+use crate::failure::Failure;
+use crate::paths;
 use engine::diagnostic::Severity;
 use engine::nested::{self, Extended, Surroundings};
 use engine::path_base::PathBase;
-use engine::settings::{Choice, Detail, Pattern, Settings};
+use engine::settings::{Detail, Renderer, Settings};
 use reading::compose;
-use reading::source::{Excluded, Glob, path};
+use reading::source::{Excluded, Glob, fs, path};
+
+/// The options that say which settings files count, or that win over them.
+#[derive(Default)]
+pub(crate) struct Overrides {
+    /// The only settings file.
+    pub(crate) config: Option<String>,
+    /// No settings file counts.
+    pub(crate) isolated: bool,
+    pub(crate) exclude: Vec<String>,
+    pub(crate) compose: compose::Options,
+    pub(crate) renderer: Option<Arc<dyn Renderer>>,
+    pub(crate) kafka_version: Option<String>,
+    pub(crate) one_cluster: bool,
+    pub(crate) production: Option<bool>,
+    /// The inner `None` is `never`.
+    pub(crate) fail_on: Option<Option<Severity>>,
+    pub(crate) strict: bool,
+    pub(crate) require_reason: bool,
+}
 
 /// What a settings file and the command line say together.
 pub(super) struct Overridden {
-    /// Still without the [`choice`] of the command line.
+    /// Still without the rules that the command line chooses.
     pub(super) settings: Settings,
     pub(super) excluded: Excluded,
     pub(super) baseline_file: Option<String>,
 }
 
-pub(super) fn apply(
-    config: Config,
-    args: &Reading,
-    rules: &RuleArgs,
-    roots: &[String],
-) -> Result<Overridden, Failure> {
-    let kafka_version = match &args.kafka_version {
+pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> Result<Overridden, Failure> {
+    let kafka_version = match &overrides.kafka_version {
         Some(text) => Some(versions("--kafka-version", text)?),
         None => config.kafka_version,
     };
@@ -39,7 +50,7 @@ pub(super) fn apply(
     let mut excluded = Excluded::new(&path_base.working_directory);
     excluded.add(&path_base.folder, config.exclude);
     // In a shell, `./host3` is in the working directory.
-    let patterns = args
+    let patterns = overrides
         .exclude
         .iter()
         .map(|pattern| pattern.strip_prefix('.').filter(|p| p.starts_with('/')).unwrap_or(pattern));
@@ -47,28 +58,24 @@ pub(super) fn apply(
     let mut settings = Settings {
         detail: Detail::Verdicts,
         kafka_version,
-        one_cluster: args.one_cluster || config.one_cluster,
-        production: args.deployment.map_or(config.production == Some(true), |d| d == Deployment::Prod),
+        one_cluster: overrides.one_cluster || config.one_cluster,
+        production: overrides.production.or(config.production) == Some(true),
         compose: compose::Options {
-            files: slashes(&args.file),
-            profiles: args.compose_profile.clone(),
-            env_files: slashes(&args.env_file),
-            env: args.env.clone(),
             projects: config.projects,
             working_directory: path_base.working_directory.clone(),
-            ..compose::Options::default()
+            ..overrides.compose.clone()
         },
         clusters: config.clusters,
-        renderer: (args.render || tools::is_switched_on()).then(|| Arc::new(Tools::default()) as _),
+        renderer: overrides.renderer.clone(),
         releases: config.releases,
         images: config.images,
         policies: config.policies,
         severity: config.severity,
         path_ignores: config.path_ignores,
         node_ignores: config.node_ignores,
-        require_reason: rules.require_reason || config.require_reason == Some(true),
-        strict: rules.strict || config.strict == Some(true),
-        fail_on: rules.fail_on.map_or(config.fail_on.unwrap_or(Some(Severity::Warning)), FailOn::severity),
+        require_reason: overrides.require_reason || config.require_reason == Some(true),
+        strict: overrides.strict || config.strict == Some(true),
+        fail_on: overrides.fail_on.or(config.fail_on).unwrap_or(Some(Severity::Warning)),
         file: config.file,
         path_base,
         ..Settings::default()
@@ -140,29 +147,6 @@ fn name_root(roots: &[String]) -> Option<String> {
     Some(path::of_real(&paths::folder_of(common)?))
 }
 
-/// The rules that the command line selects.
-pub(super) fn choice(rules: &RuleArgs, settings: &Settings) -> Result<Choice, Failure> {
-    Ok(Choice {
-        select: patterns("--select", &rules.select, settings)?,
-        extend_select: patterns("--extend-select", &rules.extend_select, settings)?,
-        ignore: patterns("--ignore", &rules.ignore, settings)?,
-    })
-}
-
 fn glob(pattern: &str) -> Result<Glob, Failure> {
     Glob::new(pattern).map_err(|why| Failure(format!("--exclude: `{pattern}`: {why}")))
-}
-
-/// The rules that `texts` name. On the command line, a text that names none is an error.
-fn patterns(option: &str, texts: &[String], settings: &Settings) -> Result<Vec<Pattern>, Failure> {
-    texts
-        .iter()
-        .map(|text| {
-            let pattern = Pattern::new(text.trim());
-            if pattern.codes().is_empty() && !nested::all(settings).any(|one| one.has_policy(text.trim())) {
-                return Err(Failure(format!("{option}: there is no rule `{text}`{}", nearest_rule(text))));
-            }
-            Ok(pattern)
-        })
-        .collect()
 }

@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use super::NAME;
-use crate::cli::paths::{exists, folder_of, work_tree, working_directory};
-use reading::source::{Untracked, path};
+use crate::paths::{folder_of, work_tree, working_directory};
+use reading::source::{Untracked, fs, path};
 
 /// The settings file for the top of a run: that of all `roots` or, if they have different ones, the nearest one above them all.
-pub(in crate::cli) fn for_top(roots: &[String], untracked: Option<&Untracked>) -> Option<String> {
+pub(crate) fn for_top(roots: &[String], untracked: Option<&Untracked>) -> Option<String> {
     let mut found: Vec<String> =
         roots.iter().map(|root| nearest_to(root, untracked)).collect::<Option<_>>()?;
     found.dedup();
@@ -20,13 +20,13 @@ pub(in crate::cli) fn for_top(roots: &[String], untracked: Option<&Untracked>) -
     nearest_to(&folders.first()?.ancestors().find(has_all)?.to_string_lossy(), untracked)
 }
 
-pub(in crate::cli) fn nearest_to(root: &str, untracked: Option<&Untracked>) -> Option<String> {
+pub(crate) fn nearest_to(root: &str, untracked: Option<&Untracked>) -> Option<String> {
     all_above(root, untracked).into_iter().next()
 }
 
 /// Those in the folder of `root` and above it, the nearest first: up to the top of its git work tree, or else up to the working
 /// directory.
-pub(in crate::cli) fn all_above(root: &str, untracked: Option<&Untracked>) -> Vec<String> {
+pub(crate) fn all_above(root: &str, untracked: Option<&Untracked>) -> Vec<String> {
     let Some(folder) = folder_of(root) else { return Vec::new() };
     let (here, top) = (working_directory(), work_tree(root));
     let top = top.as_ref().or(here.as_ref().filter(|here| folder.starts_with(here))).unwrap_or(&folder);
@@ -35,7 +35,7 @@ pub(in crate::cli) fn all_above(root: &str, untracked: Option<&Untracked>) -> Ve
     for above in folder.ancestors().take_while(|above| above.starts_with(top)) {
         let file = above.join(NAME);
         let name = path::of_real(&file);
-        if !exists(&file) || untracked.is_some_and(|untracked| untracked.hides(&name)) {
+        if !fs::is_file(&file) || untracked.is_some_and(|untracked| untracked.hides(&name)) {
             continue;
         }
         names.push(match &here {

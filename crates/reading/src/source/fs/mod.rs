@@ -1,0 +1,39 @@
+//! The part of `std::fs` that reading needs. A browser has no disk, so there the files are in memory.
+//!
+//! Methods such as `Path::is_dir` always ask the system. Code that the playground runs must use these functions instead.
+
+#[cfg(target_family = "wasm")]
+mod memory;
+
+#[cfg(not(target_family = "wasm"))]
+pub use std::fs::{File, FileType, canonicalize, metadata, read, read_dir, read_to_string, symlink_metadata};
+use std::path::Path;
+
+#[cfg(target_family = "wasm")]
+pub use memory::{metadata as symlink_metadata, *};
+
+/// Is there anything at `path`, following links?
+pub fn exists(path: impl AsRef<Path>) -> bool {
+    metadata(path).is_ok()
+}
+
+/// Is it a folder?
+pub fn is_dir(path: impl AsRef<Path>) -> bool {
+    metadata(path).is_ok_and(|found| found.file_type().is_dir())
+}
+
+/// Is it a regular file?
+pub fn is_file(path: impl AsRef<Path>) -> bool {
+    metadata(path).is_ok_and(|found| found.file_type().is_file())
+}
+
+/// The same for two paths that lead to one file, through whatever links.
+pub fn identity(path: &str) -> Option<String> {
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::MetadataExt as _;
+        metadata(path).ok().map(|m| format!("{}:{}", m.dev(), m.ino()))
+    }
+    #[cfg(not(unix))]
+    canonicalize(path).ok().map(|p| p.to_string_lossy().into_owned())
+}

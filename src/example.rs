@@ -1,0 +1,9 @@
+//! The broken cluster that a newcomer sees first.
+
+/// The files of `examples/three-hosts`.
+pub(crate) const THREE_HOSTS: [(&str, &str); 4] = [
+    ("README.md", include_str!("../examples/three-hosts/README.md")),
+    ("host1/compose.yml", include_str!("../examples/three-hosts/host1/compose.yml")),
+    ("host2/compose.yml", include_str!("../examples/three-hosts/host2/compose.yml")),
+    ("host3/compose.yml", include_str!("../examples/three-hosts/host3/compose.yml")),
+];

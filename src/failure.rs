@@ -1,0 +1,15 @@
+//! What keeps a command from giving an answer.
+
+use std::fmt;
+
+use crate::output::plain;
+
+/// Why a command failed, in one line without a line end.
+#[derive(Debug)]
+pub(crate) struct Failure(pub(crate) String);
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&plain(&self.0))
+    }
+}

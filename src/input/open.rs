@@ -1,0 +1,129 @@
+//! Makes an [`Input`] of paths and their settings files.
+
+use std::sync::{Arc, Mutex};
+
+use super::overrides::{self, Overridden, Overrides};
+use super::{Input, Known, Stdin, nested};
+use crate::config::{self, Config};
+use crate::failure::Failure;
+use crate::paths;
+use engine::diagnostic::Baseline;
+use engine::settings::Detail;
+use reading::source::{Nearest, ReadError, Untracked, fs, path};
+
+/// What `kraftlint ROOT` would read, for an editor, which also shows the settings of the nodes.
+pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Failure> {
+    openable(root)?;
+    let mut input = top(paths::slashes(&[root.to_owned()]), overrides, None, None)?;
+    nested::add(&mut input, overrides, None)?;
+    use_baseline(&mut input, None)?;
+    input.settings.detail = Detail::Settings;
+    Ok(input)
+}
+
+/// The part of the input that needs no search through the folders; [`nested::add`] adds the rest.
+pub(crate) fn top(
+    mut roots: Vec<String>,
+    overrides: &Overrides,
+    stdin: Option<Stdin>,
+    untracked: Option<Untracked>,
+) -> Result<Input, Failure> {
+    let config = match (&overrides.config, overrides.isolated) {
+        (_, true) => Config::default(),
+        (Some(path), _) => config::read(path)?,
+        (None, _) => match config::find::for_top(&roots, untracked.as_ref()) {
+            Some(path) => config::read(&path)?,
+            None => Config::default(),
+        },
+    };
+    // Absolute and relative paths have no folder in common, in which their nodes could meet.
+    if stdin.is_none()
+        && roots.iter().any(|root| root.starts_with('/'))
+        && let Some(here) = paths::working_directory()
+    {
+        for root in &mut roots {
+            *root = path::join(&path::of_real(&here), root);
+        }
+    }
+
+    let Overridden { mut settings, excluded, baseline_file } = overrides::apply(config, overrides, &roots)?;
+    for files in [&mut settings.compose.files, &mut settings.compose.env_files] {
+        for file in files {
+            openable(file)?;
+            *file = path::normalise(file);
+        }
+    }
+    *engine::nested::folders_mut(&mut settings) = Nearest::new(&settings.path_base.working_directory);
+
+    let mut allowed = roots.clone();
+    allowed.extend(stdin.as_ref().map(|stdin| stdin.folder().to_owned()));
+    allowed.extend(settings.compose.files.iter().chain(&settings.compose.env_files).cloned());
+    allowed.extend(overrides::named_paths(&settings));
+    Ok(Input {
+        roots,
+        allowed,
+        settings,
+        baseline_file,
+        known: Known::default(),
+        reads: Arc::default(),
+        stdin,
+        excluded,
+        untracked: untracked.map(Arc::new),
+        notes: Vec::new(),
+        walked: Mutex::default(),
+    })
+}
+
+/// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
+pub(crate) fn use_baseline(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
+    input.known.baseline = named.or(input.baseline_file.as_deref()).map(baseline).transpose()?;
+    for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
+        let own = folder.baseline_file.as_deref();
+        folder.baseline = match (named, folder.is_outer) {
+            // It may have been written further up.
+            (Some(_), true) => input.known.baseline.clone(),
+            (Some(_), false) => None,
+            (None, true) => own.map(baseline).transpose().unwrap_or_else(|Failure(why)| {
+                input.notes.push(why);
+                None
+            }),
+            (None, false) => own.map(baseline).transpose()?,
+        };
+    }
+    Ok(())
+}
+
+/// Reads a baseline.
+pub(crate) fn baseline(path: &str) -> Result<Baseline, Failure> {
+    let text = fs::read_to_string(path).map_err(|e| match e.kind() {
+        std::io::ErrorKind::NotFound => {
+            Failure(format!("{path}: it does not exist; `kraftlint baseline create` writes it"))
+        }
+        _ => Failure(format!("{path}: {e}")),
+    })?;
+    Baseline::parse(&text).map_err(|why| Failure(format!("{path}: {why}")))
+}
+
+/// An error unless `path` is a file or a folder that can be opened.
+pub(crate) fn openable(path: &str) -> Result<(), Failure> {
+    let opened = fs::metadata(path).and_then(|meta| {
+        if meta.is_dir() {
+            fs::read_dir(path).map(|_| true)
+        } else if meta.is_file() {
+            fs::File::open(path).map(|_| true)
+        } else {
+            Ok(false)
+        }
+    });
+    match opened {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(Failure(format!("{path}: {}", ReadError::NotRegular))),
+        Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
+            Err(Failure(format!("{path}: {}", ReadError::Missing)))
+        }
+        Err(e) if e.kind() == std::io::ErrorKind::PermissionDenied => {
+            Err(Failure(format!("{path}: {}", ReadError::Denied)))
+        }
+        Err(e) => Err(Failure(format!("{path}: {e}"))),
+    }
+}

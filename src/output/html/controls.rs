@@ -1,0 +1,34 @@
+//! What the reader of a report can click on. All texts here are HTML.
+
+use crate::output::xml::text;
+use engine::diagnostic::Diagnostic;
+use reading::source::Span;
+
+pub(crate) trait Controls {
+    /// The `name` of a place in a file.
+    fn place(&self, name: String, span: Span) -> String;
+
+    /// Blocks that may name rules, options and commands.
+    fn advice(&self, blocks: String) -> String;
+
+    /// The last line of a fault.
+    fn footer(&self, first: &Diagnostic, others: &[&Diagnostic]) -> String;
+}
+
+/// For a page without scripts.
+pub(super) struct NoControls;
+
+impl Controls for NoControls {
+    fn place(&self, name: String, _: Span) -> String {
+        name
+    }
+
+    fn advice(&self, blocks: String) -> String {
+        blocks
+    }
+
+    fn footer(&self, first: &Diagnostic, _: &[&Diagnostic]) -> String {
+        let (code, name) = (first.code.id(), text(first.rule_name()));
+        format!("<p class=\"dim\">{code} {name}: <code>kraftlint explain {code}</code></p>")
+    }
+}

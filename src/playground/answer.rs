@@ -1,0 +1,117 @@
+//! The result of a check: the report, what the logs say, and the marks for the editor.
+
+use serde_json::{Value, json};
+
+use super::File;
+use super::controls::{Buttons, advice, place};
+use crate::failure::Failure;
+use crate::input::Input;
+use crate::output::html::{Controls as _, Page, prose, written};
+use crate::output::xml::text;
+use crate::output::{self, Options, count, plain};
+use engine::nested;
+use engine::report::Report;
+use engine::rules::log::{faults_in, findings_behind};
+
+pub(super) fn of(input: &Input, files: &[File]) -> Value {
+    let (report, _) = input.lint();
+    let buttons = Buttons::new(&report.sources);
+    let page = Page::new(&report, &buttons);
+
+    let mut html = String::new();
+    html.extend(input.notes.iter().map(|note| advice(&format!("<p class=\"note\">{}</p>", prose(note)))));
+    html.extend(files.iter().filter(|file| file.is_log()).map(|log| explained(log, &report, &buttons)));
+    html += &unused(input, &report, files);
+    // Without a node, the hints say why, so they must not be folded.
+    html += &written(|out| if report.nothing_found() { page.only_findings(out) } else { page.clusters(out) });
+
+    let summary = match report.node_count() {
+        _ if report.nothing_found() => "No Kafka configuration found that could be checked".to_owned(),
+        0 => format!("No Kafka node was found, so no cluster was checked. {}", page.summary()),
+        _ => page.summary(),
+    };
+    answer(&summary, &html, &marks(&report), files)
+}
+
+pub(super) fn failed(failure: &Failure, files: &[File]) -> Value {
+    let html = advice(&format!("<article class=\"error\">{}</article>", prose(&failure.0)));
+    answer("Could not check the files", &html, &[], files)
+}
+
+fn answer(summary: &str, html: &str, marks: &[Value], files: &[File]) -> Value {
+    let names = Vec::from_iter(files.iter().map(|file| &file.name));
+    json!({ "summary": summary, "html": html, "marks": marks, "names": names })
+}
+
+fn marks(report: &Report) -> Vec<Value> {
+    let mut marks = Vec::new();
+    for finding in &report.diagnostics {
+        for (label, is_primary) in finding.labels() {
+            let (severity, message) = match is_primary {
+                true => (finding.severity.name(), plain(&finding.message)),
+                false => ("hint", plain(&label.message)),
+            };
+            let place = place(&report.sources, label.span);
+            marks.push(
+                json!({ "place": place, "severity": severity, "message": message, "source": finding.rule() }),
+            );
+        }
+    }
+    marks
+}
+
+/// The text of `kraftlint explain LOG`, in which the places lead to the files.
+fn explained(file: &File, report: &Report, buttons: &Buttons<'_>) -> String {
+    let log = output::log::decode(file.bytes.clone());
+    if log.trim().is_empty() {
+        return String::new();
+    }
+
+    let faults = faults_in(&log, report);
+    let unwrapped = Options { width: usize::from(u16::MAX), ..Options::default() };
+    let lines = output::log::text(&log, faults.as_deref(), report, &unwrapped);
+    let mut html = String::new();
+    for line in String::from_utf8_lossy(&lines).lines().filter(|line| !line.is_empty()) {
+        html += &format!("<p>{}</p>", prose(line.trim()));
+    }
+
+    for finding in faults.iter().flatten().flat_map(|line| findings_behind(&log, line, report)) {
+        let span = finding.primary.span;
+        let (line, column) = report.sources.file(span.file).position(span.start);
+        let name = text(&format!("{}:{line}:{column}", report.sources.name(span.file)));
+        html = html.replace(&format!("<p>{name}:"), &format!("<p>{}:", buttons.place(name.clone(), span)));
+    }
+    format!("<h2>{}</h2><article class=\"log\">{}</article>", text(&file.name), advice(&html))
+}
+
+/// Who adds a file expects that it counts. In a whole repository most do not, so a long list is folded.
+fn unused(input: &Input, report: &Report, files: &[File]) -> String {
+    const MOST_UNFOLDED: usize = 3;
+
+    let mut items = Vec::new();
+    for File { name, .. } in files.iter().filter(|file| file.is_checked()) {
+        let why = match report.files.iter().find(|note| note.path == *name) {
+            Some(note) if !note.used => &note.what,
+            None if report.sources.find(name).is_none() && !is_for_kraftlint(name, input) => {
+                "it is ignored, or neither its name nor another file links it to Kafka"
+            }
+            _ => continue,
+        };
+        items.push(format!("<li>{}: {}</li>", text(name), prose(why)));
+    }
+    if items.is_empty() {
+        return String::new();
+    }
+
+    let open = if items.len() <= MOST_UNFOLDED { " open" } else { "" };
+    let list = advice(&format!("<ul>{}</ul>", items.concat()));
+    format!("<details{open}><summary>Not used: {}</summary>{list}</details>", count(items.len(), "file"))
+}
+
+/// Settings, baselines and ignore files count, but the report does not list them.
+fn is_for_kraftlint(name: &str, input: &Input) -> bool {
+    let settings = nested::all(&input.settings).filter_map(|one| Some(&one.file.as_ref()?.name));
+    let baselines = nested::folders(&input.settings).values().iter().flat_map(|one| &one.baseline_file);
+    let mut own = settings.chain(baselines).chain(&input.baseline_file);
+    name.ends_with(".gitignore") || name.ends_with(".ignore") || own.any(|own| own == name)
+}

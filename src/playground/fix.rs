@@ -1,0 +1,72 @@
+//! What to read before a fix is applied: all that `--diff` says, and what the rule's page says about its safety.
+
+use serde_json::{Value, json};
+
+use super::controls::Buttons;
+use super::{File, pages};
+use crate::failure::Failure;
+use crate::fix::mend::mend_only;
+use crate::fix::review;
+use crate::input::Input;
+use crate::output::capital;
+use crate::output::diff::Patch;
+use crate::output::html::{Page, prose, written};
+use crate::output::xml::{escape, text};
+use engine::diagnostic::{Diagnostic, Safety};
+
+pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Result<Value, Failure> {
+    let (report, model) = input.lint();
+    let wanted: Vec<u64> = fingerprints.split(' ').flat_map(str::parse).collect();
+    let findings = Vec::from_iter(report.diagnostics.iter().filter(|d| wanted.contains(&d.fingerprint)));
+    let Some((code, fix)) = findings.iter().find_map(|d| Some((d.code, d.fixes.first()?))) else {
+        return Err(Failure("The files have changed, and this fix no longer applies.".to_owned()));
+    };
+
+    let is_safe = findings.iter().copied().all(has_safe_fix);
+    let mended = mend_only(input, &findings, !is_safe);
+    let notes = mended.notes((&model, &report.sources));
+    if mended.fixed == 0 {
+        let why = notes.into_iter().next();
+        return Err(Failure(why.unwrap_or_else(|| "This fix does not fit the file's encoding.".to_owned())));
+    }
+
+    let mut html = format!("<h2>{}</h2>", prose(&capital(&fix.message)));
+    if !is_safe {
+        let (warning, why) = ("This fix may change how the cluster behaves.", pages::fix_safety(code));
+        html += &format!("<article class=\"warning\"><b>{warning}</b>{why}</article>");
+    }
+    html += &coloured(&Patch::new(mended.texts(), &report.sources).text);
+    html += &format!("<pre>{}</pre>", escape(&notes.join("\n")));
+    if let Some(review) = review::of(&mended, input, &input.settings)
+        && !review.diagnostics.is_empty()
+    {
+        html += &format!("<h3>{}</h3>", review::HEADING);
+        html += &written(|out| Page::new(&review, &Buttons::ONLY_RULES).only_findings(out));
+    }
+
+    let index = |name| files.iter().position(|file| file.name == name);
+    let changes = mended.texts().map(|(name, _, new)| json!({ "index": index(name), "bytes": new }));
+    Ok(json!({ "html": html, "changes": Vec::from_iter(changes) }))
+}
+
+pub(super) fn failed(failure: &Failure) -> Value {
+    json!({ "html": format!("<h2>No fix</h2><p>{}</p>", text(&failure.0)), "changes": [] })
+}
+
+fn has_safe_fix(finding: &Diagnostic) -> bool {
+    finding.fixes.iter().any(|fix| fix.safety == Safety::Safe)
+}
+
+fn coloured(diff: &str) -> String {
+    let mut html = String::new();
+    for line in diff.lines() {
+        let tag = match line.bytes().next() {
+            _ if ["--- a/", "+++ b/", "@@"].iter().any(|start| line.starts_with(start)) => "i",
+            Some(b'-') => "del",
+            Some(b'+') => "ins",
+            _ => "span",
+        };
+        html += &format!("<{tag}>{}</{tag}>\n", escape(line));
+    }
+    format!("<pre>{html}</pre>")
+}

@@ -1,0 +1,106 @@
+//! What the page in `docs/playground` asks the engine. `protocol.ts` there has the types of the answers, which are JSON.
+
+#![expect(unreachable_pub, reason = "wasm-bindgen only exports public functions")]
+
+mod answer;
+mod controls;
+mod fix;
+mod options;
+mod pages;
+mod pasted;
+
+use serde_json::json;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::failure::Failure;
+use crate::input::{Input, Overrides, open};
+use crate::output::html::written;
+use crate::output::{self, Format, Options};
+use engine::kafka::version::{Release, VersionSet};
+use engine::settings::Detail;
+use reading::source::fs;
+
+struct File {
+    /// Empty for pasted text, until it gets one.
+    name: String,
+    bytes: Vec<u8>,
+}
+
+impl File {
+    fn is_checked(&self) -> bool {
+        !self.name.is_empty() && !self.is_log()
+    }
+
+    /// The logs inside a dropped folder may be about anything.
+    fn is_log(&self) -> bool {
+        !self.name.contains('/') && self.name.split('.').skip(1).any(|ending| matches!(ending, "log" | "out"))
+    }
+}
+
+/// The files of the page, for one question.
+#[wasm_bindgen]
+struct Folder {
+    files: Vec<File>,
+    release: Option<String>,
+}
+
+#[wasm_bindgen]
+impl Folder {
+    #[wasm_bindgen(constructor)]
+    pub fn new(release: Option<String>) -> Folder {
+        Folder { files: Vec::new(), release }
+    }
+
+    pub fn add(&mut self, name: String, bytes: Vec<u8>) {
+        self.files.push(File { name, bytes });
+    }
+
+    pub fn check(mut self) -> String {
+        let answer = match self.open() {
+            Ok(input) => answer::of(&input, &self.files),
+            Err(failure) => answer::failed(&failure, &self.files),
+        };
+        answer.to_string()
+    }
+
+    /// What the fixes of these findings would do.
+    pub fn fix(mut self, fingerprints: &str) -> String {
+        let preview = self.open().and_then(|input| fix::preview(&input, fingerprints, &self.files));
+        preview.unwrap_or_else(|failure| fix::failed(&failure)).to_string()
+    }
+
+    /// The output of `--format json`, by which the tests compare this build with the program.
+    pub fn json(mut self) -> Option<String> {
+        let mut input = self.open().ok()?;
+        input.settings.detail = Detail::Verdicts;
+        Some(written(|out| output::write(&input.lint().0, Format::Json, &Options::default(), out)))
+    }
+
+    /// A folder that has all files is the PATH, so that its `kraftlint.toml` is the top one.
+    fn open(&mut self) -> Result<Input, Failure> {
+        let guess = pasted::name_all(&mut self.files);
+        let files = self.files.iter().filter(|file| file.is_checked());
+        fs::mount(files.clone().map(|file| (file.name.as_str(), file.bytes.as_slice())));
+
+        let tops = files.map(|file| file.name.split_once('/').map_or(".", |(top, _)| top));
+        let root = tops.reduce(|one, other| if one == other { one } else { "." }).unwrap_or(".");
+        let overrides = Overrides { kafka_version: self.release.clone(), ..Overrides::default() };
+        let mut input = open::for_editor(root, &overrides)?;
+        input.notes.extend(guess);
+        Ok(input)
+    }
+}
+
+/// What the menus offer.
+#[wasm_bindgen]
+pub fn choices() -> String {
+    let mut releases = Vec::from_iter(VersionSet::all().iter().map(Release::name));
+    releases.reverse();
+    json!({ "version": crate::VERSION, "releases": releases, "examples": pages::examples() }).to_string()
+}
+
+/// The page of a rule, as HTML.
+#[wasm_bindgen]
+pub fn rule(id: &str) -> String {
+    controls::code(id).map(pages::page).unwrap_or_default()
+}
