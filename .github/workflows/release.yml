@@ -2,6 +2,7 @@
 #
 # Set up once: a trusted publisher on PyPI for this workflow, and the environment `release`, which may ask for a review.
 # https://docs.pypi.org/trusted-publishers/
+# Also choose GitHub Actions as the source of Pages, and let the environment `github-pages` deploy from the tags `v*`.
 name: release
 on:
   push:
@@ -125,8 +126,27 @@ jobs:
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           docker push "$IMAGE:${GITHUB_REF_NAME#v}-$ARCH"
 
+  # The book with the playground.
+  site:
+    needs: check
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: rustup target add wasm32-unknown-unknown && cargo install mdbook --version 0.4.52 --locked
+      - run: KRAFTLINT_HOME="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" docs/build
+      - run: docs/playground/build
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: target/book/html
+          # The review of a release may take longer than the default, one day.
+          retention-days: 30
+
   publish:
-    needs: [archive, wheel, image]
+    needs: [archive, wheel, image, site]
     runs-on: ubuntu-24.04
     environment: release
     permissions:
@@ -176,3 +196,16 @@ jobs:
           path: dist
           merge-multiple: true
       - uses: pypa/gh-action-pypi-publish@cef221092ed1bacb1cc03d23a2d87d1d172e277b # v1.14.0
+
+  pages:
+    needs: publish
+    runs-on: ubuntu-24.04
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    permissions:
+      pages: write # to publish the site
+      id-token: write # to prove which run made it
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

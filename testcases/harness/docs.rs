@@ -202,6 +202,8 @@ fn book_links(c: &mut Complaints) {
     let build = build.expect("docs/build runs");
     c.check(build.status.success(), || String::from_utf8_lossy(&build.stderr).into_owned());
     let top = folder.join("src");
+    // `docs/playground/build` adds it.
+    fs::create_dir(top.join("playground")).unwrap();
     let pages = markdown(&top);
     follow(&pages, &top, c);
     let listed: BTreeSet<String> = read(&top.join("SUMMARY.md")).links.into_iter().map(|l| l.1).collect();

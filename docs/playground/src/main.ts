@@ -1,0 +1,127 @@
+// What each control does.
+
+import { type Listed, chosen, dropped, read } from "./drop";
+import { ask } from "./engine";
+import { fromText, requireWithinLimits } from "./files";
+import type { Example, Place } from "./protocol";
+import { check, editor, jump, openFirstFinding, showFix, workspace } from "./session";
+import { button, field, menu, part, showDialog, tell } from "./view";
+import { EMPTY } from "./workspace";
+
+/** Handles an event before the editor sees it, and tells the user if that fails. */
+function on<Type extends keyof HTMLElementEventMap>(
+  target: HTMLElement,
+  type: Type,
+  handle: (event: HTMLElementEventMap[Type]) => unknown,
+): void {
+  const attempt = async (event: HTMLElementEventMap[Type]) => await handle(event);
+  target.addEventListener(type, (event) => void attempt(event).catch(tell), { capture: true });
+}
+
+function isIn(event: Event, selector: string): boolean {
+  return event.target instanceof Element && event.target.closest(selector) !== null;
+}
+
+async function addFromDisk(listed: Listed[]): Promise<void> {
+  const folder = workspace.add(await read(listed, workspace.ownFiles));
+  if (folder) tell(`That name was taken, so the new files are in ${folder}. Both are checked together.`);
+  await openFirstFinding();
+}
+
+function showExample({ title, files }: Example): void {
+  const sources = files.map(([name, text]) => fromText(name, text));
+  workspace.replace(sources, sources.length - 1, title);
+}
+
+async function start(): Promise<void> {
+  const { version, releases, examples } = await ask("choices");
+  part("version").textContent = version;
+  menu("release").append(...releases.map((name) => new Option(name)));
+  menu("example").append(...examples.map(({ title }) => new Option(title)));
+  on(menu("example"), "change", () => {
+    const example = examples.find(({ title }) => title === menu("example").value);
+    if (example) showExample(example);
+  });
+  // On a slow line, the user may have been quicker.
+  if (examples[0] && workspace.ownFiles.length === 0) showExample(examples[0]);
+}
+
+on(menu("release"), "change", check);
+on(button("again"), "click", check);
+on(button("undo"), "click", () => workspace.undo());
+on(button("redo"), "click", () => workspace.redo());
+on(button("remove"), "click", () => workspace.remove());
+on(part("tabs"), "change", ({ target }) => workspace.open(Number((target as HTMLInputElement).value)));
+on(field("name"), "change", () => {
+  const typed = field("name").value;
+  field("name").value = workspace.file.name;
+  workspace.rename(typed);
+});
+
+on(button("clear"), "click", () => {
+  workspace.replace([]);
+  editor.focus();
+});
+
+on(button("add"), "click", () => {
+  const { files, example } = workspace.now;
+  workspace.add([EMPTY], files);
+  if (example) tell('This adds to the example. To check only your own files, choose "Start empty".');
+  editor.focus();
+});
+
+for (const kind of ["files", "folder"]) {
+  on(button(`open-${kind}`), "click", () => field(kind).click());
+  on(field(kind), "change", async () => {
+    const listed = chosen(field(kind).files ?? []);
+    field(kind).value = "";
+    await addFromDisk(listed);
+  });
+}
+
+const page = document.documentElement;
+
+on(page, "click", async ({ target }) => {
+  if (!(target instanceof HTMLButtonElement)) return;
+  const { place, rule, fix, close } = target.dataset;
+  if (place) jump(JSON.parse(place) as Place);
+  if (rule) showDialog("rule", await ask("rule", rule));
+  if (fix) await showFix(fix);
+  if (close !== undefined) target.closest("dialog")?.close();
+});
+
+on(page, "dragover", (event) => event.preventDefault());
+on(page, "drop", async (event) => {
+  if (!event.dataTransfer?.types.includes("Files")) return;
+  event.preventDefault();
+  await addFromDisk(await dropped(event.dataTransfer));
+});
+
+on(page, "paste", async (event) => {
+  const data = event.clipboardData;
+  if (!data || isIn(event, "#name, #editor, dialog")) return;
+  event.preventDefault();
+  const text = data.getData("text/plain");
+  requireWithinLimits(1, text.length);
+  if (data.files.length > 0) await addFromDisk(await dropped(data));
+  else if (text) workspace.add([fromText("", text)]);
+});
+
+on(page, "keydown", (event) => {
+  const key = event.key.toLowerCase();
+  const isShortcut = (event.ctrlKey || event.metaKey) && !event.altKey && (key === "z" || key === "y");
+  if (!isShortcut || isIn(event, "#name, dialog")) return;
+  event.preventDefault();
+  if (key === "y" || event.shiftKey) workspace.redo();
+  else workspace.undo();
+});
+
+// There is no other copy of what the user has typed.
+addEventListener("beforeunload", (event) => {
+  if (workspace.hasOwnWork) event.preventDefault();
+});
+
+start().catch((error: unknown) => {
+  part("summary").textContent = "Reload the page to try again";
+  tell(error);
+});

@@ -1,0 +1,212 @@
+import { deepEqual, doesNotMatch, equal, match, ok, rejects } from "node:assert/strict";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { after, test } from "node:test";
+import type { Page } from "playwright-core";
+import { TOP, answer, drop, paste, start } from "./browser";
+
+const { browser, address, stop } = await start();
+const temporary = mkdtempSync(join(tmpdir(), "kraftlint-"));
+after(() => stop().finally(() => rmSync(temporary, { recursive: true })));
+
+let page: Page;
+
+/** Each scenario also shows that nothing is sent or stored. */
+function scenario(name: string, steps: () => Promise<void>): void {
+  void test(name, async (t) => {
+    page = await browser.newPage();
+    t.after(() => page.close());
+    const requests: string[] = [];
+    const errors: Error[] = [];
+    page.on("request", (request) => request.url().startsWith("blob:") || requests.push(request.url()));
+    page.on("pageerror", (error) => errors.push(error));
+    await page.goto(address);
+    match(await answer(page), /Found 3 errors.*does not form.*Controller listener.*Holds/is);
+
+    await steps();
+    const loaded = requests.map((url) => url.replace(address, "").replace(/.*\.wasm.*/, "engine"));
+    deepEqual(loaded.sort(), ["", "engine", "main.js", "style.css"]);
+    deepEqual(await page.context().storageState({ indexedDB: true }), { cookies: [], origins: [] });
+    deepEqual([page.url(), await page.evaluate("sessionStorage.length"), errors], [address, 0, []]);
+  });
+}
+
+const host = (number: number) => readFileSync(join(TOP, `examples/three-hosts/host${number}/compose.yml`), "utf8");
+const click = (name: string) => page.getByRole("button", { name }).first().click();
+const tabs = () => page.locator("#tabs span").allTextContents();
+const text = (selector: string) => page.locator(selector).innerText();
+const notice = (words: RegExp) => page.locator("#notice").getByText(words).waitFor();
+const selected = () => page.evaluate("getSelection().toString()");
+
+async function add(pasted: string): Promise<string> {
+  await click("Add a file");
+  await paste(page, pasted);
+  return answer(page);
+}
+
+async function rename(name: string): Promise<void> {
+  await page.locator("#name").fill(name);
+  await page.keyboard.press("Enter");
+}
+
+function folder(name: string, files: Record<string, string | Buffer>): string {
+  for (const [file, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(temporary, name, file)), { recursive: true });
+    writeFileSync(join(temporary, name, file), content);
+  }
+  return join(temporary, name);
+}
+
+async function open(name: string, files: Record<string, string | Buffer>): Promise<string> {
+  await drop(page, folder(name, files));
+  await page.locator("#tabs").getByText(name).first().waitFor();
+  return answer(page);
+}
+
+scenario("each example breaks its check", async () => {
+  for (const check of ["Node ids", "Voters", "Cluster id", "Controller port", "Message sizes", "Controller listener"]) {
+    await page.selectOption("#example", check);
+    match(await answer(page), new RegExp(`${check}Broken`));
+    ok(await page.locator("svg.picture:visible").count());
+  }
+  await page.selectOption("#release", "3.7.0");
+  match(await answer(page), /Kafka 3\.7\.0/);
+});
+
+scenario("pasted text needs no name", async () => {
+  for (const file of ["ID=2\n", host(3).replace("NODE_ID: 2", "NODE_ID: ${ID}"), host(2), host(1)])
+    await paste(page, file);
+  match(await answer(page), /names of pasted files are guesses.*node id 2 is used by 2 nodes/s);
+  deepEqual(await tabs(), ["pasted-1/.env", "pasted-1/compose.yml", "pasted-2/compose.yml", "pasted-3/compose.yml"]);
+
+  const endings = {
+    "process.roles=controller": ".properties",
+    "Dear team,": ".txt",
+    "version=1\ncluster.id=x": "/meta.properties",
+    "ID=1\ndocker run apache/kafka": ".sh",
+    "apiVersion: v1\nkind: Pod": ".yaml",
+    "java.lang.IllegalArgumentException: no": ".log",
+  };
+  for (const [pasted, ending] of Object.entries(endings)) {
+    await add(pasted);
+    equal((await tabs()).at(-1), `pasted-4${ending}`);
+    await click("Remove");
+  }
+});
+
+scenario("a label leads to its file, and the answer follows the typing", async () => {
+  await click("host2/compose.yml:5:5");
+  deepEqual([await page.inputValue("#name"), await selected()], ["host2/compose.yml", "ports"]);
+  await click("host3/compose.yml:10:22");
+  deepEqual([await page.inputValue("#name"), await selected()], ["host3/compose.yml", "2"]);
+  await page.keyboard.type("3");
+  match(await answer(page), /Node idsHolds/);
+  await page.keyboard.press("ControlOrMeta+z");
+  match(await answer(page), /Node idsBroken/);
+});
+
+scenario("a fix warns first, and can be undone", async () => {
+  await page.locator("article", { hasText: "duplicate-node-id" }).getByText("Show the fix").click();
+  match(
+    await text("#fix[open]"),
+    /has data does not start.*- +KAFKA_NODE_ID: 2\n\+ +KAFKA_NODE_ID: 3.*already runs.*KL975/s,
+  );
+  match(await answer(page), /Found 3 errors/);
+  await click("Apply the fix");
+  match(await answer(page), /Found 2 errors.*Node idsHolds/s);
+  await click("Undo");
+  match(await answer(page), /Found 3 errors/);
+  await click("Redo");
+  match(await text("#editor"), /KAFKA_NODE_ID: 3/);
+});
+
+scenario("a log leads to its cause, and a rule's page opens in place", async () => {
+  await add("ERROR Unable to register broker 2 because the controller returned error DUPLICATE_BROKER_REGISTRATION");
+  await page.locator(".log").getByRole("button", { name: "host3/compose.yml:10:22" }).click();
+  equal(await selected(), "2");
+  await click("KL101");
+  match(await text("#rule[open]"), /What it finds.*This page has no --state/s);
+});
+
+scenario("settings count, and files can be renamed and removed", async () => {
+  match(await add('ignore = ["KL101"]\n'), /Found 2 errors/);
+  await page.keyboard.type("stict = true");
+  match(await answer(page), /kraftlint.toml:2: unknown key stict/);
+  await rename("host1/compose.yml");
+  await notice(/is taken/);
+  await rename("notes.txt");
+  match(await answer(page), /Found 3 errors.*Not used: 1 filenotes.txt/s);
+  await click("Start empty");
+  match(await answer(page), /No Kafka configuration found/);
+  await click("Undo");
+  match(await text("#editor"), /stict/);
+});
+
+scenario("a dropped folder leaves out .git and node_modules", async () => {
+  const foreign = { ".git/pack": Buffer.alloc(21e6), "a/node_modules/compose.yml": host(1) };
+  match(await open("shop", { "a/compose.yml": host(2), "b/compose.yml": host(3), ...foreign }), /Node idsBroken/);
+  deepEqual(await tabs(), ["shop/a/compose.yml", "shop/b/compose.yml"]);
+  await page.setInputFiles("#folder", join(temporary, "shop"));
+  await notice(/added-2/);
+  equal((await tabs()).length, 4);
+});
+
+scenario("advice says which options the page lacks", async () => {
+  const file = host(1).replace("NODE_ID: 1", "NODE_ID: ${ID}");
+  match(await open("unset", { "compose.yml": file }), /This page has no --env.*add a \.env/);
+  await click("Start empty");
+  await drop(page, join(TOP, "examples/helm-chart"));
+  await page.locator("article").getByText("This page has no --render").waitFor();
+});
+
+scenario("markup stays text, and secrets stay in the editor", async () => {
+  const markup = `"'><img src=x onerror=alert(1)>`;
+  const file = `process.roles=${markup}\nssl.key.password=hunter2\nnode.id=1\n`;
+  await open("markup", { [`${markup}/server.properties`]: file, [`${markup}.txt`]: "x" });
+  await add(`[2025-01-01 00:00:00,000] ERROR ${markup} INCONSISTENT_CLUSTER_ID`);
+  await rename(`${markup}.log`);
+  doesNotMatch(await answer(page), /hunter2/);
+  await click(`${markup}/server.properties:1:15`);
+  equal(await selected(), markup);
+  equal(await page.locator("img[src]").count(), 0);
+});
+
+for (const encoding of ["utf8", "utf16le"] as const) {
+  scenario(`a mark after Chinese text is in its place, in ${encoding}`, async () => {
+    const environment = "{NOTE: 节点编号𠮷, KAFKA_PROCESS_ROLES: brokr, KAFKA_NODE_ID: 1}";
+    const file = `\ufeff# 集群\r\nservices:\r\n  a:\r\n    image: apache/kafka:4.0.0\r\n    environment: ${environment}\r\n`;
+    await open(encoding, { "compose.yml": Buffer.from(file, encoding) });
+    ok((await page.locator(".cm-lintRange-error").allTextContents()).includes("brokr"));
+  });
+}
+
+scenario("too much is refused, and the files stay", async () => {
+  await drop(page, folder("many", Object.fromEntries(Array.from({ length: 2001 }, (_, n) => [`${n}.yml`, ""]))));
+  await notice(/at most 2,000 files.*"kraftlint"/);
+  await drop(page, folder("large", { "a.yml": Buffer.alloc(20e6 + 1) }));
+  await notice(/at most 20 MB/);
+  equal((await tabs()).length, 3);
+});
+
+for (const [body, message] of [
+  ["for (;;);", /stopped after 10 seconds/],
+  ["throw new Error()", /crashed/],
+] as const) {
+  scenario(`the files outlive a worker: ${message.source}`, async () => {
+    await add("# mine");
+    await page.workers()[0]?.evaluate(`void (onmessage = () => { ${body} })`);
+    await page.keyboard.type("!");
+    doesNotMatch(await answer(page), /Found/);
+    await notice(message);
+    match(await text("#editor"), /# mine!/);
+    await click("Check again");
+    match(await answer(page), /Found 3 errors/);
+  });
+}
+
+scenario("neither the page nor its worker can send anything, even to its own server", async () => {
+  const request = `fetch("${address}").then(() => true)`;
+  await rejects(page.evaluate(request), /Failed to fetch/);
+  await rejects(async () => page.workers()[0]?.evaluate(request), /Failed to fetch/);
+});
