@@ -49,6 +49,11 @@ impl Budget {
         Budget { steps, bytes, noted: Cell::default(), stopped: Cell::default() }
     }
 
+    /// A small one, for an attempt that may well lead to nothing.
+    pub fn for_guesses() -> Budget {
+        Budget { steps: Account::new(STEPS / 20, 0), ..Budget::default() }
+    }
+
     /// Does one part of the work, such as an inventory, and also returns the limit that it has noted.
     /// A part that was stopped has no result, because findings about half of a cluster would be false.
     pub fn part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<Limit>), Limit> {

@@ -133,7 +133,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 
     let mut all = inventory_folders::read(&mut repository, &found);
     // If it runs out, the templates are checked without hosts, and KL903 says so.
-    let for_guesses = Budget::default();
+    let for_guesses = Budget::for_guesses();
     all.extend(
         host_vars
             .iter()
