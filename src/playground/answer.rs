@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::File;
 use super::controls::{Buttons, advice, place};
+use super::{File, pasted};
 use crate::failure::Failure;
 use crate::input::Input;
 use crate::output::html::{Controls as _, Page, prose, written};
@@ -21,6 +21,12 @@ pub(super) fn of(input: &Input, files: &[File]) -> Value {
     let mut html = String::new();
     html.extend(input.notes.iter().map(|note| advice(&format!("<p class=\"note\">{}</p>", prose(note)))));
     html.extend(files.iter().filter(|file| file.is_log()).map(|log| explained(log, &report, &buttons)));
+    if report.nothing_found()
+        && files.iter().any(|file| file.is_checked() && file.name.starts_with(pasted::STEM))
+    {
+        html +=
+            "<p>Only whole files can be checked. A compose file needs its line <code>services:</code>.</p>";
+    }
     html += &unused(input, &report, files);
     // Without a node, the hints say why, so they must not be folded.
     html += &written(|out| if report.nothing_found() { page.only_findings(out) } else { page.clusters(out) });

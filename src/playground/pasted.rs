@@ -6,7 +6,7 @@ use engine::report::Report;
 use engine::rules::log::faults_in;
 use reading::source::{Role, path, role_of, role_of_text};
 
-/// The usual name of such a text.
+/// Which name a text gets.
 #[derive(Clone, Copy, PartialEq)]
 enum Kind {
     /// In a folder of its own, as on a host of its own.
@@ -16,6 +16,9 @@ enum Kind {
     Variables,
     Settings,
 }
+
+/// The start of most names.
+pub(super) const STEM: &str = "pasted-";
 
 const GUESS: &str = "The names of pasted files are guesses. Give them their real names if one file refers to another, \
                      or if they share a folder.";
@@ -41,7 +44,7 @@ pub(super) fn name_all(files: &mut [File]) -> Option<String> {
 fn free_name(kind: Kind, files: &[File]) -> String {
     let is_free = |name: &str| files.iter().all(|file| file.name != name);
     let is_new = |stem: &String| files.iter().all(|file| file.name.split(['/', '.']).next() != Some(stem));
-    let stem = (1..=files.len()).map(|number| format!("pasted-{number}")).find(is_new).unwrap_or_default();
+    let stem = (1..=files.len()).map(|number| format!("{STEM}{number}")).find(is_new).unwrap_or_default();
 
     match kind {
         Kind::InFolder(name) => format!("{stem}/{name}"),
@@ -92,9 +95,7 @@ fn is_compose(text: &str) -> bool {
 fn is_settings(line: &str) -> bool {
     match line.split_once('=') {
         Some((key, _)) => config::is_top_level(key.trim()),
-        None => {
-            line.starts_with('[') && line.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'-' | b'[' | b']'))
-        }
+        None => line.starts_with("[[") && line.ends_with("]]") || config::of_text(config::NAME, line).is_ok(),
     }
 }
 

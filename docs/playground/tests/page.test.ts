@@ -82,7 +82,7 @@ scenario("pasted text needs no name", async () => {
 
   const endings = {
     "process.roles=controller": ".properties",
-    "Dear team,": ".txt",
+    "[kafka]\nhost1": ".txt",
     "version=1\ncluster.id=x": "/meta.properties",
     "ID=1\ndocker run apache/kafka": ".sh",
     "apiVersion: v1\nkind: Pod": ".yaml",
@@ -141,6 +141,11 @@ scenario("settings count, and files can be renamed and removed", async () => {
   match(await answer(page), /No Kafka configuration found/);
   await click("Undo");
   match(await text("#editor"), /stict/);
+});
+
+scenario("a part of a compose file is not taken for a sound one", async () => {
+  await paste(page, host(1).replace(/.*services:/s, ""));
+  match(await answer(page), /No Kafka configuration found.*Only whole files.*Not used/s);
 });
 
 scenario("a dropped folder leaves out .git and node_modules", async () => {
