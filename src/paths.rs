@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use reading::source::fs;
+use reading::source::{Role, fs, path, role_of};
 
 pub(crate) fn working_directory() -> Option<PathBuf> {
     fs::canonicalize(".").ok()
@@ -25,4 +25,14 @@ pub(crate) fn work_tree(root: &str) -> Option<PathBuf> {
 pub(crate) fn slashes(paths: &[String]) -> Vec<String> {
     let slash = |p: &String| if cfg!(windows) { p.replace('\\', "/") } else { p.clone() };
     paths.iter().map(slash).collect()
+}
+
+/// False for the names of configuration files.
+pub(crate) fn may_be_log(name: &str) -> bool {
+    matches!(role_of(name), None | Some(Role::Lookalike))
+}
+
+/// `server.log.1` is, but `compose.log.yml` is not.
+pub(crate) fn is_named_like_log(name: &str) -> bool {
+    may_be_log(name) && path::file_name(name).split('.').skip(1).any(|ending| matches!(ending, "log" | "out"))
 }

@@ -10,11 +10,12 @@ use super::{Failure, Outcome, note, print, quick_check, read};
 use crate::key_names::one_key;
 use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, plain};
+use crate::paths::{is_named_like_log, may_be_log};
 use engine::diagnostic::{Baseline, Severity};
 use engine::report::Report;
 use engine::rules::log::{KnownLine, faults_in};
 use reading::sort::Order as _;
-use reading::source::{Role, path, role_of};
+use reading::source::path;
 
 /// The rest of a longer log is not read, in bytes.
 const LONGEST_LOG: u64 = 64 << 20;
@@ -90,13 +91,13 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
 /// Is this path named like a log, as `server.log.1` is, or like the `first` one?
 fn is_another_log(name: &str, first: &str) -> bool {
     let (file, first) = (Path::new(name), Path::new(first));
-    if file.is_dir() || !matches!(role_of(name), None | Some(Role::Lookalike)) {
+    if file.is_dir() || !may_be_log(name) {
         return false;
     }
 
     let name = path::file_name(name);
     let is_like_first = first.exists() && file.extension() == first.extension() && !name.starts_with('.');
-    is_like_first || name.split('.').skip(1).any(|ending| matches!(ending, "log" | "out"))
+    is_like_first || is_named_like_log(name)
 }
 
 fn explain_one(log: &str, report: &Report, options: &Options) -> Result<Outcome, Failure> {

@@ -24,8 +24,7 @@ pub(super) fn of(input: &Input, files: &[File]) -> Value {
     if report.nothing_found()
         && files.iter().any(|file| file.is_checked() && file.name.starts_with(pasted::STEM))
     {
-        html +=
-            "<p>Only whole files can be checked. A compose file needs its line <code>services:</code>.</p>";
+        html += "<p>Only whole files can be checked. A compose file needs a <code>services:</code> line.</p>";
     }
     html += &unused(input, &report, files);
     // Without a node, the hints say why, so they must not be folded.
@@ -90,7 +89,7 @@ fn explained(file: &File, report: &Report, buttons: &Buttons<'_>) -> String {
     format!("<h2>{}</h2><article class=\"log\">{}</article>", text(&file.name), advice(&html))
 }
 
-/// Who adds a file expects that it counts. In a whole repository most do not, so a long list is folded.
+/// People expect the files that they add to count. In a repository most do not, so a long list is folded.
 fn unused(input: &Input, report: &Report, files: &[File]) -> String {
     const MOST_UNFOLDED: usize = 3;
 

@@ -27,7 +27,9 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
     let notes = mended.notes((&model, &report.sources));
     if mended.fixed == 0 {
         let why = notes.into_iter().next();
-        return Err(Failure(why.unwrap_or_else(|| "This fix does not fit the file's encoding.".to_owned())));
+        return Err(Failure(why.unwrap_or_else(|| {
+            "This fix cannot be applied. Follow the finding's help instead.".to_owned()
+        })));
     }
 
     let mut html = format!("<h2>{}</h2>", prose(&capital(&fix.message)));

@@ -16,6 +16,7 @@ use crate::failure::Failure;
 use crate::input::{Input, Overrides, open};
 use crate::output::html::written;
 use crate::output::{self, Format, Options};
+use crate::paths::is_named_like_log;
 use engine::kafka::version::{Release, VersionSet};
 use engine::settings::Detail;
 use reading::source::fs;
@@ -33,7 +34,7 @@ impl File {
 
     /// The logs inside a dropped folder may be about anything.
     fn is_log(&self) -> bool {
-        !self.name.contains('/') && self.name.split('.').skip(1).any(|ending| matches!(ending, "log" | "out"))
+        !self.name.contains('/') && is_named_like_log(&self.name)
     }
 }
 

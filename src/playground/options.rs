@@ -19,7 +19,7 @@ const OPTIONS: &[(&str, &[&str])] = &[
 
 const PHRASES: &[(&str, &str)] = &[
     ("as PATH", "drop that folder alone"),
-    ("to the command line", "give the file a name that ends in .properties"),
+    ("to the command line", "rename the file and its folders to look like those of the other nodes"),
 ];
 
 /// What to do instead, and for which options.

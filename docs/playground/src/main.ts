@@ -25,6 +25,8 @@ function isIn(event: Event, selector: string): boolean {
 async function addFromDisk(listed: Listed[]): Promise<void> {
   const folder = workspace.add(await read(listed, workspace.ownFiles));
   if (folder) tell(`That name was taken, so the new files are in ${folder}. Both are checked together.`);
+  else if (listed.some(([name]) => name.includes("/")))
+    tell("Browsers may skip symbolic links. If the folder has any, add those files yourself.");
   await openFirstFinding();
 }
 

@@ -152,9 +152,20 @@ scenario("a dropped folder leaves out .git and node_modules", async () => {
   const foreign = { ".git/pack": Buffer.alloc(21e6), "a/node_modules/compose.yml": host(1) };
   match(await open("shop", { "a/compose.yml": host(2), "b/compose.yml": host(3), ...foreign }), /Node idsBroken/);
   deepEqual(await tabs(), ["shop/a/compose.yml", "shop/b/compose.yml"]);
+  await notice(/symbolic links/);
   await page.setInputFiles("#folder", join(temporary, "shop"));
   await notice(/added-2/);
   equal((await tabs()).length, 4);
+});
+
+scenario("a backup counts once it is renamed, and a compose file is no log", async () => {
+  await rename("compose.log.yml");
+  match(await answer(page), /Node idsBroken/);
+  await page.selectOption("#example", "Node ids");
+  await rename("kafka-3/server.properties.bak");
+  match(await answer(page), /rename the file and its folders/);
+  await rename("kafka-3/server.properties");
+  match(await answer(page), /Node idsBroken/);
 });
 
 scenario("advice says which options the page lacks", async () => {
