@@ -20,6 +20,7 @@ mod firewalls;
 mod followed_plans;
 mod formats;
 mod harmless;
+mod harmless_additions;
 mod hidden_variables;
 mod hostile;
 mod images;
@@ -131,6 +132,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(layouts::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
+    trials.extend(harmless_additions::trials(&subjects));
     trials.extend(saved_twins::trials(&subjects));
     trials.extend(noise::trials(&subjects));
     trials.extend(advice::trials(&subjects));

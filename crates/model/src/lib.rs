@@ -12,6 +12,7 @@ mod command_origin;
 pub mod commands;
 pub mod connections;
 mod connector;
+pub mod container_files;
 pub mod deletions;
 pub mod deployer;
 mod deployment;
@@ -102,11 +103,12 @@ pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};
 pub use node::{
-    AdvertisedListener, InterBroker, Known, Lookup, Meta, Node, forget_answers, image_facts, set_image_facts,
+    AdvertisedListener, InterBroker, Known, Lookup, Meta, Node, forget_answers, image_facts,
+    is_between_brokers, set_image_facts,
 };
 pub use paths::{Absent, Paths};
 pub use place::index::Places;
-pub use place::{Resolved, Through, is_local, project_of};
+pub use place::{Resolved, Through, is_local, port_variables, project_of};
 pub use probe::{Action, Probe};
 pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};

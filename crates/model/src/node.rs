@@ -218,6 +218,8 @@ pub struct Known {
     pub(crate) machine: OnceLock<Option<String>>,
     /// Loading sets it. It is here because `Node` and `Image` were released without private fields.
     image: Option<&'static Facts>,
+    /// Loading sets this, too; see `container_files`.
+    pub(crate) shows_all_files: bool,
 }
 
 /// The facts about the image of a node.
@@ -232,13 +234,22 @@ pub fn image_facts(node: &Node) -> &'static Facts {
 
 /// Drops the answers that were computed from the settings of a node. Call it when they change.
 pub fn forget_answers(node: &mut Node) {
-    node.known = Known { image: node.known.image, ..Known::default() };
+    let Known { image, shows_all_files, .. } = node.known;
+    node.known = Known { image, shows_all_files, ..Known::default() };
 }
 
 /// Records which image a node runs.
 pub fn set_image_facts(node: &mut Node, facts: &'static Facts) {
     node.image.family = facts.family;
     node.known.image = Some(facts);
+}
+
+/// Do the brokers use this listener of `node` for each other? If it is the only one, they have to.
+pub fn is_between_brokers(node: &Node, listener: &str) -> bool {
+    match node.inter_broker() {
+        Some(chosen) => chosen.name() == listener,
+        None => matches!(node.broker_listeners().as_deref(), Some([only]) if only.name == listener),
+    }
 }
 
 /// How the inter-broker listener is chosen.

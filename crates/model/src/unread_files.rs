@@ -1,5 +1,6 @@
 //! A `server.properties` in a container whose image writes a file of its own, from variables. Nothing reads it, so it is no node.
 
+use crate::container_files::{copied, stock_image};
 use crate::deployment::Process;
 use crate::node::{Node, image_facts};
 use crate::tables::Model;
@@ -15,12 +16,10 @@ impl Model {
         }
 
         let process = self.process(node.process?)?;
-        if process.build.is_some() && !node.built.as_ref().is_some_and(|built| built.only_has_settings()) {
-            return None;
-        }
+        stock_image(self, node)?;
 
-        let copied = node.built.iter().flat_map(|built| &built.files);
-        process.mounts.iter().chain(copied).find(|mount| is_config(mount) && !is_named(process, mount))
+        let mut files = process.mounts.iter().chain(copied(node));
+        files.find(|mount| is_config(mount) && !is_named(process, mount) && !is_for_format(node, mount))
     }
 }
 
@@ -44,4 +43,8 @@ fn is_named(process: &Process, mount: &Mount) -> bool {
     process.actions().mentions(target)
         || process.health_script().is_some_and(|script| script.mentions(target))
         || process.values().any(|value| value.as_str().contains(target))
+}
+
+fn is_for_format(node: &Node, mount: &Mount) -> bool {
+    node.formats.iter().flat_map(|format| &format.config).any(|file| file.as_str() == mount.path())
 }

@@ -1,9 +1,8 @@
 //! The images' own scripts, by their paths.
 
-use super::{Facts, Family, IMAGES, variable};
+use super::{Facts, Family, IMAGES, steps};
 use crate::script::{Command, Script};
 use reading::container::Mount;
-use reading::hash::HashSet;
 use reading::source::path;
 
 /// Does a word of a command mention the entrypoint of an image?
@@ -21,7 +20,7 @@ pub fn uses_entrypoint(script: &Script) -> bool {
     entrypoints.any(|path| script.mentions(path)) || script.own_words().any(|word| word.as_str() == "/run.sh")
 }
 
-/// Does a script run the whole entrypoint of an image, after nothing but waiting, printing, and exporting settings?
+/// Does a script run the whole entrypoint of an image, after nothing but exports and steps that change no setting?
 pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     let is_whole = |path: &str| IMAGES.iter().any(|image| image.whole_entrypoint == Some(path));
     let commands: Vec<&Command> = script.commands.iter().filter(|c| !c.delegates).collect();
@@ -35,60 +34,7 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
         return false;
     };
     let exported = script.exports().map(|(name, _)| name.as_str()).collect();
-    before.iter().all(|c| changes_nothing(c, &exported)) && !after.iter().any(|c| c.is_export)
-}
-
-/// Is it inside `$(…)`, and only there for its output?
-fn only_prints(command: &Command) -> bool {
-    const FILTERS: [&str; 11] =
-        ["awk", "base64", "cat", "head", "md5sum", "sed", "sha1sum", "sha256sum", "tail", "tr", "uuidgen"];
-    let may_write =
-        |word: &str| word.starts_with("-i") || word.contains('>') || word.ends_with(".properties");
-    command.is_substituted()
-        && (FILTERS.contains(&command.program()) || command.has_word("random-uuid"))
-        && !command.texts().any(may_write)
-}
-
-fn changes_nothing(command: &Command, exported: &HashSet<&str>) -> bool {
-    const HARMLESS: [&str; 22] = [
-        ":",
-        "[",
-        "[[",
-        "break",
-        "expr",
-        "rev",
-        "seq",
-        "cub",
-        "cut",
-        "date",
-        "echo",
-        "exit",
-        "grep",
-        "hostname",
-        "kafka-topics",
-        "kafka-topics.sh",
-        "nc",
-        "printf",
-        "set",
-        "sleep",
-        "test",
-        "true",
-    ];
-    // Health checks and `docker exec` do not get what a script exports.
-    const ALSO_FOR_TOOLS: [&str; 4] = ["JMX", "OPT", "DEBUG", "PATH"];
-    let is_followed = |name: &str| match command.is_export {
-        true => !command.is_conditional && !ALSO_FOR_TOOLS.iter().any(|part| name.contains(part)),
-        false => exported.contains(name) || !variable::is_for_image(name),
-    };
-    let is_harmless = match command.is_export {
-        true => !command.assignments.is_empty(),
-        false => {
-            command.words.first().is_none_or(|word| HARMLESS.contains(&path::file_name(word.text.as_str())))
-        }
-    };
-    (is_harmless || only_prints(command))
-        && command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
-        && command.writes.iter().all(|file| file.as_str().starts_with("/dev/"))
+    before.iter().all(|c| steps::keeps_settings(c, &exported)) && !after.iter().any(|c| c.is_export)
 }
 
 /// Does a mount at `target` replace the scripts of an entrypoint?
@@ -105,6 +51,18 @@ pub fn replaces_scripts(target: &str) -> bool {
     folders.any(|f| path::is_below(target, f)) && !is_data()
         || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
         || target.ends_with(".sh") && STARTED.iter().any(|part| target.contains(part))
+}
+
+/// May the image's own start find settings or scripts in a mount at `target`?
+pub fn may_read_from(image: &Facts, target: &str) -> bool {
+    let target = target.trim_end_matches('/');
+    let written = image.written_folders.map(|folders| folders.config);
+    let mut read = image.config_files.iter().chain(image.script_folders).chain(&written);
+
+    image.whole_entrypoint.is_none()
+        || target.ends_with(".properties")
+        || replaces_scripts(target)
+        || read.any(|own| path::is_below(own, target))
 }
 
 /// Is this a script that the image's own start leaves alone? Bitnami's has links to its scripts in `/`.

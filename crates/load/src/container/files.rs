@@ -65,6 +65,23 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
     file
 }
 
+/// A file with which the container only formats its storage belongs to this node, and is not another one.
+pub(super) fn claim_formatted(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    run: &Run,
+    node: &mut Node,
+) {
+    for path in run.script.formats.iter().filter_map(|format| format.config.as_ref()?.known()) {
+        let Some(source) = container.mount_at(path).and_then(|mount| mount.on_host(path)) else { continue };
+        if let Ok((file, _)) = reader.properties(&source)
+            && !node.mounted_files.contains(&file)
+        {
+            node.mounted_files.push(file);
+        }
+    }
+}
+
 /// What becomes of a value in a file: an image of the user's own may fill in placeholders before the start.
 pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
     if image_facts(node).is_unknown() { placeholder::unknown } else { Text::clone }

@@ -150,6 +150,7 @@ fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, 
     for (key, value) in &start.overrides {
         node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
     }
+    node.image_known |= node.incomplete.is_none() && container.is_built_on_public_image();
     true
 }
 
@@ -233,6 +234,7 @@ fn by_entrypoint(
         _ => id,
     }));
     node.missing_id = started.missing_id;
+    files::claim_formatted(reader, container, run, node);
     if !is_standard {
         let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
         node.incomplete.get_or_insert_with(|| gap(span, "its command may override the environment"));
@@ -246,6 +248,21 @@ fn by_entrypoint(
         }));
     }
     true
+}
+
+/// Records how much of its container the files show. `is_complete`: all files of its deployment were parsed.
+pub(super) fn note_what_is_shown(node: &mut Node, deployment: &Deployment, run: &Run, is_complete: bool) {
+    let (Some(entry), Some(at)) = (&mut node.entry, node.process) else { return };
+    entry.complete &= is_complete;
+
+    // An env file only has variables. Whatever else is missing of a service may also have ports.
+    let only_lacks_variables = match deployment.pod_of(at) {
+        Some(pod) => !pod.may_get_volumes,
+        None => deployment.processes.get(at.process).is_some_and(|own| !own.instance.ports_incomplete),
+    };
+    if entry.pristine && is_complete && !run.adds_files && (entry.complete || only_lacks_variables) {
+        model::container_files::mark_all_shown(node);
+    }
 }
 
 fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {

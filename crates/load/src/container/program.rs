@@ -6,6 +6,7 @@ use super::view::Container;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
+use knowledge::image::steps::adds_jar_or_store;
 use knowledge::script::{Edit, Format, Shell};
 use reading::container::Gap;
 use reading::text::Holes as _;
@@ -34,6 +35,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         program,
         script: Commands::of(&seen),
         is_harmless: program == Program::Standard && only_leads_to_entrypoint(&seen),
+        adds_files: seen.commands.iter().any(adds_jar_or_store),
         ends_with_tool: program == Program::Client && ends_with_tool(&seen),
         more_variables,
         touched: if program == Program::Server { touched(&seen) } else { Vec::new() },
@@ -252,6 +254,7 @@ fn called(command: &Command) -> Option<&Text> {
 /// The script that a command starts, if it is mounted or copied into the container from an available file.
 fn in_sight(reader: &mut Reader<'_>, container: &Container<'_>, command: &Command) -> Option<Text> {
     let path = called(command)?.known().filter(|p| p.contains('/') || p.ends_with(".sh"))?;
+    let path = &container.script_path(path);
     let mount = container.mount_at(path)?;
     let below = mount.below(path);
     match &mount.source {

@@ -27,6 +27,8 @@ pub(super) struct Run {
     pub(super) script: Commands,
     /// Nothing that runs before the entrypoint changes what it does.
     pub(super) is_harmless: bool,
+    /// One of its steps adds a jar or a key store.
+    pub(super) adds_files: bool,
     /// Its last real command is `kafka-topics`, so it ends afterwards.
     pub(super) ends_with_tool: bool,
     /// `NAME=value` words after the entrypoint: they override the environment.

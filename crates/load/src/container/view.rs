@@ -84,6 +84,16 @@ impl<'s> Container<'s> {
         }
     }
 
+    /// The path of a script that it starts. A relative one starts at the `WORKDIR`, if the file is there.
+    pub(super) fn script_path(&self, written: &str) -> String {
+        let absolute = self.built.as_ref().map(|built| path::join(&built.folder, written));
+        match absolute {
+            Some(absolute) if self.mounts().any(|mount| mount.path() == absolute) => absolute,
+            Some(absolute) if self.mount_at(written).is_none() => absolute,
+            _ => written.to_owned(),
+        }
+    }
+
     /// The image that it runs, or that its own image is based on.
     pub(super) fn reference(&self) -> Option<&Text> {
         self.built.as_ref().map(|b| &b.base).or(self.process.image.as_ref())
@@ -216,15 +226,17 @@ impl<'s> Container<'s> {
 
     /// Are these all that the user gives it?
     pub(super) fn has_no_other_variables(&self) -> bool {
-        // Somebody's own image may set any.
-        let is_public = self.reference().is_some_and(|name| {
-            let image = Reference::parse(name.as_str());
-            image.is_official()
-                || image.is_of_docker_hub() && matches!(image.space, "" | "library" | "azul" | "bellsoft")
-        });
         self.process.environment_incomplete.is_none()
             && self.process.build.is_some() == self.built.is_some()
-            && (is_public || self.built.is_none())
+            && (self.is_built_on_public_image() || self.built.is_none())
+    }
+
+    /// Then its Dockerfile shows all that the user adds. A private base may have variables and an entrypoint.
+    pub(super) fn is_built_on_public_image(&self) -> bool {
+        let Some(built) = &self.built else { return false };
+        let base = Reference::parse(built.base.as_str());
+        base.is_official()
+            || base.is_of_docker_hub() && matches!(base.space, "" | "library" | "azul" | "bellsoft")
     }
 
     /// The variables that the entrypoint receives: those of the Dockerfile that the service does not override, the service's `own`,

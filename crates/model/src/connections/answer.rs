@@ -1,5 +1,6 @@
 //! Which listener answers at a port of a node. Clients, voters, tools and probes all end here.
 
+use crate::port_variables::{to_broker, to_controller};
 use crate::{Model, Node, Through};
 use knowledge::kafka::address::{is_loopback, is_wildcard};
 use knowledge::kafka::listener::Listener;
@@ -87,7 +88,11 @@ impl Wanted {
 
     /// What answers at a port of the node's host, seen from outside.
     pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> Route<'m> {
-        match model.through(node, port) {
+        let through = match self {
+            Wanted::Broker => to_broker(model, node, port),
+            Wanted::Controller => to_controller(model, node, port),
+        };
+        match through {
             Through::Direct => self.on_port(node, port),
             Through::To(_, target) => self.on_port(node, target),
             // Not published by this service, but a proxy in front of it may publish it.

@@ -1,7 +1,7 @@
 //! Who is meant to use the address that a broker advertises for a listener.
 
 use super::{Connection, Place};
-use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved};
+use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved, is_between_brokers};
 use knowledge::kafka::address;
 use reading::hash::HashMap;
 
@@ -96,10 +96,6 @@ fn of_address(
     let is_spare = is_between_brokers(broker, advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
     if has_callers || is_spare { Audience::Containers } else { Audience::Outside }
-}
-
-fn is_between_brokers(broker: &Node, listener: &str) -> bool {
-    broker.inter_broker().is_some_and(|inter| inter.name() == listener)
 }
 
 /// Without a host, a broker advertises the id of its container.

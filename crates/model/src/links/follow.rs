@@ -107,9 +107,8 @@ fn to_brokers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
 }
 
 fn broker_address(node: &Node) -> Option<Asked<'_>> {
-    let between = node.inter_broker()?;
-    let advertised =
-        node.advertised_listeners().into_iter().find(|one| one.listener.name == between.name())?;
+    let mut all = node.advertised_listeners().into_iter();
+    let advertised = all.find(|one| crate::is_between_brokers(node, one.listener.name))?;
     Some(Asked::advertised(Source::Broker, advertised.setting, advertised.listener))
 }
 

@@ -3,8 +3,9 @@
 use std::net::Ipv4Addr;
 
 use super::members::{Members, advertised_ports, exclude_each_other, first_label};
-use super::{Barrier, Gap, Way};
-use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
+use super::{Barrier, Gap, Source, Way};
+use crate::port_variables::{to_controller, to_listeners};
+use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_between_brokers, is_local};
 use knowledge::kafka::address;
 use knowledge::neighbour::proxy::may_be_proxy;
 use reading::container::Port;
@@ -21,14 +22,14 @@ pub(super) enum Arrival {
     Unknown,
 }
 
-pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, port: u16) -> Arrival {
+pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, through: Through<'_>) -> Arrival {
     let model = members.model;
     let (Some(at), Some(process), Some(deployment)) =
         (to.process, model.process_of(to), model.deployment_of(to.process))
     else {
         return Arrival::Unknown;
     };
-    if !matches!(model.through(to, port), Through::No) {
+    if !matches!(through, Through::No) {
         return Arrival::Machine;
     }
 
@@ -58,6 +59,16 @@ pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, port: u16) -
     if is_shared { Arrival::Container } else { Arrival::Unknown }
 }
 
+/// Where a port of its machine leads, for a caller who needs the listener of this `source`.
+pub(super) fn through<'m>(model: &'m Model, to: &Node, port: u16, source: Source) -> Through<'m> {
+    if source != Source::Broker {
+        return to_controller(model, to, port);
+    }
+    let mut wanted = to.broker_listeners().unwrap_or_default();
+    wanted.retain(|listener| is_between_brokers(to, listener.name));
+    to_listeners(model, to, port, &wanted)
+}
+
 /// Does the node advertise this host with a port that it publishes?
 fn is_machine_for_clients(model: &Model, node: &Node, host: &str) -> bool {
     advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
@@ -76,9 +87,10 @@ pub(super) fn enter<'m>(
     to: &Node,
     host: Option<&str>,
     port: u16,
+    through: Through<'m>,
     inside: impl FnOnce(&'m Port, u16) -> Way<'m>,
 ) -> Way<'m> {
-    let barrier = match model.through(to, port) {
+    let barrier = match through {
         Through::To(first, _) => {
             let entry = tcp_ports(model, to).find(|entry| entry.publishes(port) && is_open_at(entry, host));
             if let Some(entry) = entry {
@@ -86,15 +98,15 @@ pub(super) fn enter<'m>(
                     .target_of(port)
                     .map_or(Way::Unknown(Gap::Ports), |target| inside(entry, target));
             }
+            if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
+                return Way::Unknown(Gap::Ports);
+            }
             Barrier::PublishedElsewhere(first)
         }
         Through::No => Barrier::Unpublished,
         Through::Direct | Through::Unknown => return Way::Unknown(Gap::Ports),
     };
 
-    if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
-        return Way::Unknown(Gap::Ports);
-    }
     if is_forwarded(model, to, port) {
         return Way::Unknown(Gap::Forwarded);
     }

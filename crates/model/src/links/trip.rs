@@ -97,7 +97,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         }
 
         let arrival = match self.is_behind_published_ports() && self.is_on_same_network() {
-            true => published::arrival(members, to, host, self.port),
+            true => published::arrival(members, to, host, self.through()),
             false => Arrival::Machine,
         };
         let way = match arrival {
@@ -124,7 +124,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         }
         if self.is_behind_published_ports() {
             let inside = |entry, target| self.inside(Some((entry, target)));
-            return published::enter(self.model, self.to, host, self.port, inside);
+            return published::enter(self.model, self.to, host, self.port, self.through(), inside);
         }
         if self.to.stack == Stack::Container && host.is_some() {
             return self.perhaps_forwarded();
@@ -202,6 +202,10 @@ impl<'t, 'm> Trip<'t, 'm> {
             return Way::Unknown(Gap::Interface(listener));
         }
         Way::Reaches(listener)
+    }
+
+    fn through(&self) -> Through<'m> {
+        published::through(self.model, self.to, self.port, self.asked.source)
     }
 
     fn means_loopback(&self, host: &str) -> bool {

@@ -6,6 +6,7 @@ pub(crate) mod index;
 mod lookup;
 mod names;
 mod networks;
+pub mod port_variables;
 mod ports;
 
 pub use lookup::project_of;

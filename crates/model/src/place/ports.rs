@@ -1,5 +1,6 @@
 //! Where the ports lead that a container publishes on its host.
 
+use crate::deployment::Process;
 use crate::node::Node;
 use crate::stack::Stack;
 use crate::table::{DeploymentRef, ProcessRef};
@@ -29,6 +30,18 @@ impl Model {
     /// Where `port` of the host of node `to` leads. If there are several entries, one that is open to other
     /// hosts counts.
     pub fn through(&self, to: &Node, port: u16) -> Through<'_> {
+        self.through_unless(to, port, &|process| {
+            process.instance.ports_incomplete || process.instance.ports.iter().any(|p| p.published_unknown)
+        })
+    }
+
+    /// The same. If no known entry has the port, `is_unclear` says whether another one may have it.
+    pub(super) fn through_unless(
+        &self,
+        to: &Node,
+        port: u16,
+        is_unclear: &dyn Fn(&Process) -> bool,
+    ) -> Through<'_> {
         match to.stack {
             Stack::Container => {}
             Stack::HostOfProject(_) | Stack::SomeHost | Stack::Host(_) => return Through::Direct,
@@ -49,11 +62,7 @@ impl Model {
                 Through::Unknown
             }
             Some(p) => p.target_of(port).map_or(Through::Unknown, |target| Through::To(p, target)),
-            None if process.instance.ports_incomplete
-                || process.instance.ports.iter().any(|p| p.published_unknown) =>
-            {
-                Through::Unknown
-            }
+            None if is_unclear(process) => Through::Unknown,
             None => Through::No,
         }
     }
@@ -80,12 +89,28 @@ impl Model {
             match network.map_or(Some(true), |n| n.maps_ports) {
                 Some(true) => return Some(true),
                 Some(false) => {}
-                // Its fixed address may be on the hosts' own network.
-                None if process.instance.address_on(key).is_some() => {}
+                None if self.may_be_asked_directly(at, process, key) => {}
                 None => out = None,
             }
         }
         out
+    }
+
+    /// Its fixed address on an external network may be on the hosts' own. That only matters if it is used.
+    fn may_be_asked_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
+        let Some(fixed) = process.instance.address_on(network) else { return false };
+        let Some((node, fixed)) = self.node_of(at).zip(fixed.known()) else { return true };
+
+        let advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
+        let mut hosts = Vec::from_iter(advertised.map(|listener| listener.host()));
+        if let Some((_, voters)) = node.voters().filter(|_| node.is_controller()) {
+            hosts.push(node.id().and_then(|id| voters.get(id)?.host()));
+        }
+
+        let is_other = |host: &str| {
+            host != fixed && (address::is_ip(host) || address::is_loopback(host) || process.is_called(host))
+        };
+        hosts.is_empty() || !hosts.into_iter().all(|host| host.is_some_and(is_other))
     }
 }
 

@@ -65,7 +65,7 @@ pub(super) fn load(
         read.service.other_options = if options.keeps_other_options {
             other_options::read(&mut state, &model, raw, &read)
         } else {
-            other_options::exposed(&mut state, raw)
+            other_options::about_ports(&mut state, raw, &read)
         };
         services.push(read);
     }
@@ -83,16 +83,7 @@ pub(super) fn load(
     let networks = resources::networks(&mut state, &model);
     let volumes = volumes::declared(&mut state, &model);
     let name = state.scope(0).variables.known(NAME).map(str::to_owned);
-    let partly_seen = state.problems.list.iter().any(|p| {
-        matches!(
-            p,
-            Problem::Syntax { .. }
-                | Problem::NotUtf8 { .. }
-                | Problem::NotSeen(_)
-                | Problem::MissingReference { .. }
-                | Problem::Unreadable { .. }
-        ) && WindowsPath::of(p).is_none()
-    });
+    let partly_seen = state.problems.list.iter().any(may_hide_declarations);
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
@@ -111,6 +102,18 @@ pub(super) fn load(
     };
     let declared = consistency::declared(&model);
     Loaded { project, lacks, partly_seen, declared, complete, referred: state.referred, bases: state.bases }
+}
+
+/// An env file declares no service, network or volume.
+fn may_hide_declarations(problem: &Problem) -> bool {
+    match problem {
+        Problem::MissingReference { what, .. } => *what != "env_file" && WindowsPath::of(problem).is_none(),
+        Problem::Syntax { .. }
+        | Problem::NotUtf8 { .. }
+        | Problem::NotSeen(_)
+        | Problem::Unreadable { .. } => true,
+        _ => false,
+    }
 }
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,

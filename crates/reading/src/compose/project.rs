@@ -131,7 +131,7 @@ pub struct Service {
     pub is_prepared: bool,
     /// Other options.
     pub switches: Switches,
-    /// The options that the other fields do not describe in full. Only `expose`, unless all were asked for.
+    /// The options that the other fields do not describe in full. Only those about ports, unless all were asked for.
     #[doc(hidden)]
     pub other_options: Vec<OtherOption>,
     /// The place of a setting in `deploy` that only Swarm uses.

@@ -41,7 +41,9 @@ pub(crate) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> bool {
 
 /// Each option, without the quotes that Compose keeps in a list.
 pub(crate) fn options(value: &Text) -> impl Iterator<Item = Slice<'_>> {
-    value.slice().split(b' ').filter(|option| !option.as_str().trim().is_empty())
+    let lines = value.slice().split(b'\n');
+    let options = lines.flat_map(|line| line.split(b' ')).flat_map(|word| word.split(b'\t'));
+    options.filter(|option| !option.as_str().trim().is_empty())
 }
 
 /// What follows `prefix` in an option.

@@ -82,7 +82,7 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     match keeper(node, process, dir.path) {
         Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
-        Keeper::Container => loses_unnamed_volumes || node.image_known,
+        Keeper::Container => loses_unnamed_volumes || node.image_known && image_facts(node).is_kafka(),
         Keeper::Named | Keeper::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
     }
 }

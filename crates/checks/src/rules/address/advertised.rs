@@ -13,6 +13,7 @@ use model::connections::audience::Audience;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
 use model::links::{Barrier, is_forwarded};
+use model::port_variables::{may_forward, to_listeners};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -23,9 +24,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         in_one_project: in_one_project(cx, cluster),
     };
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
-        let inter = node.inter_broker();
         for advertised in node.advertised_listeners() {
-            let between = inter.as_ref().is_some_and(|inter| inter.name() == advertised.listener.name);
+            let between = is_between_brokers(node, advertised.listener.name);
             let found = look.listener(node, &advertised, between).or_else(|| {
                 misspelt_host::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
             });
@@ -249,7 +249,7 @@ impl<'m> Look<'_, 'm> {
         let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
-        let (what, entry) = match self.cx.model.through(node, port) {
+        let (what, entry) = match to_listeners(self.cx.model, node, port, &[advertised.opened]) {
             Through::To(p, _)
                 if !is_local(p)
                     && matches!(
@@ -289,7 +289,7 @@ impl<'m> Look<'_, 'm> {
                         Some(p),
                     ),
                     // Another service may forward this port. Programs inside the container use the listener's own port.
-                    None if self.cx.model.may_publish(node.process?.deployment, port) => return None,
+                    None if may_forward(self.cx.model, node.process?.deployment, port) => return None,
                     None if published.is_some()
                         && to_machine
                         && port == own
@@ -366,7 +366,7 @@ impl<'m> Look<'_, 'm> {
                     .is_some()
             };
             !process.instance.ports.iter().any(|p| p.publishes(port))
-                && (self.cx.model.may_publish(at.deployment, port) || port == own && others())
+                && (may_forward(self.cx.model, at.deployment, port) || port == own && others())
         };
         let mut publish = match published
             .and_then(|p| p.published)
@@ -408,7 +408,7 @@ impl<'m> Look<'_, 'm> {
 
     /// Does the broker talk to itself on this listener, while clients have another one?
     fn is_for_itself(&self, node: &Node, advertised: &AdvertisedListener<'_>, port: u16) -> bool {
-        node.inter_broker().is_some_and(|inter| inter.name() == advertised.listener.name)
+        is_between_brokers(node, advertised.listener.name)
             && node.advertised_listeners().len() > 1
             && self.callers.on_host(port).is_none()
     }
@@ -543,7 +543,7 @@ impl<'m> Look<'_, 'm> {
             Some((peer, Barrier::WrongPort { through: None, .. })) => Some(peer),
             _ => None,
         };
-        let from_host = match self.cx.model.through(node, port) {
+        let from_host = match to_listeners(self.cx.model, node, port, &[advertised.opened]) {
             Through::To(p, target) if target == own => Some(p),
             Through::Unknown if !(between && self.cx.model.platform(node.process).has_flat_network()) => {
                 return None;
@@ -594,8 +594,8 @@ impl<'m> Look<'_, 'm> {
             || !self.in_one_project
             || !self.cx.model.is_nobodys(deployment, host)
             || advertised.setting.origin == Origin::Image
-            || !matches!(self.cx.model.through(node, port), Through::No)
-            || self.cx.model.may_publish(deployment, port)
+            || !matches!(to_listeners(self.cx.model, node, port, &[advertised.opened]), Through::No)
+            || may_forward(self.cx.model, deployment, port)
             || port != own
         {
             return None;
@@ -678,7 +678,7 @@ fn is_reached_directly(node: &Node, advertised: &AdvertisedListener<'_>) -> bool
         .filter(|v| v.host() == advertised.listener.host());
     let (Some(own), None) = (here.next(), here.next()) else { return false };
     own.id == node.id()
-        && node.inter_broker().is_some_and(|inter| inter.name() == advertised.listener.name)
+        && is_between_brokers(node, advertised.listener.name)
         && node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == own.port())
 }
 

@@ -95,9 +95,7 @@ fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) ->
 
 /// `shared`: for each shared address, the brokers that advertise it.
 fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding> {
-    let is_between = |a: &&Advertiser<'_>| {
-        a.node.inter_broker().is_some_and(|inter| inter.name() == a.advertised.listener.name)
-    };
+    let is_between = |a: &&Advertiser<'_>| is_between_brokers(a.node, a.advertised.listener.name);
     let between = shared.iter().find(|rivals| rivals.iter().any(is_between));
     let rivals = between.or(shared.first())?;
     // One of them has the right address. Point at the first of the others.

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
+use model::EndpointKind;
 use model::Networking;
 
 pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -92,7 +93,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         match process.networking() {
             Networking::Own | Networking::Flat | Networking::Bridge(_) => {
                 let leads = cx.model.maps_ports(at);
-                if leads == Some(false) {
+                let may_be_macvlan =
+                    leads.is_none() && process.instance.names(EndpointKind::Address).next().is_some();
+                if leads == Some(false) || may_be_macvlan {
                     continue;
                 }
                 // Swarm may put each service on another machine, which then has the port to itself.

@@ -3,6 +3,7 @@
 
 use super::sent_astray::Callers;
 use crate::base::prelude::*;
+use model::port_variables::to_broker;
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,
@@ -14,7 +15,7 @@ pub(super) fn judge<'m>(
     let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
     if !is_only
         || node.stack != Stack::Container
-        || !matches!(cx.model.through(node, listener.port()?), Through::No)
+        || !matches!(to_broker(cx.model, node, listener.port()?), Through::No)
     {
         return None;
     }

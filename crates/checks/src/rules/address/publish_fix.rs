@@ -2,6 +2,7 @@
 
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
+use model::port_variables::may_forward;
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
 pub(super) fn publish(
@@ -11,7 +12,7 @@ pub(super) fn publish(
     (port, target): (u16, u16),
     finding: Finding,
 ) -> Finding {
-    let is_taken = node.process.is_none_or(|at| cx.model.may_publish(at.deployment, port));
+    let is_taken = node.process.is_none_or(|at| may_forward(cx.model, at.deployment, port));
     if is_taken {
         return finding;
     }

@@ -2,6 +2,7 @@
 
 use crate::base::lookups::projects::in_one_project;
 use crate::base::prelude::*;
+use model::container_files::stock_image;
 use model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -33,7 +34,11 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
     let plain = image_facts(node).opens_only_kafkas_ports;
-    if !plain || process.build.is_some() || node.incomplete.is_some() || !cx.model.alone_in_stack(node) {
+    if !plain
+        || stock_image(cx.model, node).is_none()
+        || node.incomplete.is_some()
+        || !cx.model.alone_in_stack(node)
+    {
         return None;
     }
     let (setting, all) = node.listeners()?;

@@ -40,7 +40,7 @@ fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
         && !advertised.is_empty()
         && matches!(node.lookup("advertised.listeners"), Lookup::Set(_));
     // Kafka refuses to start without the one between brokers.
-    let is_optional = node.inter_broker()?.name() != listener.name;
+    let is_optional = !is_between_brokers(node, listener.name);
     (is_whole && is_optional && advertised.iter().all(|a| a.name != listener.name)).then_some(setting)
 }
 

@@ -4,6 +4,7 @@
 //! Kafka's own classes only.
 
 use crate::base::prelude::*;
+use model::container_files::{are_all_shown, copied, stock_image};
 use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.
@@ -25,9 +26,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let facts = image_facts(node);
     let is_stock = facts.has_only_kafkas_classes;
-    let Some(entry) = node.entry.as_ref().filter(|e| is_stock && e.complete && e.pristine) else { return };
+    let Some(entry) = node.entry.as_ref().filter(|_| is_stock && are_all_shown(node)) else { return };
     let Some(process) = cx.process_of(node) else { return };
-    let image = process.image.as_ref().map_or("", Text::as_str);
+    let Some(image) = stock_image(cx.model, node).map(Text::as_str) else { return };
     // A mounted folder may have the class, and CLASSPATH may name it.
     let may_hold = |m: &Mount| {
         let target = m.target.as_str();
@@ -42,11 +43,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // The older name of cp-server.
     let is_enterprise = image.contains("enterprise");
     if is_enterprise
-        || process.build.is_some()
         || process.is_prepared
         || has_unknown_mount(process)
         || facts.contents(image, node.versions).is_none()
-        || process.mounts.iter().any(may_hold)
+        || process.mounts.iter().chain(copied(node)).any(may_hold)
+        || !entry.complete && process.mounts.iter().any(|mount| may_be_in_class_path(node, mount))
         || entry.rest.iter().any(|v| v.name.as_str() == "CLASSPATH")
     {
         return;
@@ -82,6 +83,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .key(setting.key());
         out.push(finding);
     }
+}
+
+/// An unseen CLASSPATH may name any folder but that of the data.
+fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
+    let has_data = image_facts(node).data.is_some_and(|data| path::is_below(data.folder, mount.path()));
+    !has_data && !path::file_name(mount.path()).contains('.')
 }
 
 /// True for a class that is neither Kafka's nor Java's.

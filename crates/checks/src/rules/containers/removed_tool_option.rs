@@ -7,6 +7,7 @@ use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::kafka::version::Parts;
 use knowledge::spelling::is_near;
+use model::container_files::stock_image_at;
 
 /// The tools, the option, the first release without it, and what to write instead.
 type Row = (&'static [&'static str], &'static str, Parts, &'static str);
@@ -42,14 +43,15 @@ const MOVED: [(&str, Parts, &str); 5] = [
 ];
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for process in &cx.deployment.processes {
+    for (index, process) in cx.deployment.processes.iter().enumerate() {
         let mut scripts = [process.actions()]
             .into_iter()
             .chain(process.health_script())
             .filter(|script| runs_tool(script))
             .peekable();
-        let Some(image) = process.image.as_ref() else { continue };
-        if process.build.is_some() || scripts.peek().is_none() {
+        let at = ProcessRef { deployment: cx.at, process: index };
+        let Some(image) = stock_image_at(cx.model, at) else { continue };
+        if scripts.peek().is_none() {
             continue;
         }
 

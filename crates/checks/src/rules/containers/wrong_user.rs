@@ -3,11 +3,12 @@
 //! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
 use crate::base::prelude::*;
+use model::container_files::stock_image;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(process) = cx.process_of(node).filter(|s| s.build.is_none() && !s.is_prepared) else { return };
-    let (Some(user), Some(image)) = (&process.user, &process.image) else { return };
+    let Some(process) = cx.process_of(node).filter(|s| !s.is_prepared) else { return };
+    let (Some(user), Some(image)) = (&process.user, stock_image(cx.model, node)) else { return };
     if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
         return;
     }

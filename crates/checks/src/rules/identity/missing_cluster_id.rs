@@ -29,7 +29,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
 
     let id = OnceCell::new();
-    let set = |nodes: &[&Node], finding: Finding| {
+    let set = |nodes: &[&Node], mut finding: Finding| {
+        for (_, value) in nodes.iter().filter_map(|node| node.variable(variable(node))) {
+            finding = finding.related(value.span(), "an empty value counts as not set");
+        }
         let Some(id) = id.get_or_init(|| id_for(cx)) else { return finding };
         let mut edits: Vec<Edit> = Vec::new();
         for node in nodes {

@@ -3,6 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::legacy_image;
 use knowledge::image;
+use model::container_files::stock_image;
 use model::storage::keeper;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
@@ -20,10 +21,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             }
         }
 
-        let Some(text) = cx.image_of(node) else { continue };
-        let built = cx.process_of(node).is_some_and(|s| s.build.is_some());
+        let Some(text) = stock_image(cx.model, node) else { continue };
         let reference = Reference::parse(text.as_str());
-        if built || !image_facts(node).is_kafka() {
+        if !image_facts(node).is_kafka() {
             continue;
         }
 

@@ -406,7 +406,7 @@ fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let foreign = if opens_controller { listeners.find(|l| !own(&l.name)) } else { None };
     match foreign {
         // Up to 3.8, if listeners are advertised, Kafka refuses that instead.
-        Some(listener) if era.since >= (3, 9, 0) || matches!(era.written.advertised, Some(None)) => {
+        Some(listener) if era.since >= (3, 9, 0) || node.advertised().is_none() => {
             say(say::foreign_listener(node, &listener));
         }
         Some(_) => {}

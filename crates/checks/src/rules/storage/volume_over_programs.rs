@@ -3,16 +3,17 @@
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use knowledge::image::scripts::start_scripts;
+use model::container_files::stock_image;
 use model::storage::volumes::volume_at;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { return };
-    let Some(image) = &process.image else { return };
+    let Some(process) = cx.process_of(node) else { return };
+    let Some(image) = stock_image(cx.model, node) else { return };
     let Some(contents) = image_facts(node).contents(image.as_str(), node.versions) else { return };
     for mount in &process.mounts {
         let target = mount.path();
-        if !process.has_command() {
+        if node.entry.is_some() {
             out.extend(hides_scripts(cx, mount));
         }
         if !contents.programs.contains(&target) {

@@ -9,6 +9,7 @@ mod variables;
 
 use std::sync::OnceLock;
 
+use super::steps::is_jar_or_store;
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
 use reading::compose::{Build, Service};
@@ -16,6 +17,7 @@ use reading::container::{Gap, Mount, MountKind, MountSource, Words};
 use reading::hash::HashMap;
 use reading::source::{FileId, Span, path};
 use reading::text::{Slice, Text};
+use reading::words::ends_with_any;
 use variables::Variables;
 
 /// An image as described by its Dockerfile.
@@ -132,10 +134,14 @@ impl Built {
         self.too_long.map(|span| Gap { span, why: variables::TOO_LONG.to_owned() })
     }
 
-    /// Does it leave the users and folders of its base as they are? It may set variables, and copy property files.
+    /// Does it leave the users, folders and programs of its base as they are? It may set variables, and copy
+    /// jars, key stores and configuration files.
     pub fn only_has_settings(&self) -> bool {
-        let is_settings = |file: &Mount| file.target.as_str().ends_with(".properties");
-        !self.is_changed && self.user.is_none() && self.folder == "/" && self.files.iter().all(is_settings)
+        let is_data = |file: &Mount| {
+            ends_with_any(file.path(), &[".properties", ".conf", ".yml", ".yaml"])
+                || is_jar_or_store(file.path())
+        };
+        !self.is_changed && self.user.is_none() && self.folder == "/" && self.files.iter().all(is_data)
     }
 }
 
@@ -370,10 +376,10 @@ fn health_test(rest: Slice<'_>) -> Option<Words> {
 /// `name` in an image, relative to `folder`.
 fn place(folder: &str, name: &str) -> String {
     if name.starts_with('/') {
-        name.to_owned()
-    } else {
-        format!("{}/{}", folder.trim_end_matches('/'), name.trim_start_matches("./"))
+        return name.to_owned();
     }
+    let below = if name == "." { "" } else { name.trim_start_matches("./") };
+    format!("{}/{below}", folder.trim_end_matches('/'))
 }
 
 /// The files that `COPY` copies, and where to.
@@ -396,7 +402,7 @@ fn copied(
         let is_folder_there = target.ends_with('/')
             || matches!(path::file_name(&target), "bin" | "sbin")
             || matches!(target.as_str(), "/etc" | "/opt" | "/root" | "/tmp")
-            || name.ends_with(".properties") && !path::file_name(&target).contains('.');
+            || ends_with_any(name, &[".properties", ".jar"]) && !path::file_name(&target).contains('.');
         let into = |is_file: bool| match is_file && (several || is_folder_there) {
             true => format!("{}/{name}", target.trim_end_matches('/')),
             false => target.clone(),

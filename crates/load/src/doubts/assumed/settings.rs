@@ -68,8 +68,10 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
         return Some("its image is unknown");
     }
 
-    let process = if node.entry.is_some() { node.process } else { None };
-    unseen_variables(model, process)
+    if node.entry.as_ref()?.file.is_some() && image_facts(node).file_replaces_variables {
+        return None;
+    }
+    unseen_variables(model, node.process)
 }
 
 fn unseen_variables(model: &Model, process: Option<ProcessRef>) -> Option<&str> {

@@ -60,7 +60,8 @@ fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
                     "This assumes that {name} keeps this value, but {file} sets it. Pass its value with --env."
                 );
                 let mounted = mounted_through(&reader.sources, project, place).map(Target::File);
-                doubts.add(Doubt::assumed(About::AsWritten, text), mounted.chain([Target::Text(place)]));
+                let value = Target::Text(with_quotes(&reader.sources, place));
+                doubts.add(Doubt::assumed(About::AsWritten, text), mounted.chain([value]));
             }
         }
     }
@@ -80,6 +81,15 @@ fn variables_in(reader: &Reader<'_>, file: FileId) -> Vec<(String, Span)> {
         start += part.len();
     }
     found
+}
+
+/// An empty value has no text of its own, so a finding points to all of `"${NAME:-}"`.
+fn with_quotes(sources: &Sources, place: Span) -> Span {
+    let wider = Span { start: place.start.saturating_sub(1), end: place.end + 1, ..place };
+    match sources.file(place.file).bytes().get(wider.range()) {
+        Some([b'"', .., b'"'] | [b'\'', .., b'\'']) => wider,
+        _ => place,
+    }
 }
 
 /// The files that a project mounts with a path from this place.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::builds::Builds;
 use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
+use super::nearby_services::NearbyServices;
 use super::objects::{Made, Object, Objects};
 use super::operators::{kinds, release::Installed};
 use super::substitution::is_plain;
@@ -115,7 +116,7 @@ pub(super) struct Group<'m> {
     /// Some object of the folder speaks of Kafka.
     pub(super) is_for_kafka: bool,
     pub(super) own: Vec<&'m Object>,
-    /// Its own, and those of the folder that may be applied with any of its groups.
+    /// Its own, those of the folder that may be applied with any of its groups, and its Services nearby.
     pub(super) visible: Vec<&'m Object>,
     /// Those that include one of its files.
     pub(super) overlays: Vec<&'m Overlay>,
@@ -127,15 +128,17 @@ pub(super) struct Group<'m> {
 /// The groups of all folders, then those of all sets that were made.
 pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group<'m>> {
     let mut groups = Vec::new();
-    let folders = split(&Vec::from_iter(objects.plain()), |object| {
-        path::parent(all.reader.sources.name(object.file()))
-    });
+    let plain = Vec::from_iter(objects.plain());
+    let nearby = NearbyServices::new(&all.reader.sources, &plain);
+    let folders = split(&plain, |object| path::parent(all.reader.sources.name(object.file())));
     let written = folders.into_iter().map(|(folder, objects)| (folder, objects, None));
     let made =
         objects.made.iter().map(|made| (made.folder.as_str(), Vec::from_iter(&made.objects), Some(made)));
 
     for (folder, objects, made) in written.chain(made) {
         let is_for_kafka = objects.iter().any(|object| object.root.says_kafka());
+        let services =
+            HashSet::from_iter(objects.iter().filter(|one| one.is("Service")).map(|one| one.name()));
         for (own, beside) in if made.is_some() { vec![(objects, Vec::new())] } else { alternatives(&objects) }
         {
             // Objects without a namespace belong to the only one that the others name.
@@ -145,7 +148,12 @@ pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group
             for (space, own) in &spaces {
                 let fits = |object: &&&Object| space.is_empty() || ["", *space].contains(&object.namespace());
                 let open = if space.is_empty() { None } else { spaces.get("") };
-                let shared = open.into_iter().flatten().chain(beside.iter().filter(fits)).copied();
+                let mut shared =
+                    Vec::from_iter(open.into_iter().flatten().chain(beside.iter().filter(fits)).copied());
+                if is_for_kafka && made.is_none() {
+                    let is_new = |service: &&Object| !services.contains(service.name());
+                    shared.extend(nearby.for_workloads(folder, own).into_iter().filter(is_new));
+                }
                 groups.push(Group { made, is_for_kafka, ..Group::new(all, folder, own.clone(), shared) });
             }
         }
@@ -179,10 +187,10 @@ impl<'m> Group<'m> {
         all: &'m Everywhere<'m>,
         folder: &'m str,
         own: Vec<&'m Object>,
-        shared: impl Iterator<Item = &'m Object>,
+        shared: Vec<&'m Object>,
     ) -> Group<'m> {
         let has = by_name(own.iter().copied());
-        let shared = shared.filter(|object| {
+        let shared = shared.into_iter().filter(|object| {
             object.pod().is_none() && !has.contains_key(&(object.kind.as_str(), object.name()))
         });
         let visible: Vec<&Object> = own.iter().copied().chain(shared).collect();

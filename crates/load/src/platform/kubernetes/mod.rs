@@ -17,6 +17,7 @@ mod installs;
 pub(crate) mod kustomization_slips;
 pub(crate) mod kustomize;
 mod namesakes;
+mod nearby_services;
 mod network_policies;
 pub(crate) mod objects;
 pub(crate) mod operators;

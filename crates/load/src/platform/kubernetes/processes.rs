@@ -12,8 +12,9 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::certificate;
 use knowledge::image::reference::Reference;
-use knowledge::image::scripts::only_leads_to_entrypoint;
+use knowledge::image::scripts::{may_read_from, only_leads_to_entrypoint};
 use knowledge::image::variable::without_prefix;
+use knowledge::image::{self, Facts};
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
 use reading::container::Gap;
@@ -230,12 +231,11 @@ fn may_have_hidden_settings(workload: &Workload<'_>, process: &Process, is_kafka
 
 /// Do the files show all that happens before Kafka starts?
 fn starts_plainly(process: &Process) -> bool {
-    if mounts_files(process) {
+    let official = process.image.as_ref().filter(|image| Reference::parse(image.as_str()).is_official());
+    if mounts_files(process, official.map(|name| image::identify(name, &[]))) {
         return false;
     }
-    let is_official =
-        process.image.as_ref().is_some_and(|image| Reference::parse(image.as_str()).is_official());
-    let is_known = is_official || process.build.is_some();
+    let is_known = official.is_some() || process.build.is_some();
     if process.has_command() {
         let script = process.actions();
         return is_known
@@ -255,12 +255,13 @@ fn is_number(variable: &Variable) -> bool {
 }
 
 /// Whether the image may find its configuration in a mounted file that is not here.
-fn mounts_files(process: &Process) -> bool {
+fn mounts_files(process: &Process, official: Option<&Facts>) -> bool {
     const PARTS: [&str; 7] = ["config", "conf", "/etc", "/mnt", "script", "/opt/kafka", "secret"];
     process.mounts.iter().any(|mount| {
         !matches!(mount.source, MountSource::Content(_))
             && !process.empty_folders.iter().any(|folder| folder.as_str() == mount.target.as_str())
             && PARTS.iter().any(|part| mount.target.as_str().contains(part))
             && !certificate::is_store(mount.target.as_str())
+            && official.is_none_or(|image| may_read_from(image, mount.path()))
     })
 }

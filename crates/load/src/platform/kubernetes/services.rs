@@ -11,13 +11,13 @@ use crate::shared::value::Value;
 use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
 use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
 
-type Label = (String, String);
+pub(super) type Label = (String, String);
 
 /// The Services of a group.
 pub(super) struct Services<'m> {
     group: &'m Group<'m>,
     all: Vec<(&'m Object, Arc<Service>)>,
-    /// The labels that each one asks for. The name of a pod stands for its set, and its number is left out.
+    /// The labels that each one asks for.
     selectors: Vec<Vec<Label>>,
     /// Each Service under the one of its labels that the fewest others have.
     by_label: HashMap<Label, Vec<usize>>,
@@ -29,18 +29,6 @@ impl<'m> Services<'m> {
     pub(super) fn new(group: &'m Group<'m>) -> Services<'m> {
         let all: Vec<_> =
             group.of_kind("Service").map(|object| (object, Arc::new(read(group, object)))).collect();
-        let for_set = |(key, value): &Label| {
-            let value = if key == POD_INDEX_LABEL {
-                ""
-            } else if key == POD_NAME_LABEL
-                && let Some((set, _)) = value.rsplit_once('-')
-            {
-                set
-            } else {
-                value.as_str()
-            };
-            (key.clone(), value.to_owned())
-        };
         let selectors: Vec<Vec<Label>> =
             all.iter().map(|(_, service)| service.selector.iter().map(for_set).collect()).collect();
 
@@ -73,13 +61,7 @@ impl<'m> Services<'m> {
 
     /// Those that lead to the pods of a workload, or to one of them.
     fn of(&self, workload: &Object) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
-        let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
-        if workload.is("StatefulSet") {
-            labels.extend(
-                [(POD_NAME_LABEL, workload.name()), (POD_INDEX_LABEL, "")]
-                    .map(|(key, value)| (key.into(), value.into())),
-            );
-        }
+        let labels = pod_labels(workload);
         let fits = |at: &usize| {
             self.selectors.get(*at).is_some_and(|wanted| wanted.iter().all(|label| labels.contains(label)))
         };
@@ -161,6 +143,26 @@ impl<'m> Services<'m> {
     }
 }
 
+/// A label of a selector, in which the name of a pod stands for its set, and its number is left out.
+pub(super) fn for_set((key, value): &Label) -> Label {
+    let value = match key.as_str() {
+        POD_INDEX_LABEL => "",
+        POD_NAME_LABEL => value.rsplit_once('-').map_or(value.as_str(), |(set, _)| set),
+        _ => value,
+    };
+    (key.clone(), value.to_owned())
+}
+
+/// The labels of a workload's pods, in the same form.
+pub(super) fn pod_labels(workload: &Object) -> Vec<Label> {
+    let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
+    if workload.is("StatefulSet") {
+        labels.push((POD_NAME_LABEL.to_owned(), workload.name().to_owned()));
+        labels.push((POD_INDEX_LABEL.to_owned(), String::new()));
+    }
+    labels
+}
+
 /// `kafka-0.peers`: the names that a pod has below a Service. An instance without a number has those of all pods.
 fn host_names(workload: &Object, ordinal: Option<u32>) -> Vec<String> {
     let governing = workload.root.str("spec.serviceName");
@@ -181,9 +183,10 @@ fn read(group: &Group<'_>, object: &Object) -> Service {
     };
     let (ports, selector) =
         (Vec::from_iter(spec.items("ports").iter().filter_map(port)), spec.labels("selector"));
+    let mut overlays = group.overlays.iter().copied().chain(group.all.overlays.of([object.file()]));
     let has_final_labels = object.is_whole()
         && !selector.iter().any(|(_, value)| substitution::is_in(value))
-        && !group.overlays.iter().any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
+        && !overlays.any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
     Service {
         name: substitution::with_holes(&object.title()),
         is_headless: spec.str("clusterIP") == "None",

@@ -8,6 +8,7 @@ use crate::rules::address::only_exposed;
 use crate::rules::address::publish_fix::publish;
 use model::is_local;
 use model::links::{Barrier, Link, Source};
+use model::port_variables::client_port_variable;
 
 const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
 
@@ -79,6 +80,11 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
         finding = finding
             .severity(Severity::Warning)
             .advise(format!("This assumes that {host} is a machine, because no container has that name."));
+    }
+    if let Some(name) = client_port_variable(cx.model, node) {
+        finding = finding.severity(Severity::Warning).advise(format!(
+            "This assumes that {name} is not {container_port}, because clients use that port."
+        ));
     }
     Some(finding.node(node).keys(KEYS))
 }

@@ -16,6 +16,7 @@ use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use checked::Checked;
 use knowledge::image::scripts::replaces_scripts;
+use model::container_files::stock_image;
 use model::health::{CheckKind, Test, health_checks};
 use trust::Trust;
 
@@ -95,8 +96,8 @@ fn in_script(cx: &Context<'_>, checked: &Checked<'_>, words: &Words) -> Option<F
     let [only] = mounted_script(cx, process, file)?.actions.commands.as_slice() else { return None };
 
     let mut targets = process.mounts.iter().map(|mount| mount.target.as_str());
-    let is_changed =
-        process.build.is_some() || targets.any(|path| path != file.as_str() && replaces_scripts(path));
+    let is_changed = stock_image(cx.model, node).is_none()
+        || targets.any(|path| path != file.as_str() && replaces_scripts(path));
     if is_changed || !node.entry.as_ref()?.complete || checked.contents().is_none() {
         return None;
     }

@@ -7,6 +7,7 @@ use crate::base::prelude::*;
 use knowledge::image::contents::Contents;
 use knowledge::image::scripts::replaces_scripts;
 use model::Pod;
+use model::container_files::are_all_shown;
 use model::health::Test;
 
 #[derive(Default)]
@@ -76,7 +77,11 @@ impl<'m> Trust<'m> {
         if greps_errors(words) {
             return trust;
         }
-        Trust { variables: trust.program, connection: trust.program, duration: trust.program, ..trust }
+        // Unseen variables may change where programs are found, but not the listeners that are set.
+        let has_listeners =
+            trust.listeners || are_all_shown(checked.node) && checked.node.listeners().is_some();
+        let connection = deciding(words, script).filter(|_| has_listeners);
+        Trust { variables: trust.program, connection, duration: trust.program, ..trust }
     }
 }
 

@@ -8,7 +8,9 @@ pub(crate) mod script;
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::spelling;
+use knowledge::script::may_be_same;
+use knowledge::{certificate, spelling};
+use model::container_files::{are_all_shown, copied, stock_image};
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 
 /// Folders in which the images have files of their own, or in which something may appear later.
@@ -37,18 +39,22 @@ const NO_START: &str = "Kafka does not start without this file.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let is_plain = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
-    let Some(process) = cx.process_of(node).filter(|s| is_plain && shows_all_files(s)) else { return };
-    let image = process.image.as_ref().map_or("", Text::as_str);
+    let Some(process) = cx.process_of(node).filter(|s| are_all_shown(node) && shows_all_mounts(s)) else {
+        return;
+    };
+    let image = stock_image(cx.model, node).map_or("", Text::as_str);
     if image_facts(node).contents(image, node.versions).is_none() {
         return;
     }
-    out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
-    out.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
+    if !copied(node).iter().any(|copy| certificate::is_store(copy.path())) {
+        out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
+        out.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
+    }
 
     // The image's script looks for these files before Kafka starts.
     let names_secrets = SECRETS.iter().any(|name| node.variable(name).is_some());
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
+    let needed = needed.filter(|file| !may_be_copied(node, file.path.as_str()));
     let (secrets, others): (Vec<_>, Vec<_>) =
         needed.partition(|file| names_secrets && file.path.as_str().starts_with("/etc/kafka/secrets/"));
     let lacking_secrets = lacking(cx, &node.to_string(), process, secrets.into_iter());
@@ -58,8 +64,15 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// Do the files show everything that the container has and its image has not?
 pub(super) fn shows_all_files(process: &Process) -> bool {
-    process.build.is_none()
-        && !process.is_prepared
+    process.build.is_none() && shows_all_mounts(process)
+}
+
+fn may_be_copied(node: &Node, file: &str) -> bool {
+    copied(node).iter().any(|copy| path::upwards(file).any(|part| may_be_same(copy.path(), part)))
+}
+
+fn shows_all_mounts(process: &Process) -> bool {
+    !process.is_prepared
         && !process.switches.places_secrets
         && process.needs.is_empty()
         && !has_unknown_mount(process)

@@ -7,6 +7,7 @@
 pub(crate) mod program;
 
 use crate::base::prelude::*;
+use model::container_files::stock_image;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(if cx.node.image.family == Family::Bitnami { overwritten(cx) } else { unread(cx) });
@@ -45,7 +46,8 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
     const HELP: &str = "The image writes its own file there at each start, from its KAFKA_CFG_ variables; if it cannot, it ends with `Read-only \
                         file system`. Mount yours at /bitnami/kafka/config/server.properties, where the image looks for one.";
     let node = cx.node;
-    let process = cx.process_of(node).filter(|s| s.build.is_none())?;
+    let process = cx.process_of(node)?;
+    stock_image(cx.model, node)?;
     let entry = node.entry.as_ref().filter(|e| e.pristine)?;
     let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN)?;
     // If the image reads another mounted file, this one may have another purpose.

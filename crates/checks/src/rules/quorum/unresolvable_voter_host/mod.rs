@@ -10,6 +10,7 @@ use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
 use model::EndpointKind;
 use model::links::{Barrier, Link};
+use model::port_variables::to_controller;
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
@@ -49,7 +50,7 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
     let is_dockers = address::is_given_by_docker(address);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
-    let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
+    let is_published = !matches!(to_controller(cx.model, owner, voter.port()?), Through::No);
     if !is_dockers
         || is_fixed
         || is_published

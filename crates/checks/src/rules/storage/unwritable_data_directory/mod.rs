@@ -4,6 +4,7 @@ pub(crate) mod mount;
 
 use crate::base::prelude::*;
 use knowledge::image::contents::Contents;
+use model::container_files::stock_image;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::storage::mounts::has_unknown_mount;
@@ -49,13 +50,9 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     if node.image.early {
         return None;
     }
-    let process = cx.process_of(node).filter(|s| {
-        (s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings()))
-            && !s.is_prepared
-            && !has_unknown_mount(s)
-    })?;
+    let process = cx.process_of(node).filter(|s| !s.is_prepared && !has_unknown_mount(s))?;
     let deployment = cx.model.deployment_of(node.process)?;
-    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
+    let image = stock_image(cx.model, node)?;
     let contents = image_facts(node).contents(image.as_str(), node.versions)?;
     if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
         return None;

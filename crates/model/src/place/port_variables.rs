@@ -1,0 +1,97 @@
+//! What is still known about a mapping with a variable. `${PORT}:9092` may have any port of the host, but it
+//! only leads to the listener on 9092.
+
+use super::ports::Through;
+use crate::deployment::{Deployment, Process};
+use crate::node::Node;
+use crate::table::DeploymentRef;
+use crate::tables::Model;
+use knowledge::kafka::listener::Listener;
+use knowledge::neighbour::proxy::may_be_proxy;
+use reading::compose::Problem;
+use reading::container::Port;
+use reading::text::Slice;
+
+/// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
+pub fn to_listeners<'m>(model: &'m Model, node: &Node, port: u16, wanted: &[Listener<'_>]) -> Through<'m> {
+    model.through_unless(node, port, &|process| {
+        process.instance.ports_incomplete || has_unknown_host_port(process, wanted)
+    })
+}
+
+/// The same for a client.
+pub fn to_broker<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
+    to_listeners(model, node, port, &node.broker_listeners().unwrap_or_default())
+}
+
+/// The same for a node that looks for its controller.
+pub fn to_controller<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
+    model.through_unless(node, port, &|process| {
+        process.instance.ports_incomplete && client_port_variable(model, node).is_none()
+            || has_unknown_host_port(process, &node.controller_listeners().unwrap_or_default())
+    })
+}
+
+/// May a service of the project take `port` of the host, and pass it on to a node?
+pub fn may_forward(model: &Model, project: DeploymentRef, port: u16) -> bool {
+    let may_take = |process: &Process| {
+        let is_proxy = || process.image.as_ref().is_none_or(|image| may_be_proxy(image.as_str()));
+        let has_it = |entry: &Port| {
+            entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
+        };
+        process.instance.ports_incomplete || process.instance.ports.iter().any(has_it)
+    };
+
+    model.may_publish(project, port)
+        && model.deployments.get(project).is_none_or(|project| project.processes.iter().any(may_take))
+}
+
+/// The variable in `${PORT}:${PORT}`, if each unknown port of the container is one that it gives to clients.
+pub fn client_port_variable<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
+    let (project, process) = (model.deployment_of(node.process)?, model.process_of(node)?);
+    // The service that it extends may have more ports.
+    if process.environment_incomplete.is_some() {
+        return None;
+    }
+
+    let listeners = node.advertised_listeners();
+    let ports = listeners.iter().flat_map(|one| [one.listener.port_text, one.opened.port_text]);
+    let for_clients = Vec::from_iter(ports.filter_map(|port| variable_in(project, port)));
+
+    let mut found = None;
+    for target in unknown_targets(process) {
+        found = Some(variable_in(project, target).filter(|name| for_clients.contains(name))?);
+    }
+    found
+}
+
+fn has_unknown_host_port(process: &Process, wanted: &[Listener<'_>]) -> bool {
+    let may_lead_there = |entry: &Port| {
+        wanted.is_empty() || wanted.iter().any(|one| one.port().is_none_or(|own| entry.target.covers(own)))
+    };
+    process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_there(entry))
+}
+
+/// The container's side of each mapping that could not be parsed.
+fn unknown_targets(process: &Process) -> Vec<Slice<'_>> {
+    let mut targets = Vec::new();
+    for option in &process.other_options {
+        let (name, value) = (option.name.as_str(), option.value.slice());
+        if name == "ports" || name.starts_with("ports[") && name.ends_with(".target") {
+            targets.push(value.rsplit_once(b':').map_or(value, |(_, target)| target));
+        }
+    }
+    targets.retain(|target| target.has_hole());
+    targets
+}
+
+/// The variable without a value that stands for a whole port.
+fn variable_in<'m>(project: &'m Deployment, port: Slice<'_>) -> Option<&'m str> {
+    let place = port.split(b'/').next().filter(|number| number.is_all_hole())?.span();
+    project.problems.iter().find_map(|problem| match problem {
+        Problem::Unset { span, name, .. } | Problem::Required { span, name } if *span == place => {
+            Some(name.as_str())
+        }
+        _ => None,
+    })
+}

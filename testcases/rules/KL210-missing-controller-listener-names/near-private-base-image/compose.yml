@@ -1,0 +1,3 @@
+services:
+  bus:
+    build: .

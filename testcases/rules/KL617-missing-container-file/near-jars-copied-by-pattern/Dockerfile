@@ -1,0 +1,2 @@
+FROM apache/kafka:4.1.0
+COPY *.jar /opt/agents/

@@ -1,0 +1,13 @@
+services:
+  bus:
+    build: .
+    environment:
+      CLUSTER_ID: Vw3c9LmQRZ2hXo5Tn8yKbA
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@bus:9193
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9192,CONTROLLER://:9193
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://bus:9192
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+      KAFKA_OPTS: -javaagent:/opt/agents/trace.jar
