@@ -19,7 +19,9 @@ impl Model {
         stock_image(self, node)?;
 
         let mut files = process.mounts.iter().chain(copied(node));
-        files.find(|mount| is_config(mount) && !is_named(process, mount) && !is_for_format(node, mount))
+        files.find(|mount| {
+            is_config(mount) && !is_named(process, mount) && !is_for_format(node, process, mount)
+        })
     }
 }
 
@@ -45,6 +47,8 @@ fn is_named(process: &Process, mount: &Mount) -> bool {
         || process.values().any(|value| value.as_str().contains(target))
 }
 
-fn is_for_format(node: &Node, mount: &Mount) -> bool {
-    node.formats.iter().flat_map(|format| &format.config).any(|file| file.as_str() == mount.path())
+/// Does a script that the container starts format the storage with it?
+fn is_for_format(node: &Node, process: &Process, mount: &Mount) -> bool {
+    let mut files = node.formats.iter().flat_map(|format| &format.config);
+    process.has_command() && files.any(|file| file.as_str() == mount.path())
 }
