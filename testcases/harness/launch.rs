@@ -7,7 +7,7 @@ use super::{Complaints, run, trial};
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
-/// A file, its text with `DC` for `docker compose`, and the options of the step; `None` if they are not certain.
+/// A file, its text with `DC` for `docker compose`, and the options of the step; `None` if they are not known.
 const STEPS: &[(&str, &str, Option<&str>)] = &[
     ("up.sh", "DC up -d", Some("")),
     ("up.sh", "DC -p live up -d", Some("-p live ")),
@@ -76,12 +76,9 @@ pub(super) fn trials() -> Vec<Trial> {
 fn steps(c: &mut Complaints) {
     for (file, text, options) in STEPS {
         let plan = plan(file, [text, text], &COMPOSE.replace("4.1.0", "4.1.1"));
-        let step = match options {
-            Some(options) => format!("`docker compose {options}up -d --no-deps kafka`."),
-            None => "compose up -d --no-deps kafka`, with the options that the cluster was started with"
-                .to_owned(),
-        };
-        c.check(plan.contains(&step), || format!("{text:?}: {plan}"));
+        let step = format!("`docker compose {}up -d --no-deps kafka`.", options.unwrap_or_default());
+        let caveats = plan.matches("with the options that the cluster was started with").count();
+        c.check(plan.contains(&step) && caveats == 1, || format!("{text:?}: {plan}"));
     }
 }
 

@@ -12,8 +12,6 @@ pub struct Launch {
     pub key: String,
     /// The options with which the project was read.
     pub options: StartOptions,
-    /// Every command starts it with these options, and with nothing else that matters.
-    pub is_certain: bool,
     /// Each `docker compose up` of its files. Only collected when two revisions are compared.
     pub starts: Vec<Start>,
     /// The routines that deploy it. Only collected then, too.

@@ -6,7 +6,7 @@ use model::launch::Launch;
 use reading::compose;
 use reading::source::Sources;
 
-/// Follows a command of Compose that may lack options. With others, a node may get other, empty disks.
+/// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
 
 /// Each option with its value, for what Compose does not find by itself when it starts in `folder`, or else in

@@ -20,13 +20,9 @@ pub(super) struct Call {
     pub(super) verb: Verb,
     /// The word to point at.
     pub(super) place: Span,
-    /// The paths that `-f` leads to.
-    pub(super) files: Vec<String>,
     pub(super) options: StartOptions,
     /// These options, as the command has them.
     pub(super) written: String,
-    /// More may decide what it starts: `--project-directory`, or a file that the shell has read.
-    pub(super) has_more: bool,
     pub(super) is_conditional: bool,
 }
 
@@ -89,7 +85,6 @@ pub(super) fn actions(sources: &Sources, projects: &Projects, routine: &Routine)
             file: sources.name(routine.file),
             folder: path_in("", &shell.folder),
             project_name: shell.project_name.clone(),
-            has_read_file: false,
         };
         for command in shell.commands() {
             let is_conditional = command.is_conditional || shell.is_optional;
@@ -112,7 +107,6 @@ struct State<'s> {
     /// Where it has gone from the folder in which it began.
     folder: String,
     project_name: Option<String>,
-    has_read_file: bool,
 }
 
 impl State<'_> {
@@ -120,7 +114,6 @@ impl State<'_> {
         match (command.program(), command.texts().last()) {
             ("cd" | "pushd", Some(folder)) if folder.starts_with(HOLE) => self.folder = path_in("", folder),
             ("cd" | "pushd", Some(folder)) => self.folder = path::join(&self.folder, folder),
-            ("." | "source", _) => self.has_read_file = true,
             _ if command.is_export => self.project_name = assigned_name(command).or(self.project_name.take()),
             _ => {}
         }
@@ -180,12 +173,8 @@ impl State<'_> {
             project,
             verb,
             place: command.words.get(start + place)?.span,
-            files: line.files().map(|file| self.projects.file_in(&folder, file)).collect(),
             options: StartOptions { name, env_files },
             written: written.join(" "),
-            has_more: is_variable
-                || self.has_read_file
-                || line.values("--project-directory").next().is_some(),
             is_conditional,
         })
     }

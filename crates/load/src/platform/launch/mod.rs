@@ -7,14 +7,13 @@ mod reread;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use crate::shared::routines::{PROJECT_NAME, Purpose, Routine};
+use crate::shared::routines::{Purpose, Routine};
 use calls::{Action, Call, Projects, Verb};
 use deploys::{Read, leave_running};
 use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::{DeploymentRef, Platform};
 use reading::budget::{Budget, beyond};
-use reading::compose;
 use reading::text::Holes as _;
 
 /// A `docker compose up` that leaves its project running.
@@ -117,7 +116,6 @@ fn add_launches(
 
         let mut launch = Launch { key, options, ..Launch::default() };
         if is_compared {
-            launch.is_certain = is_certain(reader, project, &own, &launch.options);
             launch.deploys = deploys.get(first).cloned().unwrap_or_default();
             launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();
         }
@@ -171,37 +169,6 @@ fn agreed<'o>(mut all: impl Iterator<Item = &'o StartOptions>) -> Option<&'o Sta
     let first = all.next()?;
     let is_known = !first.name.as_ref().is_some_and(|name| name.has_hole());
     (is_known && all.all(|other| other == first)).then_some(first)
-}
-
-/// Does a step with these `options` start the same as each command does?
-fn is_certain(reader: &Reader<'_>, project: &Deployment, own: &[Up<'_>], options: &StartOptions) -> bool {
-    let files = Vec::from_iter(project.files.iter().map(|file| reader.sources.name(*file)));
-    let are_found = files.iter().all(|name| compose::is_default_file(path::file_name(name)));
-    let is_same = |call: &Call| {
-        let has_files = if call.files.is_empty() { are_found } else { call.files == files };
-        has_files && !call.has_more && call.options == *options
-    };
-    if own.is_empty()
-        || !own.iter().all(|(_, call)| is_same(call))
-        || !reread::has_env_files(reader, project, options)
-    {
-        return false;
-    }
-
-    // The caller may set a variable that Compose reads.
-    let codes = Vec::from_iter(project.files.iter().map(|file| reader.code(*file)));
-    let uses = codes.iter().flat_map(|code| code.as_str().split('$').skip(1));
-    let mut variables: HashSet<&str> = uses.filter_map(|rest| names_in(rest).next()).collect();
-    variables.extend(["COMPOSE_FILE", "COMPOSE_ENV_FILES"]);
-    if options.name.is_none() {
-        variables.insert(PROJECT_NAME);
-    }
-    let callers = distinct(own.iter().map(|(routine, _)| routine.file));
-    !callers.iter().any(|file| names_in(reader.code(*file).as_str()).any(|name| variables.contains(name)))
-}
-
-fn names_in(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').filter(|name| !name.is_empty())
 }
 
 /// Reads a project once for each set of options.

@@ -37,7 +37,7 @@ pub(super) fn follow(reader: &mut Reader<'_>, project: &mut Deployment, options:
 }
 
 /// Was the project read with the env files of these options?
-pub(super) fn has_env_files(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> bool {
+fn has_env_files(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> bool {
     let mut own = project.env_files.iter().map(|file| reader.sources.name(*file));
     if options.env_files.is_empty() {
         return own.all(|name| path::file_name(name) == ".env");

@@ -11,7 +11,6 @@ use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::has_format_step;
 use crate::base::wording::target::{AS_STARTED, compose_options};
 use model::change::NodeChange;
-use model::launch::Launch;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -21,6 +20,24 @@ impl Instructions<'_> {
         }
         let groups = step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other));
         groups.filter_map(|group| self.line(step.action, group)).collect()
+    }
+
+    /// What to know before a command of Compose in this step. Files never show all of its options.
+    pub(super) fn about_compose(&self, step: &Step<'_>) -> Option<String> {
+        let uses_compose = |revision: &Revision, node: &Node| {
+            Form::in_revision(&revision.model, node) == Form::Compose && !is_in_swarm(&revision.model, node)
+        };
+        let has_command = |node: &NodeChange<'_>| match (step.action, node.before, node.after) {
+            (Action::Stop, Some(old), Some(_)) => uses_compose(self.before, old),
+            (_, _, new) => new.is_some_and(|new| uses_compose(self.after, new)),
+        };
+
+        step.nodes.iter().any(has_command).then(|| {
+            format!(
+                "Run each Compose command below {AS_STARTED}, such as -p, -f and --env-file, and with the same \
+                 variables. Otherwise a node may start on an empty disk."
+            )
+        })
     }
 
     /// A command that waits for one new controller would never end.
@@ -101,7 +118,7 @@ impl Instructions<'_> {
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{files}{}", words.join(" "), missing_options(model, first)))
+        Some(format!(": run `{}`{files}", words.join(" ")))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -132,7 +149,7 @@ impl Instructions<'_> {
             Action::Start if self.is_renamed(first) => "remove the old containers with `docker rm`, then ",
             _ => "",
         };
-        Some(format!("{before}run `{}`{}", words.join(" "), missing_options(model, new)))
+        Some(format!("{before}run `{}`", words.join(" ")))
     }
 
     fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
@@ -171,11 +188,6 @@ fn compose_command(revision: &Revision, node: &Node) -> Option<Vec<String>> {
         words.push(format!("{option} {}", argument(&file)));
     }
     Some(words)
-}
-
-fn missing_options(model: &Model, node: &Node) -> String {
-    let is_certain = Launch::of(model, node).is_some_and(|launch| launch.is_certain);
-    if is_certain { String::new() } else { format!(", {AS_STARTED}") }
 }
 
 fn with_ansible(action: Action, nodes: &[&Node]) -> String {

@@ -36,6 +36,7 @@ impl Instructions<'_> {
         for step in steps {
             lines.extend(kafka.before(step));
             if first_pod.is_none() {
+                lines.extend(self.about_compose(step));
                 lines.extend(self.for_machines(step));
             }
             lines.extend(kafka.after(step));
