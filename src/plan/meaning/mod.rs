@@ -57,7 +57,8 @@ fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
 fn knows_disks(pair: &Pair<'_, '_>) -> bool {
     [pair.old, pair.new].into_iter().all(|side| {
         let dirs = side.model().data_dirs(side.node);
-        let is_known = !dirs.is_empty() && dirs.iter().all(|dir| dir.disk != Disk::Unknown);
+        let is_known =
+            !dirs.is_empty() && dirs.iter().all(|dir| dir.disk != Disk::Unknown && dir.path.starts_with('/'));
         let is_writable = dirs.iter().filter_map(|dir| dir.mount).all(|mount| !mount.read_only);
         (is_known && is_writable) || side.model().strimzi_cluster(side.node).is_some()
     })

@@ -7,7 +7,7 @@ use reading::source::Span;
 
 /// A directory that holds data.
 pub struct Dir<'n> {
-    /// Its absolute path, without a slash at the end.
+    /// Its path, without a slash at the end.
     pub path: &'n str,
     /// Where it is set, if it is.
     pub set: Option<Span>,
@@ -17,6 +17,18 @@ pub struct Dir<'n> {
 
 /// The directories of a node, when all of them are known.
 pub fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
+    as_written(node).filter(|all| all.iter().all(|dir| dir.path.starts_with('/')))
+}
+
+/// The same, also with paths that start in the working directory of a node on a host.
+pub(super) fn with_relative(node: &Node) -> Option<Vec<Dir<'_>>> {
+    let is_on_host = node.process.is_none() && node.run_volumes.is_empty();
+    let is_plain = |path: &str| !path.is_empty() && !path.contains(['$', '{', '%', '<', '@']);
+    let is_known = |dir: &Dir<'_>| dir.path.starts_with('/') || (is_on_host && is_plain(dir.path));
+    as_written(node).filter(|all| all.iter().all(is_known))
+}
+
+fn as_written<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
     let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
     let name = |setting: &'n Setting| match setting.origin {
         Origin::Image => log_dirs_setting(node),
@@ -41,7 +53,7 @@ pub fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
         let (path, set) = (clean(setting.value.known()?), Some(setting.value.span()));
         dirs.push(Dir { path, set, setting: Some(name(setting)) });
     }
-    dirs.iter().all(|d| d.path.starts_with('/')).then_some(dirs)
+    Some(dirs)
 }
 
 /// The key or variable with which a user sets `log.dirs`.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::dirs::dirs;
+use super::dirs::with_relative;
 use super::keeper::{Keeper, keeper};
 use super::mounts::{has_unknown_mount, is_at_or_below};
 use crate::deployment::{Deployment, Platform};
@@ -81,10 +81,21 @@ impl DataDir<'_> {
         if self.inside == other.inside && self.disk.may_be(&other.disk) {
             return None;
         }
+        if self.may_lead_to(other) || other.may_lead_to(self) {
+            return None;
+        }
         if self.is_elsewhere_in_any_project(other) || self.has_other_volume_name(other) {
             return Some(false);
         }
         (!is_open(self) && !is_open(other)).then_some(false)
+    }
+
+    /// `data` is `/opt/kafka/data` if Kafka starts in `/opt/kafka`.
+    fn may_lead_to(&self, other: &DataDir<'_>) -> bool {
+        let end = self.inside.trim_start_matches("../");
+        let is_end =
+            end.is_empty() || other.inside.strip_suffix(end).is_some_and(|start| start.ends_with('/'));
+        !self.path.starts_with('/') && other.path.starts_with('/') && is_end
     }
 
     /// `data-$n` is not `data`, whatever `n` is.
@@ -135,7 +146,7 @@ impl fmt::Display for DataDir<'_> {
 impl Model {
     /// The directories of a node, each once; none if they are unknown.
     pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
-        let mut all = dirs(node).unwrap_or_default();
+        let mut all = with_relative(node).unwrap_or_default();
         let has_own =
             node.settings.get("metadata.log.dir").is_some_and(|s| !s.value.as_str().trim().is_empty());
         let own = if has_own { all.pop() } else { None };
