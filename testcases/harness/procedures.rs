@@ -27,9 +27,13 @@ const PROCEDURES: &[(&str, &str, &[&str])] = &[
 /// The pages with a fixed procedure, and the recordings that follow it.
 const PAGES: &[(&str, &[&str])] = &[
     ("KL950-node-id-changed", &["broker-replaced"]),
+    ("KL952-data-directory-changed", &["directories-of-static-voters", "late-topic-in-dropped-directory"]),
+    ("KL953-metadata-log-moved", &["directories-of-dynamic-voters", "late-topic-beside-metadata-log"]),
     (
         "KL956-voters-changed",
         &[
+            "late-topic-on-future-controllers",
+            "late-topic-while-voters-grow",
             "voters-one-to-three-by-promotion",
             "voters-promoted-after-upgrade",
             "voters-to-dynamic-after-upgrade",

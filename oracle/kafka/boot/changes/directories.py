@@ -5,7 +5,19 @@ from __future__ import annotations
 from change import Change, Files, Step
 from login import INITIAL
 
-from changes.states import DATA, NEW, OLD, cluster, dynamic, formats, reassign, single
+from changes.states import (
+    CREATE_LATE,
+    DATA,
+    NEW,
+    OLD,
+    READ_LATE,
+    cluster,
+    count_partitions,
+    dynamic,
+    formats,
+    reassign,
+    single,
+)
 from changes.voters import JOINING, VOTERS
 
 OTHER = "/var/lib/kafka/other"
@@ -37,6 +49,23 @@ def pages_followed(name: str, release: str, is_dynamic: bool) -> Change:
             Step(formats(both, JOINING) if is_dynamic else formats(both), "all"),
             Step(both, "none", reassign([1], second)),
             Step(nodes(second, metadata=OTHER), "all", show=VOTERS),
+        ],
+    )
+
+
+def emptied_twice(name: str, old: str, kept: str, last: Files) -> Change:
+    """How the pages of KL952 and KL953 take a directory out of log.dirs, if a topic is created meanwhile."""
+    both = dirs(DATA, OTHER)
+    return Change(
+        name,
+        "A new topic lands in the emptied directory. The check after the stop finds it, so it is moved too.",
+        NEW,
+        both,
+        [
+            Step(both, "none", (*reassign([1], kept), *CREATE_LATE)),
+            Step(both, "all", (count_partitions(old),), show="cat left"),
+            Step(both, "none", reassign([1], kept, topic="late")),
+            Step(last, "all", (count_partitions(old),), show=f"cat left; {READ_LATE}"),
         ],
     )
 
@@ -152,4 +181,6 @@ CASES = [
     ),
     pages_followed("directories-of-static-voters", NEW, is_dynamic=False),
     pages_followed("directories-of-dynamic-voters", OLD, is_dynamic=True),
+    emptied_twice("late-topic-in-dropped-directory", OTHER, DATA, dirs(DATA)),
+    emptied_twice("late-topic-beside-metadata-log", DATA, OTHER, dirs(OTHER, metadata=DATA)),
 ]

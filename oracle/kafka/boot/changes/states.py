@@ -11,6 +11,15 @@ DATA = "/var/lib/kafka/data"
 STORAGE: Settings = {"log.dirs": DATA}
 HOSTS = {1: "kafka-a", 2: "kafka-b", 3: "kafka-c", 4: "kafka-d", 5: "kafka-e"}
 BOOTSTRAP = "--bootstrap-server kafka-a:9092"
+# A topic that somebody creates halfway through a procedure, with messages in each partition.
+CREATE_LATE = (
+    f"kafka-topics.sh {BOOTSTRAP} --create --topic late --partitions 3",
+    f"seq 12 | sed 's/$/\\tx/' | kafka-console-producer.sh {BOOTSTRAP} --topic late --property parse.key=true",
+)
+READ_LATE = (
+    f"kafka-console-consumer.sh {BOOTSTRAP} --topic late --from-beginning --max-messages 12 --timeout-ms 60000 2>&1"
+    " | grep '^Processed'"
+)
 
 
 def voters(*ids: int, port: int = 9093) -> str:
@@ -58,10 +67,16 @@ def dynamic(*ids: int, port: int = 9093) -> Settings:
     return {"controller.quorum.voters": None, "controller.quorum.bootstrap.servers": addresses}
 
 
-def reassign(replicas: list[int], log_dir: str = "") -> tuple[str, ...]:
-    """The commands that move all partitions to these brokers, and wait until they are there."""
+def count_partitions(*log_dirs: str) -> str:
+    """The command that writes to the file `left` how many partitions these directories still have."""
+    folders = f"find {' '.join(log_dirs)} -mindepth 1 -maxdepth 1 -type d"
+    return f"echo Left: $({folders} ! -name __cluster_metadata-0 ! -name '*-delete' | wc -l) > left"
+
+
+def reassign(replicas: list[int], log_dir: str = "", topic: str = "orders") -> tuple[str, ...]:
+    """The commands that move all partitions of a topic to these brokers, and wait until they are there."""
     target = {"replicas": replicas} | ({"log_dirs": [log_dir] * len(replicas)} if log_dir else {})
-    plan = {"version": 1, "partitions": [{"topic": "orders", "partition": number} | target for number in range(3)]}
+    plan = {"version": 1, "partitions": [{"topic": topic, "partition": number} | target for number in range(3)]}
     tool = f"kafka-reassign-partitions.sh {BOOTSTRAP} --reassignment-json-file plan.json"
     return (
         f"echo '{json.dumps(plan)}' > plan.json",

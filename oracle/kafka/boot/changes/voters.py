@@ -3,7 +3,21 @@
 from change import Change, Files, Step
 from login import INITIAL
 
-from changes.states import BOOTSTRAP, DATA, NEW, OLD, cluster, dynamic, formats, reassign, single, triple
+from changes.states import (
+    BOOTSTRAP,
+    CREATE_LATE,
+    DATA,
+    NEW,
+    OLD,
+    READ_LATE,
+    cluster,
+    count_partitions,
+    dynamic,
+    formats,
+    reassign,
+    single,
+    triple,
+)
 
 QUORUM = f"kafka-metadata-quorum.sh {BOOTSTRAP}"
 UPGRADE = f"kafka-features.sh {BOOTSTRAP} upgrade --feature kraft.version=1"
@@ -70,6 +84,42 @@ def promoted(name: str, release: str) -> Change:
     )
 
 
+def promoted_to_controllers() -> Change:
+    with_brokers, with_controllers = cluster(both=(1,), brokers=(2, 3)), cluster(both=(1,), controllers=(2, 3))
+    count = count_partitions("../kafka-b/data/data", "../kafka-c/data/data")
+    registered = f"kafka-cluster.sh list-endpoints {BOOTSTRAP} --include-fenced-brokers | grep -o '^[0-9] ' | sort"
+    unregister = tuple(f"kafka-cluster.sh unregister {BOOTSTRAP} --id {number}" for number in (2, 3))
+    return Change(
+        "late-topic-on-future-controllers",
+        "Two brokers get a new topic, lose it again, become controllers only, and are unregistered as brokers.",
+        NEW,
+        single(),
+        [
+            Step(with_brokers, "none", then=(*CREATE_LATE, CAUGHT_UP)),
+            Step(with_brokers, "all", (count,), show="cat left"),
+            Step(with_brokers, "none", (*reassign([1], topic="late"), CAUGHT_UP)),
+            Step(with_controllers, "all", (count,), show=f"cat left; {VOTERS}; echo Brokers:; {registered}"),
+            Step(with_controllers, "none", unregister, show=f"echo Brokers:; {registered}; {READ_LATE}"),
+        ],
+    )
+
+
+def brokers_first() -> Change:
+    old, new = cluster(brokers=(1,), controllers=(2, 3, 4)), cluster(brokers=(1,), controllers=(2, 3, 4, 5))
+    started = old | only("kafka-e", new)
+    return Change(
+        "late-topic-while-voters-grow",
+        "A fourth static voter starts; the broker gets the new list, a topic is created, and the old voters follow.",
+        NEW,
+        old,
+        [
+            Step(started, "none", then=(CAUGHT_UP,)),
+            Step(started | only("kafka-a", new), "rolling"),
+            Step(new, "rolling", CREATE_LATE, show=f"{VOTERS}; {READ_LATE}"),
+        ],
+    )
+
+
 CASES = [
     Change(
         "voters-one-to-three",
@@ -87,6 +137,8 @@ CASES = [
     ),
     promoted("voters-one-to-three-by-promotion", OLD),
     promoted("voters-one-to-three-by-promotion-on-4", NEW),
+    promoted_to_controllers(),
+    brokers_first(),
     Change(
         "voters-three-to-five",
         "Three static voters become five: the old ones restart one by one, then the new ones start.",

@@ -123,8 +123,9 @@ fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controlle
     }
 
     finding.severity(Severity::Info).effect(Effect::Misbehaves, None).help(
-        "Kafka does not support this, but it works from 3.8 on: new voters start first and catch up, and then \
-         the other nodes restart one at a time.",
+        "Kafka does not support this, but it works from 3.8 on: new voters start first and catch up. Then \
+         restart one node at a time, all brokers before the old controllers: a broker only finds a leader that \
+         is in its list.",
     )
 }
 
