@@ -7,6 +7,7 @@ use super::document::Document;
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::{Side, Snapshot};
+use engine::change::ClusterChange;
 use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
 use engine::cluster::{Model, Origin, Tool, deployer};
@@ -80,6 +81,21 @@ fn programs_with_gaps(side: Side<'_, '_>) -> BTreeSet<FileId> {
     files
 }
 
+/// A broker only finds a leader that is in its voter list, and the steps only have the nodes in the files.
+pub(super) fn about_brokers_elsewhere(change: &ClusterChange<'_>) -> Option<String> {
+    if change.nodes.iter().filter_map(|node| node.before).any(|old| old.serves_clients()) {
+        return None;
+    }
+
+    let (old, new) = change.nodes.iter().find_map(|node| node.before.zip(node.after))?;
+    let (was, is) = (old.voter_ids()?, new.voter_ids()?);
+    is.iter().any(|id| was.binary_search(id).is_err()).then(|| {
+        "its brokers are not in these files, and cannot find a leader that is not in their voter list; restart \
+         each with the new list after the new voters have started, and before any old controller restarts"
+            .to_owned()
+    })
+}
+
 /// A line for each thing that was not read, and is not the same in both revisions.
 pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Vec<String> {
     let (old, new) = (Unread::new(before), Unread::new(after));
@@ -96,10 +112,10 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
     lines
 }
 
-/// A line for each file in which something that deploys Kafka has changed.
-pub(super) fn about_deployers<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Vec<String> {
+/// A line for each file in which something that deploys Kafka has changed, by its path.
+pub(super) fn about_deployers<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMap<String, String> {
     if before.model.nodes.is_empty() && before.model.unread.is_empty() {
-        return Vec::new();
+        return BTreeMap::new();
     }
     let (old, new) = (&Applied::of(before.model).deployers, &Applied::of(after.model).deployers);
 
@@ -109,7 +125,7 @@ pub(super) fn about_deployers<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -
         let line = format!("{place}: no rule checks what this change to {key} does, so review it yourself");
         lines.entry(place.file.clone()).or_insert(line);
     }
-    lines.into_values().collect()
+    lines
 }
 
 /// A line for each new command with which a container deletes topics or records. Applying the files runs it.

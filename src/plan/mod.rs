@@ -24,6 +24,7 @@ mod rollout;
 mod settings;
 mod side;
 mod trust;
+mod unfollowed;
 
 use std::collections::BTreeSet;
 
@@ -81,7 +82,9 @@ impl<'r> Plan<'r> {
         let clusters = changes.iter().filter_map(|change| Cluster::new(change, &old, &new, &findings));
         let clusters = Vec::from_iter(clusters);
         if !clusters.iter().any(|cluster| cluster.rollout.is_refused()) {
-            unknown.extend(doubts::about_deployers(&old, &new));
+            let mut by_file = unfollowed::doubts(&old, &new, &changes);
+            by_file.extend(doubts::about_deployers(&old, &new));
+            unknown.extend(by_file.into_values());
         }
         unknown.extend(left_out.iter().map(|file| format!("{file} {NOT_COMPARED}")));
         unknown.extend(doubts::about_tools(&old, &new));
@@ -154,6 +157,7 @@ impl<'r> Cluster<'r> {
 
         let mut unknown = nodes.unknown();
         unknown.extend(trust::doubt(&nodes));
+        unknown.extend(doubts::about_brokers_elsewhere(change));
         // No further harm could change a refusal.
         if !rollout.is_refused() {
             unknown.extend(nodes.unjudged());

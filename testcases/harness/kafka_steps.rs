@@ -18,6 +18,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("procedures::Strimzi finalizes by itself", strimzi),
         trial("procedures::a new controller is formatted, started and added", new_controller),
         trial("procedures::a longer voter list may be ignored", listed_voters),
+        trial("procedures::brokers in other files get new voters first", brokers_elsewhere),
         trial("procedures::a new broker gets partitions", new_broker),
     ]
 }
@@ -41,8 +42,7 @@ fn three(release: &str, quorum: &str) -> Files {
     (1..=3).flat_map(|id| host(id, "broker,controller", release, quorum)).collect()
 }
 
-/// One on each line.
-fn instructions(test: &str, before: Files, after: Files) -> String {
+fn plan_in_json(test: &str, before: Files, after: Files) -> String {
     let folder = cli::empty(&format!("kafka-steps-{test}"));
     for (side, files) in [("before", before), ("after", after)] {
         for (name, content) in files {
@@ -50,7 +50,12 @@ fn instructions(test: &str, before: Files, after: Files) -> String {
         }
     }
 
-    let out = run::run(&folder, &["changes", "--format=json", "--before", "before", "after"]).out;
+    run::run(&folder, &["changes", "--format=json", "--before", "before", "after"]).out
+}
+
+/// One on each line.
+fn instructions(test: &str, before: Files, after: Files) -> String {
+    let out = plan_in_json(test, before, after);
     let plan: Value = serde_json::from_str(&out).unwrap();
     let lines = Vec::from_iter(plan["clusters"][0]["instructions"].as_array().unwrap().iter().map(text));
     assert!(!lines.is_empty(), "{out}");
@@ -138,6 +143,23 @@ fn listed_voters(c: &mut Complaints) {
     check_followed(c, last, &recorded::cases("changes"), &["voters-promoted-after-upgrade"]);
 
     c.lacks(&plan("3.9.2"), &["add-controller"]);
+}
+
+fn brokers_elsewhere(c: &mut Complaints) {
+    const DOUBT: &str = "its brokers are not in these files";
+    let four = format!("{STATIC},4@k4:9093");
+    let plan = |roles: &str, count: u32, quorum: &str| {
+        let before = (1..=3).flat_map(|id| host(id, roles, "4.1.0", STATIC)).collect();
+        plan_in_json(
+            "elsewhere",
+            before,
+            (1..=count).flat_map(|id| host(id, roles, "4.1.1", quorum)).collect(),
+        )
+    };
+
+    c.has(&plan("controller", 4, &four), &[DOUBT]);
+    c.lacks(&plan("controller", 3, STATIC), &[DOUBT]);
+    c.lacks(&plan("broker,controller", 4, &four), &[DOUBT]);
 }
 
 fn new_broker(c: &mut Complaints) {

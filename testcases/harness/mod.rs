@@ -74,6 +74,7 @@ mod subject;
 mod supply;
 mod tolerance;
 mod transformations;
+mod unfollowed;
 mod unread;
 mod unrelated;
 mod verdict_first;
@@ -102,6 +103,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
     trials.extend(launch::trials());
+    trials.extend(unfollowed::trials());
     trials.extend(names::trials());
     trials.extend(kafka_steps::trials());
     trials.extend(sample::of(applied_changes::trials()));

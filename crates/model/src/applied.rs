@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::inputs::Parts;
+use crate::unfollowed::Unfollowed;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::Text;
@@ -44,6 +45,8 @@ pub struct Applied {
     pub secret_uses: Vec<SecretUse>,
     /// Whatever deploys Kafka, as far as no rule judges it. Only collected for a plan.
     pub deployers: Parts,
+    /// The lines in other files that concern a node. Only collected for a plan, too.
+    pub searched: Unfollowed,
     /// What had to be assumed to compare these files with the earlier ones.
     pub doubts: BTreeSet<String>,
 }

@@ -64,6 +64,7 @@ pub mod storage;
 pub mod strimzi_details;
 mod table;
 mod tables;
+pub mod unfollowed;
 mod unread;
 mod unread_files;
 mod variant;

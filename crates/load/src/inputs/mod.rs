@@ -14,6 +14,7 @@ mod operators;
 mod pod_template;
 mod references;
 mod service_hash;
+mod unfollowed;
 mod unread;
 mod unrelated;
 mod workload;
@@ -58,5 +59,6 @@ pub(crate) fn collect(
     let deployers = deployers::find(&opener, model, objects, candidates);
     drop((kubernetes, disk));
     Applied::of_mut(model).deployers = deployers;
+    Applied::of_mut(model).searched = unfollowed::find(reader, model);
     model.inputs = inputs;
 }

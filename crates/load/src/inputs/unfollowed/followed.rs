@@ -1,0 +1,91 @@
+//! The lines that need no search: the plan compares them by what they do, or they belong to a test.
+
+use std::ops::RangeInclusive;
+
+use super::compose::FILE_LIST;
+use super::data::removes;
+use super::statements::Statement;
+use crate::shared::pipelines;
+use crate::shared::prelude::*;
+use crate::shared::routines::Purpose;
+use model::handling::Handling;
+use model::unfollowed::Reason;
+use reading::source::role_of;
+
+pub(super) struct Followed<'f> {
+    reader: &'f Reader<'f>,
+    /// The files that define or start a node.
+    files: HashSet<FileId>,
+    /// The lines from which nodes have their settings in other files.
+    settings: HashMap<FileId, HashSet<usize>>,
+}
+
+/// The same for one file, by the numbers of its lines.
+#[derive(Default)]
+pub(super) struct InFile {
+    defines_node: bool,
+    settings: HashSet<usize>,
+    is_test: bool,
+    tests: HashSet<usize>,
+}
+
+impl<'f> Followed<'f> {
+    pub(super) fn new(reader: &'f Reader<'f>, model: &Model) -> Followed<'f> {
+        let sources = &reader.sources;
+        let mut found = Followed { reader, files: HashSet::default(), settings: HashMap::default() };
+
+        for node in &model.nodes {
+            found.files.insert(sources.template_of(node.anchor.file));
+            let scripts = &Handling::of(model, node.at).scripts;
+            found.files.extend(scripts.iter().filter_map(|name| sources.find(name)));
+
+            if let Some(project) = model.deployment_of(node.process).filter(|one| !one.is_kubernetes()) {
+                found.files.extend(project.files.iter().chain(&project.env_files));
+            }
+            for setting in node.settings.iter().filter(|setting| setting.key().contains("log.dir")) {
+                let place = sources.origin(setting.value.span());
+                found.settings.entry(place.file).or_default().extend(line_numbers(sources, place));
+            }
+        }
+
+        // One job may start a Kafka for its tests, while another deploys.
+        found.files.retain(|file| pipelines::top(sources.name(*file)).is_none());
+        found
+    }
+
+    pub(super) fn in_file(&self, name: &str) -> InFile {
+        let sources = &self.reader.sources;
+        let is_test = by_name::is_source(name) && by_name::is_test(path::file_name(name));
+        let mut found = InFile { is_test, ..InFile::default() };
+        let Some(file) = sources.find(name) else { return found };
+
+        found.defines_node = self.files.contains(&file);
+        found.settings = self.settings.get(&file).cloned().unwrap_or_default();
+
+        let role = if by_name::is_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
+        let Some(role) = role else { return found };
+        for routine in self.reader.routines(role, file).iter().filter(|one| one.purpose == Purpose::Test) {
+            found.tests.extend(line_numbers(sources, routine.place));
+        }
+        found
+    }
+}
+
+impl InFile {
+    pub(super) fn has(&self, statement: &Statement<'_>, reason: Reason) -> bool {
+        let line = &statement.number;
+        let is_compared = self.defines_node || self.settings.contains(line);
+        match reason {
+            // The file of a node may also have a job or another service.
+            Reason::NamesData => self.is_test || (is_compared && !removes(&statement.text)),
+            Reason::RunsCompose if self.is_test || self.tests.contains(line) => true,
+            // A file that leaves the list may still be read with the others, as their overlay.
+            Reason::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
+        }
+    }
+}
+
+fn line_numbers(sources: &Sources, place: Span) -> RangeInclusive<usize> {
+    let file = sources.file(place.file);
+    file.line_of(place.start) + 1..=file.line_of(place.end.saturating_sub(1)) + 1
+}

@@ -1,0 +1,40 @@
+//! The lines that may do something to a cluster, in files that no reader follows.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::table::NodeRef;
+
+/// Every file that was searched, by its path.
+pub type Unfollowed = BTreeMap<String, SearchedFile>;
+
+/// What the search found in one file.
+#[derive(Debug)]
+pub struct SearchedFile {
+    /// Stands for its bytes.
+    pub digest: u64,
+    /// The lines that concern a node, in their order.
+    pub lines: Vec<Line>,
+}
+
+/// A line that concerns a node.
+#[derive(Debug)]
+pub struct Line {
+    /// From 1.
+    pub number: usize,
+    /// Stands for its words, which may have a secret.
+    pub digest: u64,
+    /// Why it counts.
+    pub reason: Reason,
+    /// The nodes that it may be for.
+    pub nodes: Arc<Vec<NodeRef>>,
+}
+
+/// What a line has to do with a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reason {
+    /// It runs Compose, or gives it options.
+    RunsCompose,
+    /// It names a data directory, or its volume.
+    NamesData,
+}

@@ -1,0 +1,106 @@
+//! The changed lines that no reader has followed, although they run Compose for a node or name its data.
+
+use std::collections::BTreeMap;
+
+use super::side::Snapshot;
+use engine::change::ClusterChange;
+use engine::cluster::NodeRef;
+use engine::cluster::applied::Applied;
+use engine::cluster::unfollowed::{Line, Reason, Unfollowed};
+use engine::rules::join_names;
+use reading::hash::{HashMap, HashSet};
+use reading::source::path;
+
+/// What was found in one revision.
+struct Found<'r> {
+    files: &'r Unfollowed,
+    /// The nodes that the other revision has too. No others have data that must last.
+    kept: HashSet<NodeRef>,
+}
+
+/// A doubt for each file with such lines, by its path.
+pub(super) fn doubts(
+    before: &Snapshot<'_>,
+    after: &Snapshot<'_>,
+    changes: &[ClusterChange<'_>],
+) -> BTreeMap<String, String> {
+    let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
+    let (old_nodes, new_nodes) = pairs.map(|(old, new)| (old.at, new.at)).unzip();
+    let old = Found { files: &Applied::of(before.model).searched, kept: old_nodes };
+    let new = Found { files: &Applied::of(after.model).searched, kept: new_nodes };
+
+    let mut doubts = BTreeMap::new();
+    for (file, lines) in old.changed(&new) {
+        doubts.extend(sentence(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
+    }
+    // A line that is there now is easier to look at.
+    for (file, lines) in new.changed(&old) {
+        doubts.extend(sentence(file, &lines, "changed").map(|doubt| (file.to_owned(), doubt)));
+    }
+    doubts
+}
+
+impl<'r> Found<'r> {
+    /// For each edited file, the lines that the `other` revision does not have.
+    fn changed(&self, other: &Found<'r>) -> Vec<(&'r str, Vec<&'r Line>)> {
+        let elsewhere = other.files.iter().filter(|(name, _)| !self.files.contains_key(*name));
+        let moved = HashSet::from_iter(elsewhere.map(|(name, file)| (path::file_name(name), file.digest)));
+
+        let mut changed = Vec::new();
+        for (name, file) in self.files {
+            let is_same = match other.files.get(name) {
+                Some(theirs) => theirs.digest == file.digest,
+                None => moved.contains(&(path::file_name(name), file.digest)),
+            };
+            if !is_same {
+                changed.push((name.as_str(), only_in(self.lines(name), &other.lines(name))));
+            }
+        }
+        changed
+    }
+
+    fn lines(&self, file: &str) -> Vec<&'r Line> {
+        let all = self.files.get(file).into_iter().flat_map(|file| &file.lines);
+        all.filter(|line| line.nodes.iter().any(|node| self.kept.contains(node))).collect()
+    }
+}
+
+/// If both have the same lines, it is those that have changed places.
+fn only_in<'r>(own: Vec<&'r Line>, other: &[&Line]) -> Vec<&'r Line> {
+    let mut unmatched: HashMap<u64, usize> = HashMap::default();
+    for line in other {
+        *unmatched.entry(line.digest).or_default() += 1;
+    }
+
+    let mut found = Vec::new();
+    for line in &own {
+        match unmatched.get_mut(&line.digest) {
+            Some(count @ 1..) => *count -= 1,
+            _ => found.push(*line),
+        }
+    }
+    if !found.is_empty() || own.len() != other.len() {
+        return found;
+    }
+    own.into_iter().zip(other).filter(|(a, b)| a.digest != b.digest).map(|(line, _)| line).collect()
+}
+
+fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {
+    let (first, more) = lines.split_first()?;
+    let subject = match first.reason {
+        Reason::RunsCompose => "how Compose runs Kafka",
+        Reason::NamesData => "a data directory of Kafka",
+    };
+
+    let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
+    let others = match more {
+        [] => String::new(),
+        [_] => format!(" (also line {numbers})"),
+        _ => format!(" (also lines {numbers})"),
+    };
+    Some(format!(
+        "{file}:{}{others}: this {edit} line is about {subject}, and no rule checks what it does, so review \
+         it yourself",
+        first.number
+    ))
+}

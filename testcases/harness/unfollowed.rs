@@ -1,0 +1,118 @@
+//! A changed line that runs Compose for a node, or names its data, makes the plan uncertain in any file.
+
+use libtest_mimic::Trial;
+use serde_json::Value;
+
+use super::{Complaints, run, trial};
+
+const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
+const SERVER: &str = include_str!("../rules/KL952-data-directory-changed/relative/before/server.properties");
+const WEB: &str = "services:\n  web:\n    image: nginx:1.27\n";
+const DISK: &str = "services:\n  kafka:\n    volumes: ['/mnt/fast:/var/lib/kafka/data']\n";
+
+/// A file, its text with `DC` for `docker compose` and `«before¦after»` for the edit, and the line that the
+/// plan must point to; 0 if it must stay certain.
+type Edit = (&'static str, &'static str, usize);
+
+const WITH_VOLUME: &[Edit] = &[
+    ("Jenkinsfile", "sh 'make'\n«¦sh 'DC down -v'»\nsh 'DC up -d'", 2),
+    ("ci/Jenkinsfile", "def c = 'DC'\nsh \"${c} down«¦ -v»\"", 2),
+    ("Jenkinsfile", "sh '''DC down \\\n --timeout 5 «¦-v»'''", 2),
+    ("Jenkinsfile", "«sh 'DC stop'\nsh 'DC up'¦sh 'DC up'\nsh 'DC stop'»", 1),
+    ("package.json", "{\"scripts\": {\n\"go\": \"«¦docker-compose rm -fsv && »node .\"}}", 2),
+    ("justfile", "flags := '«-t 5¦-v»'\nstop:\n  DC down {{flags}}", 3),
+    ("ship.py", "run([\n  'docker',\n  'compose',\n  'down',\n«¦  '-v',\n»])", 5),
+    ("ship.ps1", "DC -p «a¦b» up -d", 1),
+    ("nightly.sh", "DC down«¦ -v»", 1),
+    ("Makefile", "stop:\n\tDC down«¦ -v»", 2),
+    ("site.yml", "- hosts: all\n  tasks:\n  - docker_compose_v2:\n      state: «present¦absent»", 4),
+    ("web/justfile", "«¦a:\n  DC -f ../compose.yml down -v»", 2),
+    ("crontab", "«¦@daily cd /srv/shop && DC down -v»", 1),
+    ("crontab", "«¦@daily docker volume rm live_data»", 1),
+    ("crontab", "«¦@daily tidy /var/lib/docker/volumes/shop_data/_data»", 1),
+    ("crontab", "«¦@daily docker exec k tidy /var/lib/kafka/data»", 1),
+    ("Jenkinsfile", "sh 'make«¦ kafka»'\nsh 'DC down -v'", 0),
+    ("Jenkinsfile", "«¦// sh 'DC down -v'\necho 'DC down -v'\n  »sh 'DC up -d'", 0),
+    ("Jenkinsfile", "«¦sh 'DC logs -f kafka; DC -f compose.yml ps; apt install docker-compose'»", 0),
+    ("Jenkinsfile", "«¦sh 'DC -f web/compose.yml down -v'\nsh 'cd web && DC down -v'»", 0),
+    ("Jenkinsfile", "«¦sh 'DC restart web'»", 0),
+    ("web/justfile", "«¦a:\n  DC down -v»", 0),
+    ("README.md", "«¦DC down -v»", 0),
+    ("smoke-test.sh", "«¦DC down -v»", 0),
+    ("orders_test.py", "«¦run('DC down -v')»", 0),
+];
+
+const WITH_OVERLAY: &[Edit] = &[
+    (".env", "A=1\n«COMPOSE_FILE=compose.yml:compose.fast.yml¦»", 2),
+    ("live.env", "COMPOSE_FILE=compose.yml«:compose.fast.yml¦»", 1),
+    ("justfile", "up:\n  DC -f compose.yml «-f compose.fast.yml¦» up", 2),
+    ("justfile", "all := '-f compose.yml «-f compose.fast.yml¦»'\nup:\n  DC {{all}} up", 3),
+    (".env", "A=«1¦2»\nCOMPOSE_FILE=compose.yml:compose.fast.yml", 0),
+];
+
+const WITH_FOLDER: &[Edit] = &[
+    ("justfile", "«¦a:\n  rm -rf ./data/*»", 2),
+    ("crontab", "«¦@daily tidy /srv/shop/data»", 1),
+    ("app.js", "«¦import data from './data'»", 0),
+    ("justfile", "«¦a:\n  rm -rf web/data»", 0),
+];
+
+const ON_HOST: &[Edit] = &[
+    ("cron.d/tidy", "«¦@daily root find /srv/kafka/one -mtime +1 -delete»", 1),
+    ("cron.d/tidy", "«¦@daily root find /srv -name '*.log' -delete»", 1),
+    ("cron.d/tidy", "«¦@daily root gzip /srv/kafka/o*/*/*»", 1),
+    ("tmpfiles.conf", "e /srv/kafka - - - «-¦1d»", 1),
+    ("rotate", "/srv/kafka/one/*/*.log {\n  daily\n«¦  copytruncate\n»}", 3),
+    ("fstab", "«/dev/sdb /srv/kafka/one xfs defaults¦»", 1),
+    ("tidy.sh", "TOP=${TOP:-/srv/kafka}\n«¦rm -r \"$TOP/one\"»", 2),
+    ("tidy.sh", "cd /srv/kafka/one\n«¦rm -r orders-*»", 2),
+    ("tidy.py", "DIR = '/srv/kafka/one'\n«¦shutil.rmtree(DIR)»", 2),
+    ("setup.sh", "«¦echo '@daily rm -r /srv/kafka/one' | crontab -»", 1),
+    ("setup.sh", "«¦echo '@daily root rm -r /srv/kafka/one' > /etc/cron.d/a»", 1),
+    ("setup.sh", "cat > /etc/cron.d/a <<E\n«¦@daily root rm -r /srv/kafka/one\n»E", 2),
+    (".gitlab-ci.yml", "a:\n  script:\n  - ssh k «uptime¦rm -r /srv/kafka/one»", 3),
+    ("cron.d/kafka", "«¦@daily kafka rm /var/log/kafka/* /srv/kafka/one-old /srv/*.tgz»", 0),
+    ("cron.d/tidy", "«¦# rm -r /srv/kafka/one\n@daily root df /srv»", 0),
+    ("cron.d/tidy", "@daily root du /srv/kafka/one\n«¦@daily root DC down -v»", 0),
+];
+
+pub(super) fn trials() -> Vec<Trial> {
+    vec![
+        trial("unfollowed::volume", |c| {
+            check(c, &[("compose.yml", COMPOSE), ("web/compose.yml", WEB)], WITH_VOLUME)
+        }),
+        trial("unfollowed::overlay", |c| {
+            check(c, &[("compose.yml", COMPOSE), ("compose.fast.yml", DISK)], WITH_OVERLAY)
+        }),
+        trial("unfollowed::folder", |c| {
+            check(c, &[("compose.yml", COMPOSE), (".env", "DATA=./data\n")], WITH_FOLDER)
+        }),
+        trial("unfollowed::host", |c| {
+            check(c, &[("server.properties", &SERVER.replace("=store", "=/srv/kafka/one"))], ON_HOST)
+        }),
+    ]
+}
+
+fn check(c: &mut Complaints, cluster: &[(&str, &str)], edits: &[Edit]) {
+    for (file, text, line) in edits {
+        let (start, rest) = text.split_once('«').unwrap();
+        let (edit, end) = rest.split_once('»').unwrap();
+        let (old, new) = edit.split_once('¦').unwrap();
+
+        let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+        for (side, middle) in [("before", old), ("after", new)] {
+            let side = folder.path().join(side);
+            cluster.iter().for_each(|(name, content)| run::write(&side, name, content));
+            run::write(&side, file, format!("{start}{middle}{end}\n").replace("DC", "docker compose"));
+        }
+
+        let out = run::run(folder.path(), &["changes", "--format=json", "--before", "before", "after"]).out;
+        let plan: Value = serde_json::from_str(&out).unwrap();
+        let unknown = plan["unknown"].to_string();
+        let is_right = match line {
+            0 => plan["certain"] == true,
+            _ => plan["certain"] == false && unknown.contains(&format!("after/{file}:{line}")),
+        };
+        c.check(is_right, || format!("{file}: {text:?}: {} {unknown}", plan["verdict"]));
+    }
+}
