@@ -59,6 +59,6 @@ pub(crate) fn collect(
     let deployers = deployers::find(&opener, model, objects, candidates);
     drop((kubernetes, disk));
     Applied::of_mut(model).deployers = deployers;
-    Applied::of_mut(model).searched = unfollowed::find(reader, model);
+    Applied::of_mut(model).searched = unfollowed::find(reader, model, objects);
     model.inputs = inputs;
 }

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use super::compose::FILE_LIST;
 use super::data::removes;
 use super::statements::Statement;
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
@@ -16,23 +17,23 @@ pub(super) struct Followed<'f> {
     reader: &'f Reader<'f>,
     /// The files that define or start a node.
     files: HashSet<FileId>,
-    /// The lines from which nodes have their settings in other files.
-    settings: HashMap<FileId, HashSet<usize>>,
+    /// The lines in other files that give a node its directories, or a job its claims.
+    lines: HashMap<FileId, HashSet<usize>>,
 }
 
 /// The same for one file, by the numbers of its lines.
 #[derive(Default)]
 pub(super) struct InFile {
     defines_node: bool,
-    settings: HashSet<usize>,
+    lines: HashSet<usize>,
     is_test: bool,
     tests: HashSet<usize>,
 }
 
 impl<'f> Followed<'f> {
-    pub(super) fn new(reader: &'f Reader<'f>, model: &Model) -> Followed<'f> {
+    pub(super) fn new(reader: &'f Reader<'f>, model: &Model, objects: &Objects) -> Followed<'f> {
         let sources = &reader.sources;
-        let mut found = Followed { reader, files: HashSet::default(), settings: HashMap::default() };
+        let mut found = Followed { reader, files: HashSet::default(), lines: HashMap::default() };
 
         for node in &model.nodes {
             found.files.insert(sources.template_of(node.anchor.file));
@@ -44,8 +45,14 @@ impl<'f> Followed<'f> {
             }
             for setting in node.settings.iter().filter(|setting| setting.key().contains("log.dir")) {
                 let place = sources.origin(setting.value.span());
-                found.settings.entry(place.file).or_default().extend(line_numbers(sources, place));
+                found.lines.entry(place.file).or_default().extend(line_numbers(sources, place));
             }
+        }
+
+        let jobs = objects.all.iter().filter(|one| matches!(one.kind.as_str(), "CronJob" | "Job" | "Pod"));
+        for volume in jobs.filter_map(|job| job.pod()).flat_map(|pod| pod.items("spec.volumes")) {
+            let Some(place) = volume.span("persistentVolumeClaim.claimName") else { continue };
+            found.lines.entry(place.file).or_default().extend(line_numbers(sources, place));
         }
 
         // One job may start a Kafka for its tests, while another deploys.
@@ -60,7 +67,7 @@ impl<'f> Followed<'f> {
         let Some(file) = sources.find(name) else { return found };
 
         found.defines_node = self.files.contains(&file);
-        found.settings = self.settings.get(&file).cloned().unwrap_or_default();
+        found.lines = self.lines.get(&file).cloned().unwrap_or_default();
 
         let role = if by_name::is_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
         let Some(role) = role else { return found };
@@ -74,7 +81,7 @@ impl<'f> Followed<'f> {
 impl InFile {
     pub(super) fn has(&self, statement: &Statement<'_>, reason: Reason) -> bool {
         let line = &statement.number;
-        let is_compared = self.defines_node || self.settings.contains(line);
+        let is_compared = self.defines_node || self.lines.contains(line);
         match reason {
             // The file of a node may also have a job or another service.
             Reason::NamesData => self.is_test || (is_compared && !removes(&statement.text)),

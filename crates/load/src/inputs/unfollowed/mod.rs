@@ -10,6 +10,7 @@ mod variables;
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use compose::Projects;
 use data::DataNames;
@@ -34,7 +35,7 @@ struct Search<'s> {
     shared: Variables,
 }
 
-pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Unfollowed {
+pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Unfollowed {
     let mut found = Unfollowed::new();
     if model.nodes.is_empty() {
         return found;
@@ -42,7 +43,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Unfollowed {
 
     let data = DataNames::new(model);
     let shared = shared_variables(reader, &data);
-    let (projects, followed) = (Projects::new(reader, model), Followed::new(reader, model));
+    let (projects, followed) = (Projects::new(reader, model), Followed::new(reader, model, objects));
     let search = Search { reader, projects, data, followed, shared };
 
     // A file that the user has named is in no list of a folder.
