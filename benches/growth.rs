@@ -10,7 +10,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 /// Writes the given number of nodes.
-type Write = fn(&mut Folder, usize) -> io::Result<()>;
+pub(crate) type Write = fn(&mut Folder, usize) -> io::Result<()>;
 
 /// What the nodes have in common, and the function that writes them.
 pub(crate) const ALL: [(&str, Write); 27] = [

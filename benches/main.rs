@@ -13,6 +13,7 @@
 //!
 //! A second table shows how the cost grows if many nodes have something in common (`growth.rs`). `cargo bench
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
+//! `-- machines` prints the time and memory for one cluster with 50 and with 500 machines (`machines.rs`).
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
@@ -32,6 +33,7 @@
 mod editor;
 mod growth;
 mod inputs;
+mod machines;
 mod state;
 
 use std::error::Error;
@@ -76,6 +78,7 @@ fn main() -> Outcome<()> {
         ["growth", nodes @ .., "--bench"] => {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
         }
+        ["machines", "--bench"] => many_machines(),
         ["render", "--bench"] => render(),
         ["ansible", "--bench"] => ansible(),
         ["against", old, rest @ .., "--bench"] => {
@@ -90,6 +93,7 @@ fn main() -> Outcome<()> {
             .and_then(|()| states())
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
+            .and_then(|()| many_machines())
             .and_then(|()| render())
             .and_then(|()| ansible()),
         _ => Ok(()),
@@ -368,6 +372,33 @@ fn grow(nodes: usize) -> Outcome<()> {
         println!("{name:<36} {few:>9.1} {many:>9.1} {:>7.1}", many / few);
     }
     println!("\nTarget: a factor of at most 13 from 2,000 to 20,000 nodes.");
+    Ok(())
+}
+
+/// Prints the time and the memory for a cluster with 50 machines, and for one with 500.
+fn many_machines() -> Outcome<()> {
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    // Not below `target`, because some searches skip the files that git ignores.
+    let scratch = tempfile::tempdir()?;
+    let folders = ["few", "many"].map(|size| scratch.path().join(size));
+
+    println!("\nuser + system time and peak memory for 50 and 500 nodes, median of {RUNS} runs in turns\n");
+    println!("{:<32} {:>15} {:>7} {:>15} {:>7}", "one cluster with", "ms", "factor", "MiB", "factor");
+    for (name, write) in machines::ALL {
+        write(&mut growth::Folder::new(&folders[0])?, 50)?;
+        write(&mut growth::Folder::new(&folders[1])?, 500)?;
+        let mut taken: [Vec<Usage>; 2] = Default::default();
+        for at in (0..2 * RUNS).map(|turn| (turn + turn / 2) % 2) {
+            taken[at].push(measure(kraftlint, &[OsStr::new("--isolated")], &folders[at])?);
+        }
+
+        let medians = taken.map(median);
+        let columns = |[few, many]: [f64; 2]| format!("{few:>7.1} {many:>7.1} {:>7.1}", many / few);
+        let time = columns(medians.map(|used| ms(used.cpu)));
+        let memory = columns(medians.map(|used| used.memory as f64 / f64::from(1 << 20)));
+        println!("{name:<32} {time} {memory}");
+    }
+    println!("\nTargets: a factor of at most 15 for the time, and 2 for the memory.");
     Ok(())
 }
 

@@ -7,11 +7,14 @@ use std::collections::BTreeMap;
 
 use crate::fix;
 use crate::input::Input;
+use engine::cluster::Model;
 use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
+use reading::by_name;
+use reading::comments::directive::{self, Signs};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
-use reading::source::{File, FileId, Files, Overlay, Span};
+use reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
 
 /// The comments for all findings of a report.
 pub(crate) struct Comments {
@@ -38,12 +41,14 @@ const MOST_LABELS: usize = 10;
 enum Spot {
     Above,
     Behind,
+    /// For a first line that must stay there, such as a shebang.
+    SecondLine,
 }
 
 /// The comments that ignore all findings, each with `reason`.
 pub(crate) fn all(report: &Report, input: &Input, reason: &str) -> Comments {
     let disk = input.disk();
-    let mut writer = Writer { report, input, disk: &disk, reason, edits: BTreeMap::new() };
+    let mut writer = Writer::new(report, input, &disk, reason);
     let takes_comment =
         |d: &&Diagnostic| !matches!(d.code, Code::KL901 | Code::KL902) && d.deletion.is_none();
     let wanted: Vec<&Diagnostic> = report.diagnostics.iter().filter(takes_comment).collect();
@@ -51,7 +56,7 @@ pub(crate) fn all(report: &Report, input: &Input, reason: &str) -> Comments {
     let left = if groups.is_empty() {
         report.diagnostics.len()
     } else {
-        writer.accept_all(&groups, writer.found(&[]).diagnostics.len())
+        writer.accept_all(&groups, writer.unignored)
     };
     let ignored = report.diagnostics.len() - left;
     Comments { edits: writer.edits, ignored, failed: wanted.len().saturating_sub(ignored) }
@@ -66,10 +71,9 @@ pub(crate) fn one(
 ) -> Option<Vec<Edit>> {
     let settings = engine::nested::at(&input.settings, [report.sources.name(finding.primary.span.file)]);
     let reason = if settings.require_reason { "TODO: why" } else { "" };
-    let mut writer = Writer { report, input, disk: files, reason, edits: BTreeMap::new() };
-    let left = writer.found(&[]).diagnostics.len();
+    let mut writer = Writer::new(report, input, files, reason);
     let (file, line) = line_of(finding.primary.span, report);
-    writer.accept_one(&Group { file, line, findings: vec![finding] }, left)?;
+    writer.accept_one(&Group { file, line, findings: vec![finding] }, writer.unignored)?;
     Some(writer.edits.into_values().flatten().collect())
 }
 
@@ -88,16 +92,39 @@ fn line_of(span: Span, report: &Report) -> (FileId, usize) {
     (span.file, report.sources.file(span.file).line_of(span.start))
 }
 
+/// The lines that define nodes.
+fn node_lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
+    let mut places = Vec::new();
+    for node in &model.nodes {
+        places.push(node.anchor);
+        places.extend(node.cluster_ids.iter().map(|id| id.span));
+        for setting in node.settings.iter() {
+            places.push(setting.name.place());
+            places.extend(setting.value.slice().spans());
+        }
+    }
+    places.into_iter().map(|place| sources.line(sources.origin(place))).collect()
+}
+
 struct Writer<'r> {
     report: &'r Report,
     input: &'r Input,
     disk: &'r dyn Files,
     reason: &'r str,
+    /// How many findings there are without new comments.
+    unignored: usize,
+    node_lines: HashSet<(FileId, usize)>,
     /// The edits that were accepted, sorted by position.
     edits: BTreeMap<FileId, Vec<Edit>>,
 }
 
-impl Writer<'_> {
+impl<'r> Writer<'r> {
+    fn new(report: &'r Report, input: &'r Input, disk: &'r dyn Files, reason: &'r str) -> Writer<'r> {
+        let (now, model) = input.lint_files(disk);
+        let (unignored, node_lines) = (now.diagnostics.len(), node_lines(&model, &now.sources));
+        Writer { report, input, disk, reason, unignored, node_lines, edits: BTreeMap::new() }
+    }
+
     /// Accepts comments for `groups` and returns how many findings are left. Nearly every comment can go above the line of the
     /// primary label; to find one that cannot, the groups are halved.
     fn accept_all(&mut self, groups: &[Group<'_>], left: usize) -> usize {
@@ -116,7 +143,7 @@ impl Writer<'_> {
 
     /// Accepts a comment for `group` wherever one works: at the primary label, or else at another label of the finding.
     fn accept_one(&mut self, group: &Group<'_>, left: usize) -> Option<usize> {
-        let spots = [Spot::Above, Spot::Behind];
+        let spots = [Spot::Above, Spot::SecondLine, Spot::Behind];
         if let Some(left) = spots.into_iter().find_map(|spot| self.accept(&[(group, spot)], left)) {
             return Some(left);
         }
@@ -124,6 +151,11 @@ impl Writer<'_> {
             return self.accept_for_each_node(group, finding, left);
         }
         let [finding] = group.findings.as_slice() else { return None };
+
+        // On a broker's line, the comment for one client or topic would also hide the findings of all later ones.
+        if !finding.code.is_about_change() && !self.node_lines.contains(&(group.file, group.line)) {
+            return None;
+        }
         finding.related.iter().take(MOST_LABELS).find_map(|label| {
             let (file, line) = line_of(label.span, self.report);
             let group = Group { file, line, findings: vec![finding] };
@@ -155,7 +187,8 @@ impl Writer<'_> {
 
     /// Accepts these comments if they work: of `left` findings, theirs disappear and no new ones appear. Returns how many are left.
     fn accept(&mut self, comments: &[(&Group<'_>, Spot)], left: usize) -> Option<usize> {
-        let new: Vec<Edit> = comments.iter().map(|(group, spot)| self.edit(group, *spot)).collect();
+        let new: Vec<Edit> =
+            comments.iter().map(|(group, spot)| self.edit(group, *spot)).collect::<Option<_>>()?;
         let findings = comments.iter().flat_map(|(group, _)| &group.findings);
         let gone = distinct(findings.map(|d| d.fingerprint)).len();
         let known: HashSet<u64> = self.report.diagnostics.iter().map(|d| d.fingerprint).collect();
@@ -192,22 +225,31 @@ impl Writer<'_> {
         self.input.lint_files(&Overlay::new(self.disk, changed)).0
     }
 
-    fn edit(&self, group: &Group<'_>, spot: Spot) -> Edit {
+    /// `None` if the file takes no comment there.
+    fn edit(&self, group: &Group<'_>, spot: Spot) -> Option<Edit> {
         let file = self.report.sources.file(group.file);
         let mut codes: Vec<&str> = group.findings.iter().map(|d| d.rule()).collect();
         codes.order();
         codes.dedup();
-        let comment = format!("# kraftlint: ignore[{}] {}", codes.join(","), self.reason);
-        let comment = comment.trim_end();
+        let comment = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);
+        let comment = Signs::for_file(file)?.around(comment.trim_end())?;
+
         let (start, text) = line(file, group.line);
         let (at, replacement) = match spot {
             Spot::Above => {
                 let indent: String = text.chars().take_while(|c| matches!(c, ' ' | '\t')).collect();
                 (start, fix::with_line_ends_of(file, &format!("{indent}{comment}\n")))
             }
-            Spot::Behind => (start + text.len(), format!(" {comment}")),
+            Spot::SecondLine if group.line == 0 => {
+                (*file.lines().get(1)? as usize, fix::with_line_ends_of(file, &format!("{comment}\n")))
+            }
+            // Other formats may take it for a part of the value.
+            Spot::Behind if role_of(file.name()) == Some(Role::Yaml) || by_name::is_shell(file) => {
+                (start + text.len(), format!(" {comment}"))
+            }
+            Spot::SecondLine | Spot::Behind => return None,
         };
-        Edit { span: Span::new(group.file, at..at), replacement }
+        directive::fits(file, at).then(|| Edit { span: Span::new(group.file, at..at), replacement })
     }
 }
 

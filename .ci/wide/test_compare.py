@@ -2,12 +2,15 @@
 """Runs `compare` with two stand-ins for kraftlint. Each checkout has a script that says what they do there."""
 
 import json
+import re
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+
+WORK = "python3 -c 'import time\nwhile time.process_time() < 0.3: pass'\n"
 
 
 def finding(fingerprint: str, code: str, severity: str, line: int = 1) -> dict[str, object]:
@@ -37,7 +40,7 @@ class Compare(unittest.TestCase):
     def expect(self, code: int, *lines: str, timeout: str = "60") -> None:
         command = [str(HERE / "compare"), "./old", "./new", "checkouts", "--timeout", timeout]
         ran = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
-        self.assertEqual(ran.stdout.splitlines(), list(lines), ran.stderr)
+        self.assertEqual(re.sub(r"\d+\.\d\d s", "… s", ran.stdout).splitlines(), list(lines), ran.stderr)
         self.assertEqual(ran.returncode, code)
 
     def test_another_line_or_message_is_not_a_difference(self) -> None:
@@ -81,6 +84,21 @@ class Compare(unittest.TestCase):
             "Checkouts: 1. Differences: 0. Crashes and time-outs: 2.",
             timeout="0.1",
         )
+
+    def test_much_more_cpu_time_is_reported(self) -> None:
+        self.add("shop", reports(), WORK + reports())
+        self.expect(
+            1,
+            "slower: shop: … s -> … s of CPU time",
+            "Checkouts: 1. Differences: 0. Crashes and time-outs: 0.",
+            "Much slower: 1.",
+        )
+
+    def test_a_large_checkout_or_a_busy_machine_is_not_slower(self) -> None:
+        self.add("large", WORK + reports(), WORK + reports())
+        self.add("waits", reports(), "sleep 0.3\n" + reports())
+        self.add("once", reports(), f"test -e ran || {WORK}touch ran\n{reports()}")
+        self.expect(0, "Checkouts: 3. Differences: 0. Crashes and time-outs: 0.")
 
     def test_a_wrong_folder_does_not_pass(self) -> None:
         self.expect(2)

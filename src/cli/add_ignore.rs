@@ -51,7 +51,7 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
     }
     if failed > 0 {
         note(&output::plain(&format!(
-            "{} cannot be ignored with a comment where it was found",
+            "{} cannot be ignored with a comment where it was found; use [per-path-ignores] or a baseline",
             output::count(failed, "finding")
         )));
     }

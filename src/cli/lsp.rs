@@ -28,9 +28,8 @@ struct Disk {
 }
 
 impl Opener for Disk {
-    fn enter(&self, folder: &str) {
-        // If that fails, no file there can be read either, which is told when it is opened.
-        _ = std::env::set_current_dir(folder);
+    fn enter(&self, folder: &str) -> io::Result<()> {
+        std::env::set_current_dir(folder)
     }
 
     fn open(&self, root: &str) -> Result<Input, String> {

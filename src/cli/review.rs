@@ -6,33 +6,19 @@ use crate::fix::mend::Mended;
 use crate::fix::review;
 use crate::input::Input;
 use crate::output::{self, Format, Options};
-use engine::diagnostic::{Code, Severity};
+use engine::diagnostic::Severity;
 use engine::report::Report;
-use engine::settings::{Choice, Detail, Pattern, Settings};
 use reading::hash::HashSet;
 
 /// It leaves out the findings that `--fix` reports anyway.
 pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report> {
-    let mut review = review::of(mended, input, &settings(input, args))?;
-    if args.fix {
-        let reported = HashSet::from_iter(mended.report.diagnostics.iter().map(|d| d.fingerprint));
-        review.diagnostics.retain(|d| !reported.contains(&d.fingerprint));
+    let mut review = review::of(mended, input)?;
+    if args.fix && !args.statistics {
+        let reported =
+            HashSet::from_iter(mended.report.diagnostics.iter().map(|d| (d.fingerprint, d.severity)));
+        review.diagnostics.retain(|d| !reported.contains(&(d.fingerprint, d.severity)));
     }
     Some(review)
-}
-
-/// `--select` chooses what to fix. It does not switch off the review.
-fn settings(input: &Input, args: &Check) -> Settings {
-    let mut settings = Settings { detail: Detail::Names, ..input.settings.clone() };
-    if !args.rules.select.is_empty() {
-        let about_changes = Code::matching("KL9").into_iter().filter(|code| code.is_about_change());
-        settings.choose(&Choice {
-            select: about_changes.map(|code| Pattern::new(code.id())).collect(),
-            extend_select: Vec::new(),
-            ignore: args.rules.ignore.iter().map(|text| Pattern::new(text.trim())).collect(),
-        });
-    }
-    settings
 }
 
 /// Writes to standard error, since standard output is a patch, a fixed file or a report.

@@ -1,14 +1,15 @@
 //! `--fix` and `--diff`: applies fixes in memory until none is left, and checks the files again after each step.
 //!
-//! A fix that makes things worse is left out. To find it among many that are applied together, they are halved.
+//! A fix that makes things worse, or does not cure its finding, is left out. To find it among many that are
+//! applied together, they are halved.
 
 use std::collections::BTreeMap;
 
-use crate::fix::{self, Plan};
+use crate::fix::{self, Plan, cure};
 use crate::input::Input;
 use crate::output;
 use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Severity};
+use engine::diagnostic::{Diagnostic, Edit, Fix, Severity};
 use engine::effective;
 use engine::fixes::{self, Harm};
 use engine::report::Report;
@@ -29,7 +30,7 @@ pub(crate) struct Mended {
     done: Vec<String>,
     model: Model,
     health: Health,
-    /// For each fix that would make things worse, a sentence that says how.
+    /// For each fix that is left out, a sentence that says why.
     left_out: Vec<String>,
     /// The contents of the changed files, before and after, by name.
     texts: BTreeMap<String, (Vec<u8>, Vec<u8>)>,
@@ -82,7 +83,7 @@ pub(crate) fn mend_only(input: &Input, findings: &[&Diagnostic], allow_unsafe: b
 struct Mender<'i> {
     input: &'i Input,
     mended: Mended,
-    /// The findings whose fix makes things worse, by fingerprint.
+    /// The findings whose fix is left out, by fingerprint.
     refused: HashMap<u64, Harm>,
 }
 
@@ -147,11 +148,20 @@ impl Mender<'_> {
         if plan.applied == 0 {
             return;
         }
-        let next = self.after(&plan, &wanted);
-        let harm =
-            || fixes::harm((&self.mended.model, &self.mended.health), (&next.model, &next.health), severity);
-        // Safe fixes have been tried already. What they uncover was wrong before.
-        match (allow_unsafe.then(harm).flatten(), findings) {
+
+        let applied = self.applied(&plan, &wanted);
+        let (now, next) = (&self.mended, self.after(&plan, &applied));
+        let fixed = Vec::from_iter(applied.iter().map(|(finding, _)| *finding));
+        let harm = if !cure::are_cured(&fixed, &now.report, &next.report) {
+            Some(Harm::NoCure)
+        } else if allow_unsafe {
+            fixes::harm((&now.model, &now.health), (&next.model, &next.health), severity)
+        } else {
+            // Safe fixes have been tried already. What they uncover was wrong before.
+            None
+        };
+
+        match (harm, findings) {
             (None, _) => self.mended = next,
             (Some(harm), [one]) => drop(self.refused.insert(*one, harm)),
             (Some(_), _) => {
@@ -170,8 +180,19 @@ impl Mender<'_> {
         edits.all(|edit| self.mended.report.sources.name(edit.span.file) == stdin.name)
     }
 
-    /// The files with `plan` applied, too. It has fixes of the `wanted` findings.
-    fn after(&self, plan: &Plan, wanted: &HashSet<u64>) -> Mended {
+    /// Those of the `wanted` findings that `plan` fixes, each with its fix.
+    fn applied(&self, plan: &Plan, wanted: &HashSet<u64>) -> Vec<(&Diagnostic, &Fix)> {
+        // Two fixes may insert at one place. The plan only adapts the line ends of the one that it takes.
+        let same_edit = |edit: &Edit| (edit.span, edit.replacement.replace(['\r', '\n'], ""));
+        let taken: HashSet<_> = plan.files.iter().flat_map(|(_, edits)| edits).map(same_edit).collect();
+        let is_taken = |fix: &&Fix| fix.edits.iter().all(|edit| taken.contains(&same_edit(edit)));
+
+        let findings = self.mended.report.diagnostics.iter().filter(|d| wanted.contains(&d.fingerprint));
+        findings.filter_map(|d| Some((d, d.fixes.iter().find(is_taken)?))).collect()
+    }
+
+    /// The files with `plan` applied, too.
+    fn after(&self, plan: &Plan, applied: &[(&Diagnostic, &Fix)]) -> Mended {
         let sources = &self.mended.report.sources;
         let mut new = HashMap::default();
         for (id, edits) in &plan.files {
@@ -190,25 +211,12 @@ impl Mender<'_> {
         let changed: HashMap<String, Vec<u8>> =
             texts.iter().map(|(name, (_, new))| (name.clone(), new.clone())).collect();
         let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), changed));
-        // Two fixes may insert at one place. The plan only adapts the line ends of the one that it takes.
-        let same_edit = |edit: &reading::text::Edit| (edit.span, edit.replacement.replace(['\r', '\n'], ""));
-        let taken: HashSet<_> = plan.files.iter().flat_map(|(_, edits)| edits).map(same_edit).collect();
-        let applied =
-            self.mended.report.diagnostics.iter().filter(|d| wanted.contains(&d.fingerprint)).filter_map(
-                |d| {
-                    let fix = d
-                        .fixes
-                        .iter()
-                        .find(|fix| fix.edits.iter().all(|edit| taken.contains(&same_edit(edit))))?;
-                    Some(format!(
-                        "{}: {} {}",
-                        sources.name(fix.edits.first()?.span.file),
-                        d.code.id(),
-                        fix.message
-                    ))
-                },
-            );
-        let done = self.mended.done.iter().cloned().chain(applied).collect();
+
+        let mut done = self.mended.done.clone();
+        for (finding, fix) in applied {
+            let Some(edit) = fix.edits.first() else { continue };
+            done.push(format!("{}: {} {}", sources.name(edit.span.file), finding.code.id(), fix.message));
+        }
         Mended {
             report,
             model,

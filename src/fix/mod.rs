@@ -3,6 +3,7 @@
 //! [`plan()`] chooses the fixes of a report that fit together, [`apply`] gives the new bytes of one file, and [`diff`]
 //! compares them with the old ones.
 
+pub(crate) mod cure;
 pub(crate) mod mend;
 pub(crate) mod review;
 

@@ -1,39 +1,60 @@
 //! What the fixes of `--fix` and `--diff` do to a cluster that runs: the rules about changes judge them.
 //!
 //! The files may be those of a new cluster, so these findings are apart from the report and its exit code.
+//! Settings and comments choose what is fixed. None of them hides a finding here, or lowers its severity.
+
+use std::cell::OnceCell;
 
 use super::mend::Mended;
-use crate::input::Input;
+use crate::input::{Input, step};
 use engine::report::Report;
 use engine::rules::Revision;
-use engine::settings::Settings;
+use engine::settings::{self, Detail, Settings};
 use reading::hash::HashSet;
 use reading::source::{Files, Overlay};
 
 pub(crate) const HEADING: &str = "If the cluster already runs, read this before you deploy the fixes:";
 
-/// Only the findings about the change that the fixes make. The files must not have been written yet.
-pub(crate) fn of(mended: &Mended, input: &Input, settings: &Settings) -> Option<Report> {
+/// Reviews all fixes together. The files must not have been written yet.
+pub(crate) fn of(mended: &Mended, input: &Input) -> Option<Report> {
     if mended.fixed == 0 {
         return None;
     }
     let unfixed = input.disk();
     let texts = mended.texts().map(|(name, _, new)| (name.to_owned(), new.to_vec()));
-    let fixed = Overlay::new(&unfixed, texts.collect());
-    let step = |running: &Revision, files: &dyn Files| {
-        engine::lint_since(Some(running), files, &input.roots, settings).report
-    };
+    Some(Reviewer::default().review(input, &unfixed, &Overlay::new(&unfixed, texts.collect())))
+}
 
-    let mut known = HashSet::default();
-    let mut review = match &input.known.before {
-        // That is what runs, so a fix that goes back to it does no harm.
-        Some(before) => {
-            known.extend(step(before, &unfixed).diagnostics.iter().map(|d| d.fingerprint));
-            step(before, &fixed)
-        }
-        None => step(&engine::earlier(&unfixed, &input.roots, settings), &fixed),
-    };
+/// Reviews several fixes of the same files, and reads those only once.
+#[derive(Default)]
+pub(crate) struct Reviewer {
+    unfixed: OnceCell<(Revision, Settings)>,
+}
 
-    review.diagnostics.retain(|d| d.code.is_about_change() && !known.contains(&d.fingerprint));
-    Some(review)
+impl Reviewer {
+    /// Only the findings about the change from `unfixed` to `fixed`.
+    pub(crate) fn review(&self, input: &Input, unfixed: &dyn Files, fixed: &dyn Files) -> Report {
+        let mut settings = Settings { detail: Detail::Names, ..settings::unfiltered(&input.settings) };
+        let roots = &input.roots;
+        let Some(running) = &input.known.before else {
+            let read = || (step::earlier(unfixed, roots, &mut settings), settings);
+            let (running, settings) = self.unfixed.get_or_init(read);
+            return about_change(step::later(running, fixed, roots, settings));
+        };
+
+        // That revision runs, so a fix that goes back to it does no harm.
+        let anyway = about_change(step::later(running, unfixed, roots, &settings));
+        let known = HashSet::from_iter(anyway.diagnostics.into_iter().map(|d| (d.fingerprint, d.message)));
+
+        let mut review = about_change(step::later(running, fixed, roots, &settings));
+        review.diagnostics.retain(|d| !known.contains(&(d.fingerprint, d.message.clone())));
+        review
+    }
+}
+
+fn about_change(revision: Revision) -> Report {
+    let mut report = revision.report;
+    report.diagnostics.retain(|d| d.code.is_about_change());
+    report.diagnostics.extend(revision.accepted);
+    report
 }

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::remarks::Since;
-use super::{Input, first_folder};
+use super::{Input, first_folder, step};
 use engine::diagnostic::Baseline;
 use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, path};
 
@@ -65,13 +65,7 @@ impl Input {
     }
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {
-        self.settings.is_for_plan |= !self.settings.states.is_empty();
-        let mut before = engine::earlier(files, roots, &self.settings);
-        // KL974 must see every cause of a restart.
-        if !self.settings.is_for_plan && engine::rules::rollout::has_data_at_stake(&before) {
-            self.settings.is_for_plan = true;
-            before = engine::earlier(files, roots, &self.settings);
-        }
+        let before = step::earlier(files, roots, &mut self.settings);
         self.known.old =
             Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
         self.known.before = Some(before);

@@ -10,18 +10,16 @@ mod outer;
 mod overrides;
 mod remarks;
 mod stdin;
+pub(crate) mod step;
 
-use std::borrow::Cow;
 use std::path::Path;
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::plan;
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
 use engine::nested::Owners;
 use engine::report::Report;
-use engine::rules::rollout::has_data_at_stake;
 use engine::rules::{Health, Revision};
 use engine::settings::Settings;
 use reading::hash::HashSet;
@@ -115,18 +113,10 @@ impl Input {
     }
 
     fn compared_with(&self, before: Option<&Revision>, files: &dyn Files) -> Revision {
-        engine::lint_since(before, files, &self.roots, &self.with_restarts(before, files))
-    }
-
-    /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.
-    fn with_restarts(&self, before: Option<&Revision>, files: &dyn Files) -> Cow<'_, Settings> {
-        let is_needed = |before: &&Revision| !self.settings.states.is_empty() || has_data_at_stake(before);
-        let Some(before) = before.filter(is_needed) else {
-            return Cow::Borrowed(&self.settings);
-        };
-        let without_states = Settings { states: Vec::new(), ..self.settings.clone() };
-        let draft = engine::lint_since(Some(before), files, &self.roots, &without_states);
-        Cow::Owned(Settings { restarts: plan::restarts(before, &draft), ..self.settings.clone() })
+        match before {
+            Some(before) => step::later(before, files, &self.roots, &self.settings),
+            None => engine::lint_since(None, files, &self.roots, &self.settings),
+        }
     }
 
     /// What git says about the comparison with these files; nothing without `--since`.

@@ -5,7 +5,8 @@ use super::editor::Editor;
 use super::findings::finding;
 use crate::fix;
 use crate::output::{capital, plain};
-use engine::diagnostic::{Diagnostic, Safety};
+use engine::diagnostic::{Diagnostic, Safety, Severity};
+use engine::report::Report;
 use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
 use reading::source::{FileId, Span};
 use serde_json::{Value, json};
@@ -13,7 +14,7 @@ use serde_json::{Value, json};
 /// The kind of the action that applies all safe fixes; a part of `source.fixAll`.
 pub(super) const FIX_ALL: &str = "source.fixAll.kraftlint";
 
-/// Each unsafe fix takes a check of its own, so a large selection only gets the first few.
+/// Each fix takes checks of its own, so a large selection only gets the first few.
 const MOST_TRIALS: usize = 8;
 
 /// The actions that `params` ask for.
@@ -50,14 +51,14 @@ fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> V
     let mut trials = 0..MOST_TRIALS;
     for d in &findings {
         for fix in &d.fixes {
-            let is_safe = fix.safety == Safety::Safe;
-            if !is_safe && (trials.next().is_none() || check.is_harmed_by(editor, d)) {
-                continue;
+            if trials.next().is_none() {
+                break;
             }
-            let risk = if is_safe { "" } else { " (may change how the cluster behaves)" };
+            let Some(review) = check.try_fix(editor, d, fix.safety) else { continue };
+            let risk = risk(&review, fix.safety);
             actions.push(CodeAction {
                 title: format!("{}{risk}", capital(&plain(&fix.message))),
-                is_preferred: Some(is_safe),
+                is_preferred: Some(risk.is_empty()),
                 edit: Some(editor.changes(sources, &fix.edits)),
                 ..quick_fix(d, editor, check)
             });
@@ -78,6 +79,16 @@ fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> V
         }
     }
     actions
+}
+
+/// The end of the title of a fix, which is all that editors show before they apply it.
+fn risk(review: &Report, safety: Safety) -> String {
+    let serious = review.diagnostics.iter().filter(|d| d.severity > Severity::Info);
+    let warnings = Vec::from_iter(serious.map(|d| format!("{} {}", d.code.id(), plain(&d.message))));
+    if !warnings.is_empty() {
+        return format!(" (if the cluster already runs: {})", warnings.join("; "));
+    }
+    if safety == Safety::Safe { String::new() } else { " (may change how the cluster behaves)".to_owned() }
 }
 
 fn quick_fix(d: &Diagnostic, editor: &Editor, check: &Check) -> CodeAction {

@@ -6,9 +6,11 @@ use std::rc::Rc;
 use super::editor::{Editor, Texts};
 use super::findings;
 use super::region::Region;
+use crate::fix::cure;
+use crate::fix::review::Reviewer;
 use crate::input::{Given, Input};
 use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Edit};
+use engine::diagnostic::{Diagnostic, Edit, Safety};
 use engine::fixes;
 use engine::report::Report;
 use engine::rules::Health;
@@ -45,6 +47,7 @@ pub(super) struct Check {
     pub(super) report: Report,
     pub(super) model: Model,
     health: Health,
+    reviewer: Reviewer,
     /// By the name of their file.
     pub(super) findings: BTreeMap<String, Vec<gen_lsp_types::Diagnostic>>,
 }
@@ -56,7 +59,7 @@ impl Check {
         for (name, finding) in findings::of(&report, editor) {
             by_file.entry(name.to_owned()).or_default().push(finding);
         }
-        Check { view, report, model, health, findings: by_file }
+        Check { view, report, model, health, reviewer: Reviewer::default(), findings: by_file }
     }
 
     /// Is it the one that counts for the file called `name`?
@@ -69,14 +72,21 @@ impl Check {
         self.view.with(texts, |files| self.view.input.lint_files(files))
     }
 
-    /// Would the fix of `finding` make things worse?
-    pub(super) fn is_harmed_by(&self, editor: &Editor, finding: &Diagnostic) -> bool {
-        let mut texts = editor.texts();
-        texts.extend(
-            fixes::plan_for(&self.report, true, |d| std::ptr::eq(d, finding)).texts(&self.report.sources),
-        );
-        let (_, model, health) = self.view.with(texts, |files| self.view.input.lint_for_fixes(files));
-        fixes::harm((&self.model, &self.health), (&model, &health), finding.severity).is_some()
+    /// The review of the fix of `finding`; `None` if `--fix` would leave it out.
+    pub(super) fn try_fix(&self, editor: &Editor, finding: &Diagnostic, safety: Safety) -> Option<Report> {
+        let input = &self.view.input;
+        let is_unsafe = safety != Safety::Safe;
+        let plan = fixes::plan_for(&self.report, is_unsafe, |d| std::ptr::eq(d, finding));
+
+        self.view.with(editor.texts(), |unfixed| {
+            let fixed = Overlay::new(unfixed, plan.texts(&self.report.sources));
+            let (report, model, health) = input.lint_for_fixes(&fixed);
+            let harm = fixes::harm((&self.model, &self.health), (&model, &health), finding.severity);
+            if is_unsafe && harm.is_some() || !cure::are_cured(&[finding], &self.report, &report) {
+                return None;
+            }
+            Some(self.reviewer.review(input, unfixed, &fixed))
+        })
     }
 
     /// A comment that ignores `finding`, if one works.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use gen_lsp_types::json_rpc::Id;
@@ -31,7 +32,10 @@ const AFTER_SAVING: Duration = Duration::from_secs(2);
 /// Gives the server access to folders.
 pub(crate) trait Opener {
     /// Makes `folder` the working directory, so that files have the same names as on the command line there.
-    fn enter(&self, folder: &str);
+    ///
+    /// # Errors
+    /// If it is missing, or not a folder that may be entered.
+    fn enter(&self, folder: &str) -> io::Result<()>;
 
     /// What to read for `root`, which is a PATH of the command line.
     ///
@@ -221,7 +225,6 @@ impl<'a> Server<'a> {
         }
         let roots: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
         if let Some(first) = roots.first() {
-            self.opener.enter(first);
             self.editor.home.clone_from(first);
         }
         // They are opened after `initialized`, because mistakes in their settings can only be told then.
@@ -293,7 +296,7 @@ impl<'a> Server<'a> {
             "textDocument/didOpen" => {
                 // A file outside of the workspace is checked by itself.
                 let is_known = self.folders.iter().any(|folder| folder.holds(&name));
-                if !is_known && let Ok(input) = self.opener.open(&name) {
+                if !is_known && let Ok(input) = self.open(&name) {
                     self.roots.push(name.clone());
                     self.folders.push(Folder::new(&name, input));
                 }
@@ -343,7 +346,7 @@ impl<'a> Server<'a> {
         let mut old = std::mem::take(&mut self.folders);
         for root in &self.roots {
             let known = old.iter().position(|folder| folder.root == *root).map(|at| old.swap_remove(at));
-            match (self.opener.open(root), known) {
+            match (self.open(root), known) {
                 (Ok(input), _) => self.folders.push(Folder::new(root, input)),
                 (Err(why), known) => {
                     failures.push(why);
@@ -352,6 +355,17 @@ impl<'a> Server<'a> {
             }
         }
         failures.iter().try_for_each(|why| self.tell(why))
+    }
+
+    /// A relative `root` is in the first folder of the workspace. It must never be read from another one.
+    fn open(&self, root: &str) -> Result<Input, String> {
+        let home = &self.editor.home;
+        if Path::new(root).is_relative()
+            && let Err(why) = self.opener.enter(home)
+        {
+            return Err(format!("cannot enter the folder {home}, so its files are not checked: {why}"));
+        }
+        self.opener.open(root)
     }
 
     /// Asks the editor to tell of files that other programs change, such as git.

@@ -39,7 +39,7 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
     }
     html += &coloured(&Patch::new(mended.texts(), &report.sources).text);
     html += &format!("<pre>{}</pre>", escape(&notes.join("\n")));
-    if let Some(review) = review::of(&mended, input, &input.settings)
+    if let Some(review) = review::of(&mended, input)
         && !review.diagnostics.is_empty()
     {
         html += &format!("<h3>{}</h3>", review::HEADING);

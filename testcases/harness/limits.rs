@@ -34,6 +34,8 @@ pub(super) fn trials() -> Vec<Trial> {
         ("many pools", strimzi(6, 200), BYTES),
         ("a large StatefulSet", stateful_set(), BYTES),
         ("Bitnami's pods", bitnami(), "256 pods"),
+        ("a chain of include", chain("include: [NEXT]\n"), "nested more than 32 deep"),
+        ("a chain of extends", chain("services: {a: {extends: {file: NEXT, service: a}}}\n"), "more than 32"),
         ("env files", env_files(), BYTES),
     ];
     let test = |(name, files, limit): (&'static str, Files, &'static str)| {
@@ -60,6 +62,15 @@ fn is_named(name: &str, files: &Files, limit: &str, c: &mut Complaints) {
     c.has(&run::run(&folder, &["show", "--format", "json"]).out, &["neighbour:9092"]);
     c.equal("with --strict", &1, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
     std::fs::remove_dir_all(folder).unwrap();
+}
+
+/// Compose files that each have the `link` to the next one. The last has Kafka.
+fn chain(link: &str) -> Files {
+    const LENGTH: usize = 1500;
+    let name = |n| if n == 0 { "compose.yml".to_owned() } else { format!("{n}.part") };
+    let mut files = Files::from_iter((0..LENGTH).map(|n| (name(n), link.replace("NEXT", &name(n + 1)))));
+    files.push((name(LENGTH), "services: {a: {image: 'apache/kafka:4.1.0'}}\n".to_owned()));
+    files
 }
 
 fn one_file(name: &str, text: String) -> Files {

@@ -34,6 +34,8 @@ pub(super) fn trials() -> Vec<Trial> {
         ("an edit in a large folder reads only its cluster", only_its_cluster),
         ("a file outside of the workspace", outside),
         ("mistakes in the settings are told", settings),
+        ("a folder that cannot be entered is reported", missing_folder),
+        ("the title of a fix has its review", reviewed),
         ("bad messages do not end the session", bad_messages),
     ];
     tests.iter().map(|(name, test)| trial(format!("lsp::{name}"), *test)).collect()
@@ -467,6 +469,32 @@ fn settings(c: &mut Complaints) {
     fs::write(folder.join("kraftlint.toml"), "ignore = ['KL101']\n").unwrap();
     let places = Session::new(&folder).end().places();
     c.check(places.len() == 2 && !places.iter().any(|p| p.ends_with("KL101")), || format!("{places:?}"));
+}
+
+fn missing_folder(c: &mut Complaints) {
+    let (folder, text) = hosts("missing-folder");
+    let mut session = Session { folder, input: Vec::new(), asked: 0 };
+    session.ask("initialize", json!({ "capabilities": {}, "rootUri": session.uri("gone") }));
+    session.tell("initialized", json!({}));
+    session.open(&format!("gone/{HOST3}"), &text);
+
+    let talk = session.end();
+    c.has(&talk.told.join("\n"), &["cannot enter the folder", "/gone, so its files are not checked"]);
+    c.equal("findings from the working directory", &Vec::<String>::new(), &talk.places());
+}
+
+fn reviewed(c: &mut Complaints) {
+    let folder = empty("lsp-reviewed");
+    let server = "log.retention.huors=2\nprocess.roles=broker\nnode.id=4\nlog.dirs=/srv/k\n\
+                  controller.quorum.voters=1@a:9093\ncontroller.listener.names=C\n";
+    run::write(&folder, "server.properties", server);
+    run::write(&folder, "kraftlint.toml", "select = ['KL501']\n");
+
+    let mut session = Session::new(&folder);
+    let at = json!({ "line": 0, "character": 3 });
+    let more = json!({ "range": { "start": at, "end": at }, "context": { "diagnostics": [] } });
+    let asked = session.ask_more("codeAction", "server.properties", server, "log|", more);
+    c.has(&session.end().result(asked)[0]["title"].to_string(), &["(if the cluster already runs: KL962 "]);
 }
 
 fn bad_messages(c: &mut Complaints) {

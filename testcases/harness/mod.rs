@@ -158,7 +158,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(render::trials());
     trials.extend(lsp::trials());
     trials.extend(compose::trials());
-    trials.extend(adoption::trials(&cases));
+    trials.extend(adoption::trials(&cases, &subjects));
     trials.extend(fingerprints::trials(&cases, &subjects));
     trials.extend(docs::trials());
     trials.extend(corpus::trials());

@@ -18,6 +18,7 @@ const ONE_IN: u32 = 100;
 
 /// Tests that take seconds each, by the start of their names. Only a run of all tests has them.
 const LONG: &[&str] = &[
+    "adoption::comments work in each kind of file",
     "advice::fixes are where the pages promise them",
     "ansible::limits",
     "cli::a closed pipe",

@@ -118,6 +118,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     commands::add(&reader, &mut model);
     doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
     size_limits::add(&mut reader, &mut model, &clusters);
+    unread::comments::add_rest(&mut reader, &mut model);
 
     model.deletions = discover::deletions::read(files, &normalised);
 

@@ -1,5 +1,7 @@
 //! What scripts probably do on the machine of a node.
 
+use std::sync::Arc;
+
 use crate::firewall::rules::Firewall;
 use knowledge::script::Format;
 use reading::source::Span;
@@ -11,8 +13,8 @@ pub struct Scripted {
     pub format: Option<Format>,
     /// Its cluster id, if a script draws another one for the next node.
     pub drawn_id: Option<DrawnId>,
-    /// The firewalls of its machine.
-    pub firewalls: Vec<Firewall>,
+    /// The firewalls of its machine. Machines that run the same commands share them.
+    pub firewalls: Option<Arc<[Firewall]>>,
 }
 
 /// A cluster id that is new for each node.

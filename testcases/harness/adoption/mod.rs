@@ -4,6 +4,7 @@ mod add_ignore;
 mod baseline;
 mod changes;
 mod chart_updates;
+mod comments;
 mod deletions;
 mod deployed;
 mod differences;
@@ -28,10 +29,11 @@ use std::process::Command;
 use super::case::Case;
 use super::cli::{cluster, json};
 use super::run::{self, Ran};
+use super::subject::Subject;
 use super::{Test, sample, trial};
 use libtest_mimic::Trial;
 
-pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
+pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     let tests = [
         baseline::TESTS,
         since::TESTS,
@@ -49,12 +51,14 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         deployed::TESTS,
         steps::TESTS,
         add_ignore::TESTS,
+        comments::TESTS,
         outputs::TESTS,
         settings::TESTS,
         nested_settings::TESTS,
     ];
     let tests = tests.iter().copied().flatten();
     let mut trials = sample::of(tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)));
+    trials.push(comments::in_each_kind_of_file(subjects));
     let with_errors = cases.iter().filter(|c| !c.errors.is_empty() && c.files().is_some());
     let one = |case: Case| {
         let name = format!("adoption::--add-ignore in {}", case.name);

@@ -14,6 +14,10 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("fixes say what they change", changed_values),
     ("fixes that endanger data are left out", left_out),
     ("fixes are reviewed as a change", reviewed),
+    ("no setting hides the review of fixes", always_reviewed),
+    ("the review of fixes has the data that a restart erases", erased_data),
+    ("fixes that cure nothing are not written", no_cure),
+    ("fixes keep a comment with its line", kept_comment),
     ("fixes keep the ids of the earlier revision", earlier_ids),
 ];
 
@@ -226,6 +230,79 @@ fn reviewed(c: &mut Complaints) {
             c.lacks(&ran.out, &["KL962"]);
         }
     }
+}
+
+fn always_reviewed(c: &mut Complaints) {
+    let server = format!("{SERVER}log.dirs=/srv/k\nLog.Retention.Hours=12\n");
+    for setting in [
+        "select = ['KL501']",
+        "ignore = ['KL9']",
+        "severity = { KL962 = 'info' }",
+        "per-path-ignores = { '**' = ['KL962'] }",
+        "per-node-ignores = { '**' = ['KL962'] }",
+        "extend = 'base.toml'",
+    ] {
+        for home in ["now", "now/team"] {
+            let folder = empty("fix-always-reviewed");
+            run::write(&folder, "now/kraftlint.toml", "");
+            run::write(&folder, format!("{home}/kraftlint.toml"), setting);
+            run::write(&folder, format!("{home}/base.toml"), "per-path-ignores = { '**' = ['KL962'] }");
+            run::write(&folder, "old/team/server.properties", format!("{SERVER}log.dirs=/srv/k\n"));
+
+            for more in [&[][..], &["--ignore", "KL962"], &["--before", "old"]] {
+                run::write(&folder, "now/team/server.properties", &server);
+                let args = ["--fix", "--unsafe-fixes", "--format", "concise", "now"];
+                let err = run::run(&folder, &[&args, more].concat()).err;
+                c.check(err.contains("warning[KL962]"), || format!("{home}, {setting}, {more:?}: {err}"));
+            }
+        }
+    }
+}
+
+fn erased_data(c: &mut Complaints) {
+    let folder = empty("fix-erased-data");
+    for (dirs, is_erased) in [("/tmp/logs", true), ("/var/lib/kafka/data", false)] {
+        let variables = SERVER.lines().filter_map(|line| line.split_once('='));
+        let line = |(key, value): (&str, &str)| {
+            format!("      KAFKA_{}: {value}\n", key.to_uppercase().replace('.', "_"))
+        };
+        let text = format!(
+            "volumes: {{data: }}\nservices:\n  a:\n    image: apache/kafka:4.1.0\n    \
+             volumes: ['data:/var/lib/kafka/data']\n    environment:\n{}",
+            String::from_iter(variables.chain([("log.dirs", dirs), ("num.io.thraeds", "4")]).map(line))
+        );
+        run::write(&folder, "compose.yml", text);
+
+        let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--select", "KL501"]);
+        c.has(&ran.err, &["Fixed 1 finding"]);
+        c.equal(dirs, &is_erased, &ran.err.contains("KL974"));
+    }
+}
+
+fn no_cure(c: &mut Complaints) {
+    let own_command = "services:\n  bus:\n    image: apache/kafka:4.1.0\n    environment:\n      LANG: C\n    \
+                       command: /opt/kafka/bin/kafka-server-start.sh /opt/kafka/config/server.properties\n  \
+                       shop:\n    image: acme/shop\n    environment: [KAFKA_BOOTSTRAP_SERVERS=bus:9092]\n";
+    let bare_name = format!("services:\n{}", service(1, &[1], "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"));
+
+    let folder = empty("fix-no-cure");
+    for (rule, text) in [("KL221", own_command), ("KL310", &bare_name)] {
+        run::write(&folder, "compose.yml", text);
+        let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--select", rule]);
+        c.has(&ran.out, &[rule]);
+        c.has(&ran.err, &["Fixed 0 findings"]);
+        c.equal(rule, &text, &fs::read_to_string(folder.join("compose.yml")).unwrap().as_str());
+    }
+}
+
+fn kept_comment(c: &mut Complaints) {
+    let folder = empty("fix-kept-comment");
+    let ignored = "# kraftlint: ignore[KL101] being replaced\nnode.id=1";
+    let text = SERVER.replace("node.id=1", ignored).replace("offsets.topic.replication.factor=1\n", "");
+    run::write(&folder, "server.properties", text);
+
+    c.has(&run::run(&folder, &["--fix", "--unsafe-fixes", "--select", "KL310"]).err, &["Fixed 1 finding"]);
+    c.has(&fs::read_to_string(folder.join("server.properties")).unwrap(), &[ignored]);
 }
 
 fn earlier_ids(c: &mut Complaints) {

@@ -105,6 +105,21 @@ impl Settings {
     }
 }
 
+/// `settings` without anything that hides a finding of our own rules or changes its severity, in any folder.
+pub fn unfiltered(settings: &Settings) -> Settings {
+    let mut all = settings.clone();
+    all.selection.left_out.clear();
+    all.selection.surroundings = Arc::default();
+    all.severity.clear();
+    all.path_ignores.clear();
+    all.node_ignores.clear();
+
+    for folder in Arc::make_mut(&mut all.selection.nested).values_mut() {
+        folder.settings = unfiltered(&folder.settings);
+    }
+    all
+}
+
 /// Rules as the user names them: a code, a name, or a prefix of codes (`KL1`).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Pattern {

@@ -7,9 +7,12 @@
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
+use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label};
 use crate::base::settings::Pattern;
 use model::Model;
+use model::inferred::Inferred;
+use reading::comments::directive;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{File, FileId, MARK, Sources, Span};
@@ -33,7 +36,7 @@ pub(crate) struct Suppressions {
 /// A comment that ignores rules.
 #[derive(Debug)]
 pub(crate) struct Suppression {
-    /// From its `#` to the end of the line.
+    /// With the signs that make it a comment.
     pub(crate) comment: Span,
     /// The entries between the brackets, in order.
     pub(crate) rules: Vec<Named>,
@@ -41,6 +44,10 @@ pub(crate) struct Suppression {
     pub(crate) has_reason: bool,
     /// It is not written as `kraftlint: ignore[…]`, so it has no effect.
     pub(crate) is_malformed: bool,
+    /// Its file was not just searched, so this run shows whether it is needed.
+    pub(crate) is_in_checked_file: bool,
+    /// A finding points to its line.
+    is_at_finding: bool,
     /// The earlier revision does not have it.
     is_new: bool,
 }
@@ -56,19 +63,23 @@ pub(crate) struct Named {
 }
 
 impl Suppressions {
-    /// Reads those of `comments` (from the `#` to the end of the line) that are for kraftlint.
+    /// Reads those of `comments`, and of the model's other comments, that are for kraftlint.
     pub(crate) fn read(
         comments: &[Span],
+        model: &Model,
         sources: &Sources,
         needs_reason: impl Fn(FileId) -> bool,
     ) -> Suppressions {
         let mut found = Suppressions::default();
-        let mut comments: Vec<Span> = comments.to_vec();
-        comments.order();
-        comments.dedup();
-        for comment in comments {
+        let checked: HashSet<&Span> = comments.iter().collect();
+        let mut all = [comments, &Inferred::of(model).other_comments].concat();
+        all.order_by_key(|comment| (comment.file, comment.start, !checked.contains(comment)));
+        all.dedup_by(|later, first| later.file == first.file && later.start < first.end);
+
+        for comment in all {
             let text = sources.text(comment);
-            if let Some(suppression) = suppression(&text, comment).or_else(|| malformed(&text, comment)) {
+            if let Some(mut suppression) = suppression(&text, comment).or_else(|| malformed(&text, comment)) {
+                suppression.is_in_checked_file = checked.contains(&comment);
                 found.need_reasons.extend(needs_reason(comment.file).then_some(comment.file));
                 let line = spoken_of(sources.file(comment.file), comment.start);
                 found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
@@ -78,11 +89,12 @@ impl Suppressions {
         found
     }
 
-    /// Finds those that the `earlier` comments lack. A comment that only moves to another file is not new.
-    pub(crate) fn mark_new(&mut self, sources: &Sources, earlier: &[Span], old_sources: &Sources) {
+    /// Finds those that the `earlier` revision lacks. A comment that only moves to another file is not new.
+    pub(crate) fn mark_new(&mut self, sources: &Sources, earlier: &Revision) {
         // How many more there are now of each text: in one file, and without a file in all of them.
         let mut added: HashMap<(Option<&str>, String), isize> = HashMap::default();
-        let old = Suppressions::read(earlier, old_sources, |_| false);
+        let old_sources = &earlier.report.sources;
+        let old = Suppressions::read(&earlier.comments, &earlier.model, old_sources, |_| false);
         for (all, sources, step) in [(&old.all, old_sources, -1), (&self.all, sources, 1)] {
             for key in all.iter().flat_map(|one| one.keys(sources)) {
                 *added.entry(key).or_default() += step;
@@ -104,6 +116,7 @@ impl Suppressions {
             let line = line_of(label, sources);
             for i in self.by_line.get(&line).into_iter().flatten() {
                 let Some(comment) = self.all.get_mut(*i) else { continue };
+                comment.is_at_finding = true;
                 let counts = if finding.code.is_about_change() {
                     comment.has_reason && comment.is_new
                 } else {
@@ -138,13 +151,25 @@ impl Suppressions {
         finding.related.push(Label { span: meant.comment, message: message.into() });
     }
 
-    /// Every suppression, by place.
+    /// Every suppression that concerns this run, by place.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Suppression> {
-        self.all.iter()
+        self.all.iter().filter(|one| one.is_in_checked_file || one.is_at_finding)
     }
 }
 
 impl Suppression {
+    fn new(comment: Span, rules: Vec<Named>) -> Suppression {
+        Suppression {
+            comment,
+            rules,
+            has_reason: false,
+            is_malformed: false,
+            is_in_checked_file: false,
+            is_at_finding: false,
+            is_new: false,
+        }
+    }
+
     /// Its text, with the name of its file and without.
     fn keys<'s>(&self, sources: &'s Sources) -> [(Option<&'s str>, String); 2] {
         [Some(sources.name(self.comment.file)), None]
@@ -152,10 +177,12 @@ impl Suppression {
     }
 }
 
-/// The line that a comment for this label must apply to. For a whole file, the comment is at its top.
+/// The line that a comment for this label must apply to. For a whole file, the comment is at its top, below a shebang.
 fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
-    if sources.is_whole_file(label.span) {
-        return (label.span.file, spoken_of(sources.file(label.span.file), 0));
+    let file = sources.file(label.span.file);
+    let is_in_shebang = file.bytes().starts_with(b"#!") && file.line_of(label.span.start) == 0;
+    if is_in_shebang || sources.is_whole_file(label.span) {
+        return (label.span.file, spoken_of(file, 0));
     }
     sources.line(label.span)
 }
@@ -173,13 +200,14 @@ fn comments_needed(finding: &Diagnostic, model: &Model, sources: &Sources) -> us
 
 /// The rules that a comment names, separated by commas. `None` if the comment is not for kraftlint.
 fn suppression(text: &str, comment: Span) -> Option<Suppression> {
-    let body = text.trim_start_matches(['#', '!']).trim_start();
-    let list = body
+    let (_, body) = directive::split(text)?;
+    let list = text
+        .get(body.clone())?
         .strip_prefix(MARK)
         .and_then(|rest| rest.trim_start().strip_prefix("ignore["))
         .and_then(|rest| rest.split_once(']'));
     let (list, behind) = list?;
-    let mut at = text.len() - behind.len() - 1 - list.len();
+    let mut at = body.end - behind.len() - 1 - list.len();
     let mut rules = Vec::new();
     for part in list.split(',') {
         let name = part.trim();
@@ -188,18 +216,13 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
         rules.push(Named { span, rules: Pattern::new(name), is_used: false });
         at += part.len() + 1;
     }
-    Some(Suppression {
-        comment,
-        rules,
-        has_reason: !behind.trim().is_empty(),
-        is_malformed: false,
-        is_new: false,
-    })
+    Some(Suppression { has_reason: !behind.trim().is_empty(), ..Suppression::new(comment, rules) })
 }
 
 /// A comment that tries to ignore rules in another way, such as `# kraftlint disable=KL101`.
 fn malformed(text: &str, comment: Span) -> Option<Suppression> {
-    let rest = text.trim_start_matches(['#', '!']).trim_start().strip_prefix(MARK.trim_end_matches(':'))?;
+    let (_, body) = directive::split(text)?;
+    let rest = text.get(body.clone())?.strip_prefix(MARK.trim_end_matches(':'))?;
     // `kraftlint --ignore KL101` is a command.
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start_matches([':', ' ', '\t']);
     let verb = rest.split(|sign: char| !sign.is_ascii_alphabetic()).next()?;
@@ -208,7 +231,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
     }
 
     let is_separator = |sign: char| !sign.is_ascii_alphanumeric() && sign != '-';
-    let mut start = comment.range().start + text.len() - rest.len();
+    let mut start = comment.range().start + body.end - rest.len();
     let mut rules = Vec::new();
     for piece in rest.split_inclusive(is_separator) {
         let name = piece.trim_end_matches(is_separator);
@@ -230,7 +253,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
             is_used: false,
         });
     }
-    Some(Suppression { comment, rules, has_reason: false, is_malformed: true, is_new: false })
+    Some(Suppression { is_malformed: true, ..Suppression::new(comment, rules) })
 }
 
 /// The 0-based line that a comment at byte `start` applies to.
@@ -242,11 +265,14 @@ fn spoken_of(file: &File, start: u32) -> usize {
         file.bytes().get(from..to).map(|bytes| (from, bytes.trim_ascii()))
     };
     let before = line(own).and_then(|(from, _)| file.bytes().get(from..start as usize)).unwrap_or_default();
-    if !before.trim_ascii().is_empty() {
+    if !before.strip_prefix(b"\xef\xbb\xbf").unwrap_or(before).trim_ascii().is_empty() {
         return own;
     }
+
     // There may be several comments above one line.
-    let is_comment = |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(b"#"));
+    let comment = String::from_utf8_lossy(line(own).unwrap_or_default().1);
+    let sign = directive::split(&comment).map_or("#", |(signs, _)| signs.open);
+    let is_comment = |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(sign.as_bytes()));
     own + 1 + (own + 1..).take(MOST_BETWEEN).take_while(is_comment).count()
 }
 

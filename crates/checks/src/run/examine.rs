@@ -153,9 +153,9 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
     let owners = Owners::new(settings, cx.model, cx.sources);
 
     let needs_reason = |file| cx.settings_in(file).require_reason;
-    let mut suppressions = Suppressions::read(&loaded.comments, cx.sources, needs_reason);
+    let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);
     if let Some(before) = before {
-        suppressions.mark_new(cx.sources, &before.comments, &before.report.sources);
+        suppressions.mark_new(cx.sources, before);
     }
     let new_lines = before.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
 

@@ -52,6 +52,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                 }
                 let ran = settings.policies.iter().any(|p| p.is_enabled && n.rules.names(&p.name));
                 !n.is_used
+                    && suppression.is_in_checked_file
                     && (ran
                         || !codes.is_empty()
                             && codes.iter().all(|c| settings.wants(*c))

@@ -23,6 +23,8 @@ pub enum Harm {
     Mode(String),
     /// They give this node another node id or cluster id than its disk has from the earlier revision.
     DiskId(String),
+    /// They change the files, but their finding stays.
+    NoCure,
 }
 
 impl fmt::Display for Harm {
@@ -32,6 +34,7 @@ impl fmt::Display for Harm {
             Harm::Mode(node) => write!(f, "switch {node} from ZooKeeper to KRaft without a migration"),
             Harm::ClusterId(node) => write!(f, "change the cluster id of {node}"),
             Harm::DiskId(node) => write!(f, "give {node} another id than its disk has"),
+            Harm::NoCure => write!(f, "not remove the finding"),
             Harm::Voters(node) => write!(f, "change the voters of {node}"),
         }
     }

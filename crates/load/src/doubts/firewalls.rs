@@ -84,6 +84,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
     let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
     let compose_files: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
     let others = reader.sources.ids().filter(|file| !compose_files.contains(file));
+    let mut judged = HashSet::default();
     for file in others.filter(|file| reader.mentions(*file, &SIGNS)) {
         let name = reader.sources.name(file);
         if reader.in_containers.contains(&file) || by_name::is_for_tests(reader.names.below_root(name)) {
@@ -96,6 +97,8 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             notes.add(Whom::BareMachines, doubt(place));
         }
         if let Some(place) = first(reader, file, &MANAGED).or_else(|| first(reader, file, &MANAGED_BY_TASKS))
+            // All scripts of a setup get the same answer.
+            && judged.insert((model.setup(notes.path(place)), is_playbook(notes, place)))
         {
             managed(notes, place);
         }
@@ -114,14 +117,18 @@ fn packet_filter(reader: &Reader<'_>, file: FileId) -> Option<Span> {
 /// ufw or firewalld only counts if no reader has found out what it does to these nodes.
 fn managed(notes: &mut Notes<'_>, place: Span) {
     let model = notes.model;
-    let is_playbook = role_of(notes.path(place)) == Some(Role::Yaml);
+    let is_playbook = is_playbook(notes, place);
     let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
         Some(host) => is_playbook || Inferred::of(model).firewalls.contains_key(&host.machine),
-        None => !Scripted::of(model, node.at).firewalls.is_empty(),
+        None => Scripted::of(model, node.at).firewalls.is_some(),
     };
     if !notes.near(&Whom::BareMachines, place).iter().any(is_followed) {
         notes.add(Whom::BareMachines, doubt(place));
     }
+}
+
+fn is_playbook(notes: &Notes<'_>, place: Span) -> bool {
+    role_of(notes.path(place)) == Some(Role::Yaml)
 }
 
 /// The place of the first of these signs that the code of the file has.

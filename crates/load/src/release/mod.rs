@@ -115,19 +115,17 @@ fn of_path(name: &str, file: FileId) -> Option<Evidence> {
 /// same release, or two releases during an upgrade.
 pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
     for cluster in clusters {
+        let mut of_cluster = HashMap::default();
         for n in &cluster.nodes {
             let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
             // Only KRaft mode needs formatting, so the old key is a leftover.
             if node.is_early() && !(node.formats.is_empty() && cluster.formats.is_empty()) {
                 (node.versions, node.evidence) = (VersionSet::all(), Vec::new());
             }
-            let found: Vec<Evidence> = node
-                .formats
-                .iter()
-                .chain(&cluster.formats)
-                .filter_map(|f| settings::of_format(f, node.versions))
-                .collect();
-            for evidence in found {
+
+            let versions = node.versions;
+            let shared = of_cluster.entry(versions).or_insert_with(|| of_formats(&cluster.formats, versions));
+            for evidence in of_formats(&node.formats, versions).into_iter().chain(shared.iter().cloned()) {
                 let left = node.versions.and(evidence.named.versions);
                 if !left.is_empty() && left != node.versions {
                     node.conclude(Evidence { named: Named::of(left), ..evidence });
@@ -160,6 +158,13 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
             node.conclude(Evidence { named: Named { versions: left, ..evidence.named }, ..evidence.clone() });
         }
     }
+}
+
+/// What the commands say about these releases. Of those that say the same, the first is enough.
+fn of_formats(formats: &[script::Format], versions: VersionSet) -> Vec<Evidence> {
+    let mut seen = HashSet::default();
+    let all = formats.iter().filter_map(|format| settings::of_format(format, versions));
+    all.filter(|evidence| seen.insert(evidence.named.versions)).collect()
 }
 
 fn of_image(witness: Witness, image: &Text, named: Named) -> Evidence {

@@ -1,66 +1,122 @@
 //! The firewalls that scripts set up on the machines of nodes.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use super::reach;
+use super::nearby::is_named_in;
+use super::reach::{self, Reach};
 use crate::shared::cloud_init;
 use crate::shared::firewall::changes::{self, Change, Step};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
-use model::firewall::{Action, Manager, Rule};
+use model::firewall::{Action, Firewall, Manager, Rule};
 use model::scripted::Scripted;
 
-/// What the scripts do on one machine.
-#[derive(Default)]
+/// What one script does to firewalls.
+struct Changes {
+    /// Each with the host that its command is sent to, if that is known.
+    steps: Vec<(Option<String>, Step)>,
+    /// Those hosts, each once.
+    hosts: Vec<String>,
+}
+
+/// A script, as it concerns one machine.
+#[derive(PartialEq, Eq, Hash)]
+struct Part {
+    script: FileId,
+    /// Those of its hosts that are this machine.
+    hosts: Vec<String>,
+}
+
+/// The scripts of one machine.
+#[derive(Default, PartialEq, Eq, Hash)]
 struct Machine {
-    own: Vec<Step>,
-    /// Those of scripts that may be for another machine. They close nothing.
-    possible: Vec<Step>,
+    own: Vec<Part>,
+    /// Those that may be for another machine. They close nothing.
+    possible: Vec<Part>,
 }
 
 /// Gives the nodes their firewalls.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
-    let mut machines: BTreeMap<NodeRef, Machine> = BTreeMap::new();
     let mut scripts = Vec::new();
     for (candidate, file) in files {
         let Some(script) = commands(reader, candidate, *file) else { continue };
-        scripts.push((reach::is_aside(reader, model, *file), candidate, file, script));
+        let starts = script.commands.iter().any(starts_kafka);
+        scripts.push((reach::is_aside(reader, model, *file), *file, starts, Changes::new(&script)));
     }
+    scripts.retain(|(.., changes)| !changes.steps.is_empty());
     // One in a folder such as `old` only counts for a machine that has no other.
     scripts.order_by_key(|(is_aside, ..)| *is_aside);
 
-    for (is_aside, candidate, file, script) in scripts {
-        let steps = steps(&script);
-        if steps.is_empty() {
-            continue;
-        }
-
-        let named = reach::nodes(reader, model, *file);
+    let mut reach = Reach::new(model);
+    let mut machines: BTreeMap<NodeRef, Machine> = BTreeMap::new();
+    let mut by_script = HashMap::default();
+    for (is_aside, file, starts, changes) in scripts {
+        let named = reach.nodes(reader, file);
         // Without a sign of its machine, it may still open a port on any.
-        let nodes = if named.is_empty() { reach::near(reader, model, *file) } else { named.clone() };
-        let is_for_kafka = named.len() == 1 || script.commands.iter().any(starts_kafka);
+        let nodes = if named.is_empty() { reach.near(reader, file) } else { named.clone() };
+        let is_for_kafka = named.len() == 1 || starts;
 
         let mut is_used = false;
         for node in nodes {
-            let found = on_machine_of(node, &steps);
+            let hosts = changes.hosts.iter().filter(|host| is_named_in(node, host)).cloned().collect();
+            let part = Part { script: file, hosts };
             let machine = machines.entry(node.at).or_default();
             let is_spare = is_aside && !machine.own.is_empty();
-            if !named.is_empty() && !is_spare && (is_for_kafka || has_rule_for(node, &found)) {
-                machine.own.extend(found);
+
+            let ports = model::machine::ports(node);
+            let is_for_node = |step: Step| is_for_kafka || names_port(&step, &ports);
+            if !named.is_empty() && !is_spare && changes.in_part(&part).any(is_for_node) {
+                machine.own.push(part);
                 is_used = true;
             } else {
-                machine.possible.extend(found.iter().filter_map(opening));
+                machine.possible.push(part);
             }
         }
-        if is_used && model.scripts.get(*file).is_some_and(|script| !script.is_for_kafka) {
-            let parsed = reader.script(*file);
-            reader.log.note(&candidate.path, true, "commands for a firewall");
+        if is_used && model.scripts.get(file).is_some_and(|script| !script.is_for_kafka) {
+            let parsed = reader.script(file);
+            reader.log.note(reader.sources.name(file), true, "commands for a firewall");
             reader.log.comments.extend(&parsed.comments);
         }
+        by_script.insert(file, changes);
     }
 
+    let mut replayed = HashMap::default();
     for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
-        Scripted::of_mut(model, at).firewalls = replay::firewalls(&[machine.possible, machine.own].concat());
+        let firewalls = replayed.entry(machine).or_insert_with_key(|machine| machine.firewalls(&by_script));
+        Scripted::of_mut(model, at).firewalls.clone_from(firewalls);
+    }
+}
+
+impl Machine {
+    /// `None` if none is on.
+    fn firewalls(&self, scripts: &HashMap<FileId, Changes>) -> Option<Arc<[Firewall]>> {
+        let steps = |parts: &[Part]| -> Vec<Step> {
+            parts.iter().filter_map(|part| Some(scripts.get(&part.script)?.in_part(part))).flatten().collect()
+        };
+        let mut all = Vec::from_iter(steps(&self.possible).iter().filter_map(opening));
+        all.extend(steps(&self.own));
+
+        let firewalls = replay::firewalls(&all);
+        (!firewalls.is_empty()).then(|| firewalls.into())
+    }
+}
+
+impl Changes {
+    fn new(script: &Script) -> Changes {
+        let host = |command: &Command| command.hosts.first().and_then(Text::known).map(str::to_owned);
+        let steps = Vec::from_iter(steps(script).into_iter().map(|(command, step)| (host(command), step)));
+        Changes { hosts: distinct(steps.iter().filter_map(|(host, _)| host.clone())), steps }
+    }
+
+    fn in_part(&self, part: &Part) -> impl Iterator<Item = Step> {
+        self.steps.iter().filter_map(|(host, step)| {
+            if host.as_ref().is_none_or(|host| part.hosts.contains(host)) {
+                return Some(step.clone());
+            }
+            // It may be another name of this machine.
+            opening(step).filter(|_| !step.change.rules().is_empty())
+        })
     }
 }
 
@@ -128,26 +184,11 @@ fn starts_kafka(command: &Command) -> bool {
         || command.program() == "systemctl" && starts && command.texts().any(is_unit)
 }
 
-fn on_machine_of(node: &Node, steps: &[(&Command, Step)]) -> Vec<Step> {
-    let mut all = Vec::new();
-    for (command, step) in steps {
-        let host = command.hosts.first().and_then(Text::known);
-        if host.is_none_or(|host| reach::is_named_in(node, host)) {
-            all.push(step.clone());
-        } else if !step.change.rules().is_empty() {
-            // It may be another name of this machine.
-            all.extend(opening(step));
-        }
-    }
-    all
-}
-
-/// Does a rule name a port of the node?
-fn has_rule_for(node: &Node, found: &[Step]) -> bool {
-    let mut ports = model::machine::ports(node);
-    ports.push(9092);
-    let mut rules = found.iter().flat_map(|step| step.change.rules().iter().chain(step.change.removed()));
-    rules.any(|rule| *rule.ports.start() > 0 && ports.iter().any(|port| rule.ports.contains(port)))
+/// Does one of its rules name Kafka's usual port, or one of `ports`?
+fn names_port(step: &Step, ports: &[u16]) -> bool {
+    let is_for_kafka = |rule: &Rule| ports.iter().chain(&[9092]).any(|port| rule.ports.contains(port));
+    let mut rules = step.change.rules().iter().chain(step.change.removed());
+    rules.any(|rule| *rule.ports.start() > 0 && is_for_kafka(rule))
 }
 
 /// What is left of a change that may be for another machine.

@@ -1,9 +1,11 @@
 //! The nodes of a format command that does not name one: `-c "$(hostname)/server.properties"`, or a path that each host has.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use super::drawn_ids::{self, Run};
-use super::reach;
+use super::nearby::is_named_in;
+use super::reach::{self, Reach};
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use knowledge::script::Format;
@@ -14,31 +16,54 @@ use reading::text::Holes as _;
 /// Gives each node the only command that may format it, and the id that is drawn for it alone.
 pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     let mut scripts: HashMap<FileId, Script> = HashMap::default();
+    let mut reach = Reach::new(model);
+    let mut by_node = Groups::default();
     for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
-        let mut by_node = Groups::default();
+        let members = LazyCell::new(|| Members::new(model, cluster));
         for file in formatting_scripts(reader, model, cluster) {
             let script = scripts.entry(file).or_insert_with(|| reach::unrolled(reader, file));
-            let runs = runs(reader, model, cluster, file, script);
+            let reached = reach.nodes(reader, file);
+            let runs = runs(reader, &reached, &members, file, script);
             let name = reach::below_setup(reader, model, file);
             for run in &runs {
                 let choice = Choice::of(script, run, &runs, by_name::narrowing_word(&name));
                 run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
             }
         }
+    }
 
-        for (at, choices) in by_node {
-            let has_no_format = model.node(at).is_some_and(|node| node.formats.is_empty());
-            let scripted = Scripted::of_mut(model, at);
-            if choices.iter().all(|choice| choice.drawn_id.is_some()) {
-                scripted.drawn_id = choices
-                    .iter()
-                    .filter_map(|choice| choice.drawn_id.clone())
-                    .min_by_key(|id| id.narrowed_by.is_some());
-            }
-            if has_no_format && let [only] = choices.as_slice() {
-                scripted.format.clone_from(&only.format);
+    for (at, choices) in by_node {
+        let has_no_format = model.node(at).is_some_and(|node| node.formats.is_empty());
+        let scripted = Scripted::of_mut(model, at);
+        if choices.iter().all(|choice| choice.drawn_id.is_some()) {
+            scripted.drawn_id = choices
+                .iter()
+                .filter_map(|choice| choice.drawn_id.clone())
+                .min_by_key(|id| id.narrowed_by.is_some());
+        }
+        if has_no_format && let [only] = choices.as_slice() {
+            scripted.format.clone_from(&only.format);
+        }
+    }
+}
+
+/// The nodes of a cluster.
+#[derive(Default)]
+struct Members<'m> {
+    all: HashSet<NodeRef>,
+    /// Those outside containers, by the commands that name them.
+    by_format: HashMap<Span, Vec<&'m Node>>,
+}
+
+impl<'m> Members<'m> {
+    fn new(model: &'m Model, cluster: &Cluster) -> Members<'m> {
+        let mut members = Members { all: cluster.nodes.iter().copied().collect(), ..Members::default() };
+        for node in cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_plain(node)) {
+            for command in distinct(node.formats.iter().map(|format| format.span)) {
+                members.by_format.entry(command).or_default().push(node);
             }
         }
+        members
     }
 }
 
@@ -82,31 +107,27 @@ fn is_plain(node: &Node) -> bool {
 
 fn runs<'r>(
     reader: &mut Reader<'_>,
-    model: &'r Model,
-    cluster: &Cluster,
+    reached: &[&'r Node],
+    members: &Members<'r>,
     file: FileId,
     script: &'r Script,
 ) -> Vec<Run<'r>> {
     let formats = script.formats();
-    let reached = reach::nodes(reader, model, file);
-    let per_format = (reached.len() + cluster.nodes.len()) * reach::PER_NODE + script.commands.len();
+    let per_format = reached.len() * reach::PER_NODE + script.commands.len();
     if !reader.log.affords(file, formats.len() * per_format) {
         return Vec::new();
     }
-    let own: HashSet<&NodeRef> = cluster.nodes.iter().collect();
 
     let mut runs = Vec::new();
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
     for format in formats {
         let Some(command) = commands.find(|command| command.span == format.span) else { break };
-        let members = cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_plain(node));
-        let mut nodes =
-            Vec::from_iter(members.filter(|node| node.formats.iter().any(|own| own.span == format.span)));
-        if nodes.is_empty() {
-            nodes = likely_nodes(&reader.sources, reached.clone(), &format);
-        }
+        let mut nodes = match members.by_format.get(&format.span) {
+            Some(named) => named.clone(),
+            None => likely_nodes(&reader.sources, reached.to_vec(), &format),
+        };
         // It may just as well be for the other cluster.
-        if !nodes.iter().all(|node| own.contains(&node.at)) {
+        if !nodes.iter().all(|node| members.all.contains(&node.at)) {
             nodes.clear();
         }
         runs.push(Run { format, command, nodes });
@@ -121,7 +142,7 @@ fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format
     let Some(config) = format.config.as_ref().map(Text::as_str) else { return Vec::new() };
     nodes.retain(|node| is_plain(node));
     if let Some(host) = format.host.as_ref().and_then(Text::known) {
-        nodes.retain(|node| reach::is_named_in(node, host));
+        nodes.retain(|node| is_named_in(node, host));
     }
 
     if !reach::keep_likeliest(sources, &mut nodes, config) {

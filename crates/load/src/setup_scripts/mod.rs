@@ -4,5 +4,6 @@
 mod drawn_ids;
 pub(crate) mod firewalls;
 pub(crate) mod formats;
+mod nearby;
 pub(crate) mod other_files;
 mod reach;

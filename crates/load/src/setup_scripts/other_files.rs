@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::reach;
+use super::reach::{self, Reach};
 use crate::shared::prelude::*;
 use model::{OtherFile, ScriptFile, machine};
 use reading::text::Holes as _;
@@ -27,13 +27,14 @@ struct Paths {
 /// Notes both paths in each such node.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut by_node: BTreeMap<NodeRef, Paths> = BTreeMap::new();
+    let mut reach = Reach::new(model);
     for script in model.scripts.iter() {
         let has_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
         if has_paths
             && !reader.in_containers.contains(&script.file)
             && !reach::is_aside(reader, model, script.file)
         {
-            collect(reader, model, script, &mut by_node);
+            collect(reader, &mut reach, script, &mut by_node);
         }
     }
 
@@ -45,11 +46,11 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
 
 fn collect(
     reader: &mut Reader<'_>,
-    model: &Model,
+    reach: &mut Reach<'_>,
     script: &ScriptFile,
     by_node: &mut BTreeMap<NodeRef, Paths>,
 ) {
-    let mut nodes = reach::nodes(reader, model, script.file);
+    let mut nodes = reach.nodes(reader, script.file);
     let sources = &reader.sources;
     nodes.retain(|node| node.process.is_none() && node.host.is_none() && node.built.is_none());
     if nodes.is_empty() {

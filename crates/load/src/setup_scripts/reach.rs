@@ -1,57 +1,93 @@
 //! The nodes on whose machines a script runs.
 
+use std::rc::Rc;
+
+use super::nearby::{Nearby, is_named_in};
 use crate::shared::likeness::shared_end;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
-use model::{Stack, machine};
+use model::Stack;
 use reading::source::Kind;
 use reading::text::HOLE;
 
 /// The steps for comparing a script with one node.
 pub(super) const PER_NODE: usize = 10;
 
-/// The nodes near a script that use the network of a host. Those of an inventory have their playbooks.
-pub(super) fn near<'m>(reader: &mut Reader<'_>, model: &'m Model, script: FileId) -> Vec<&'m Node> {
-    let mut nodes = Vec::from_iter(model.nodes_near(reader.sources.name(script)));
-    if !reader.log.affords(script, nodes.len() * PER_NODE) {
-        return Vec::new();
-    }
-    nodes.retain(|node| matches!(node.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_)));
-    nodes.retain(|node| node.host.as_ref().is_none_or(|host| host.place.is_none()));
-    nodes
+/// Finds the nodes of scripts. It goes through the nodes of a setup once, however many scripts that has.
+pub(super) struct Reach<'m> {
+    model: &'m Model,
+    /// By setup, and by the roles in the names of a script and its folder.
+    nearby: HashMap<(String, [&'static str; 2]), Rc<Nearby<'m>>>,
+    has_containers: HashMap<String, bool>,
 }
 
-/// The nearby nodes that the script writes or is named after, or else all nearby nodes.
-pub(super) fn nodes<'m>(reader: &mut Reader<'_>, model: &'m Model, file: FileId) -> Vec<&'m Node> {
-    let mut nodes = near(reader, model, file);
-    if nodes.is_empty() || narrow(&mut nodes, |node| node.anchor.file == file) {
-        return nodes;
+impl<'m> Reach<'m> {
+    pub(super) fn new(model: &'m Model) -> Reach<'m> {
+        Reach { model, nearby: HashMap::default(), has_containers: HashMap::default() }
     }
 
-    let below_setup = below_setup(reader, model, file);
-    let (folder, own_name) = (path::parent(&below_setup), path::file_name(&below_setup));
-    keep_role(&mut nodes, own_name);
-    keep_role(&mut nodes, path::file_name(folder));
-    if narrow(&mut nodes, |node| is_named_in(node, &below_setup)) {
-        return nodes;
+    /// The nodes near a script that use the network of a host. Those of an inventory have their playbooks.
+    pub(super) fn near(&mut self, reader: &mut Reader<'_>, script: FileId) -> Vec<&'m Node> {
+        let nearby = self.nearby(reader.sources.name(script), ["", ""]);
+        paid(reader, script, &nearby.all).unwrap_or_default()
     }
 
-    // It may be for a container.
-    let name = reader.sources.name(file);
-    let dockerfile = path::child(path::parent(name), "Dockerfile");
-    let is_for_image = !folder.is_empty() && reader.files.kind(&dockerfile) == Kind::File;
-    if is_for_image || model.nodes_near(name).any(|node| node.stack == Stack::Container) {
-        return Vec::new();
+    /// The nearby nodes that the script writes or is named after, or else all nearby nodes.
+    pub(super) fn nodes(&mut self, reader: &mut Reader<'_>, file: FileId) -> Vec<&'m Node> {
+        let name = &reader.sources.name(file).to_owned();
+        if let Some(written) = self.nearby(name, ["", ""]).by_file.get(&file) {
+            return written.clone();
+        }
+
+        let below_setup = below_setup(reader, self.model, file);
+        let (folder, own_name) = (path::parent(&below_setup), path::file_name(&below_setup));
+        let nearby = self.nearby(name, [own_name, path::file_name(folder)].map(role_in));
+        let Some(mut named) = paid(reader, file, &nearby.candidates(&below_setup)) else { return Vec::new() };
+        named.retain(|node| is_named_in(node, &below_setup));
+        if !named.is_empty() || nearby.all.is_empty() {
+            return named;
+        }
+
+        // It may be for a container.
+        let dockerfile = path::child(path::parent(name), "Dockerfile");
+        let is_for_image = !folder.is_empty() && reader.files.kind(&dockerfile) == Kind::File;
+        if is_for_image || self.has_containers(name) {
+            return Vec::new();
+        }
+
+        // A number selects a node, as in `setup-3.sh` or `host3/setup.sh`.
+        let hosts = folder.rsplit('/').filter(|name| by_name::names_host(name));
+        let nodes = match [own_name].into_iter().chain(hosts).find_map(by_name::host_number) {
+            Some(number) if nearby.all.len() > 1 => nearby.by_number.get(&number),
+            _ => Some(&nearby.all),
+        };
+        nodes.and_then(|nodes| paid(reader, file, nodes)).unwrap_or_default()
     }
 
-    // A number selects a node, as in `setup-3.sh` or `host3/setup.sh`.
-    let mut names = [own_name].into_iter().chain(folder.rsplit('/').filter(|name| by_name::names_host(name)));
-    if nodes.len() > 1
-        && let Some(number) = names.find_map(by_name::host_number)
-    {
-        nodes.retain(|node| by_name::host_number(&node.name) == Some(number));
+    fn nearby(&mut self, script: &str, roles: [&'static str; 2]) -> Rc<Nearby<'m>> {
+        let model = self.model;
+        let known = self.nearby.entry((model.setup(script).to_owned(), roles)).or_insert_with(|| {
+            let mut nodes = Vec::from_iter(model.nodes_near(script).filter(|node| is_on_plain_host(node)));
+            roles.iter().for_each(|role| keep_role(&mut nodes, role));
+            Rc::new(Nearby::new(nodes))
+        });
+        Rc::clone(known)
     }
-    nodes
+
+    fn has_containers(&mut self, script: &str) -> bool {
+        let known = self.has_containers.entry(self.model.setup(script).to_owned());
+        *known.or_insert_with(|| self.model.nodes_near(script).any(|node| node.stack == Stack::Container))
+    }
+}
+
+fn is_on_plain_host(node: &Node) -> bool {
+    matches!(node.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_))
+        && node.host.as_ref().is_none_or(|host| host.place.is_none())
+}
+
+/// `nodes`, if the budget is enough to compare the script with them.
+fn paid<'m>(reader: &mut Reader<'_>, script: FileId, nodes: &[&'m Node]) -> Option<Vec<&'m Node>> {
+    reader.log.affords(script, nodes.len() * PER_NODE).then(|| nodes.to_vec())
 }
 
 /// The part of a script's path that its nodes do not share, in lower case.
@@ -66,7 +102,7 @@ pub(super) fn is_aside(reader: &Reader<'_>, model: &Model, file: FileId) -> bool
 }
 
 /// Keeps the nodes that fit. If none does, it keeps all and returns false.
-pub(super) fn narrow(nodes: &mut Vec<&Node>, fits: impl Fn(&Node) -> bool) -> bool {
+fn narrow(nodes: &mut Vec<&Node>, fits: impl Fn(&Node) -> bool) -> bool {
     let has_any = nodes.iter().any(|node| fits(node));
     if has_any {
         nodes.retain(|node| fits(node));
@@ -76,27 +112,20 @@ pub(super) fn narrow(nodes: &mut Vec<&Node>, fits: impl Fn(&Node) -> bool) -> bo
 
 /// Keeps the nodes with the role that the name of a file has in it.
 pub(super) fn keep_role(nodes: &mut Vec<&Node>, name: &str) {
-    match (name.contains("controller"), name.contains("broker")) {
-        (true, false) => nodes.retain(|node| node.is_controller()),
-        (false, true) if !narrow(nodes, |node| !node.is_controller()) => {
-            nodes.retain(|node| node.is_broker())
-        }
+    match role_in(name) {
+        "controller" => nodes.retain(|node| node.is_controller()),
+        "broker" if !narrow(nodes, |node| !node.is_controller()) => nodes.retain(|node| node.is_broker()),
         _ => {}
     }
 }
 
-/// Does `text` have the address of the node, or a numbered part of its name, as a whole word?
-pub(super) fn is_named_in(node: &Node, text: &str) -> bool {
-    let address = machine::address(node);
-    let short = address.filter(|host| !address::is_ip(host)).and_then(|host| host.split('.').next());
-    let numbered =
-        node.name.split('/').chain(short).filter(|part| part.ends_with(|c: char| c.is_ascii_digit()));
-
-    numbered.chain(address).any(|name| {
-        text.split_once(name).is_some_and(|(before, after)| {
-            !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
-        })
-    })
+/// Empty if the name has both roles, or neither.
+fn role_in(name: &str) -> &'static str {
+    match (name.contains("controller"), name.contains("broker")) {
+        (true, false) => "controller",
+        (false, true) => "broker",
+        _ => "",
+    }
 }
 
 /// How many parts at the end of the path `written` fit the file of a node.

@@ -1,8 +1,11 @@
-//! The comments that accept a gap. Its file may be in any language, and no reader has parsed it.
+//! The comments for kraftlint that no reader has found. A finding may point into a file in any language.
 
 use crate::shared::directives::directives;
 use crate::shared::prelude::*;
+use model::inferred::Inferred;
+use reading::comments::directive;
 use reading::compose::Problem;
+use reading::source::role_of;
 
 /// Adds the comments for kraftlint in the files with a gap, unless a reader has found those already.
 pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
@@ -19,4 +22,39 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
             reader.log.comments.extend(directives(&reader.sources, file));
         }
     }
+}
+
+/// Adds those of all other files, once the last one is read.
+pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
+    let inferred = Inferred::of_mut(model);
+    let producers = inferred.size_limits.producers.values().flatten();
+    let with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));
+
+    for file in reader.sources.ids() {
+        let source = reader.sources.file(file);
+        if source.rendering().is_some() || !source.may_have_directive() {
+            continue;
+        }
+
+        let comments = in_file(reader, file);
+        if with_limit.contains(&file) && by_name::is_program(source.name()) {
+            reader.log.comments.extend(comments);
+        } else {
+            inferred.other_comments.extend(comments);
+        }
+    }
+}
+
+fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<Span> {
+    let source = reader.sources.file(file);
+    if by_name::is_script(source) {
+        return reader.whole_script(file).comments.clone();
+    }
+    if role_of(source.name()) == Some(Role::Yaml) && reader.yaml(file).problems().is_empty() {
+        let mut all = directives(&reader.sources, file);
+        all.retain(|comment| directive::is_in_literal_block(source, *comment));
+        all.extend(reader.yaml(file).comments());
+        return all;
+    }
+    directive::find(file, source)
 }

@@ -51,7 +51,7 @@ pub fn around<'m>(model: &'m Model, node: &Node) -> &'m [Firewall] {
     if matches!(node.stack, Stack::Container | Stack::Unknown) {
         return &[];
     }
-    match (Scripted::of(model, node.at).firewalls.as_slice(), &node.host) {
+    match (Scripted::of(model, node.at).firewalls.as_deref().unwrap_or_default(), &node.host) {
         ([], Some(host)) => {
             Inferred::of(model).firewalls.get(&host.machine).map(Vec::as_slice).unwrap_or_default()
         }

@@ -24,6 +24,9 @@ use crate::yaml::NodeId;
 /// would mean a billion.
 const INCLUDES: u32 = 2_000;
 
+/// The maximum length of a chain of includes. Each link takes room on the stack.
+const DEPTH: usize = 32;
+
 impl Loading<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
     /// the model of the including document.
@@ -114,6 +117,11 @@ impl Loading<'_, '_> {
         let first = files.first().copied();
         if first.is_some_and(|first| self.including.contains(&first)) {
             self.problems.refuse(span, None, "this file includes itself");
+            return None;
+        }
+        if self.including.len() >= DEPTH {
+            let why = format!("includes are nested more than {DEPTH} deep");
+            self.problems.add(span, Problem::NotSeen(Gap { span, why }));
             return None;
         }
         let named = get("project_directory").and_then(|n| values.text(n)).filter(|t| !t.as_str().is_empty());

@@ -128,6 +128,13 @@ impl<'m> Assignments<'m> {
                 None => new.push((name_beside(self.node, key, sample.as_ref())?, value.as_str())),
             }
         }
+
+        // A variable that is there, but does not reach the node, is not cured by a second one.
+        let process = cx.process_of(self.node);
+        let mut variables = process.into_iter().flat_map(|process| process.environment.iter());
+        if variables.any(|old| !old.from_file && new.iter().any(|(name, _)| name == old.name.as_str())) {
+            return None;
+        }
         if !new.is_empty() {
             edits.push(sample?.insert(&new)?);
         }

@@ -4,7 +4,7 @@ use crate::base::advice::notation::Notation;
 use crate::base::platform::containers::only_takes_strings;
 use crate::base::prelude::*;
 use knowledge::image::style;
-use reading::source::File;
+use reading::source::{File, MARK};
 
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -99,7 +99,7 @@ impl<'s> Sample<'s> {
             entries.iter().map(|(name, value)| write(name, value)).collect()
         };
         let lines = |write: &dyn Fn(&str, &str) -> String| {
-            Some(insert(self.start.file, self.line.start, each(write)))
+            Some(insert(self.start.file, self.line.start_with_directives(self.file), each(write)))
         };
         let in_line =
             |write: &dyn Fn(&str, &str) -> String| Some(Edit { span: self.start, replacement: each(write) });
@@ -234,6 +234,20 @@ impl Line {
         let start = file.lines().get(file.line_of(place.start)).map_or(0, |start| *start as usize);
         let start = if start == 0 && file.bytes().starts_with(b"\xef\xbb\xbf") { 3 } else { start };
         Line { start, before: file.text(start..place.range().start).into_owned() }
+    }
+
+    /// Where new lines go, so that they do not part it from a comment that ignores its finding.
+    fn start_with_directives(&self, file: &File) -> usize {
+        let above = file.bytes().get(..self.start).unwrap_or_default();
+        let (mut at, mut start) = (self.start, self.start);
+        for line in above.split_inclusive(|byte| *byte == b'\n').rev() {
+            let Some(comment) = line.trim_ascii_start().strip_prefix(b"#") else { break };
+            at -= line.len();
+            if comment.trim_ascii_start().starts_with(MARK.as_bytes()) {
+                start = at;
+            }
+        }
+        start
     }
 
     /// Is there more before the entry than its indentation and the dash of a list?

@@ -1,6 +1,9 @@
-//! Any file without its comments, for readers that look into a format which has no parser here.
+//! The comments of any file, for readers that look into a format which has no parser here.
+
+pub mod directive;
 
 use std::borrow::Cow;
+use std::ops::Range;
 
 use crate::by_name;
 
@@ -117,7 +120,11 @@ pub fn string_length(text: &str) -> Option<usize> {
 
 /// `text`, the content of the file `name`, with blanks in place of its comments and docstrings. Everything else keeps its place.
 pub fn blank<'t>(name: &str, text: &'t str) -> Cow<'t, str> {
-    let syntax = Syntax::of(name);
+    scan(Syntax::of(name), text, &mut |_| {})
+}
+
+/// Blanks the comments, and gives each of them to `found`.
+fn scan<'t>(syntax: &Syntax, text: &'t str, found: &mut dyn FnMut(Range<usize>)) -> Cow<'t, str> {
     let mut code = Cow::Borrowed(text.as_bytes());
     let first = text.len() - text.trim_start_matches('\u{feff}').len();
     let mut at = first;
@@ -129,6 +136,7 @@ pub fn blank<'t>(name: &str, text: &'t str) -> Cow<'t, str> {
             syntax.token(code.get(first..start).unwrap_or_default(), text.get(start..).unwrap_or_default());
         at = start + length;
         if is_comment {
+            found(start..at);
             let comment = code.to_mut().get_mut(start..at).unwrap_or_default();
             comment.iter_mut().filter(|byte| !b"\r\n".contains(byte)).for_each(|byte| *byte = b' ');
         }
