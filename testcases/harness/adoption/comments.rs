@@ -12,12 +12,13 @@ use reading::source::path;
 use super::{Test, told};
 use crate::harness::cli::empty;
 use crate::harness::subject::Subject;
-use crate::harness::{Complaints, run, trial};
+use crate::harness::{Complaints, docs, run, trial};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("comments are written in the language of their file", written),
     ("comments are not written into a value, or at the broker", not_written),
     ("comments are read in several forms", read),
+    ("comments work for a whole file, below a shebang and in JAAS", special_places),
     ("comments at the broker, or for another run, stay as they are", stored),
 ];
 
@@ -100,6 +101,27 @@ fn read(c: &mut Complaints) {
         let folder = beside_broker("read", name, &text.replace("IGNORE", "kraftlint: ignore[KL401]"));
         c.equal(&text, &expected, &told(&folder, &RULES).as_str());
     }
+}
+
+fn special_places(c: &mut Complaints) {
+    for (case, file, start) in [
+        ("KL001/utf16-properties", "server.properties", ""),
+        ("KL012/comment-does-not-continue", "server.properties", "process.roles"),
+        ("KL134/no-cluster-id", "srv/data/meta.properties", "# kraftlint"),
+        ("KL860/misspelt-module", "jaas.conf", "KafkaServer {\n  // kraftlint"),
+    ] {
+        let (rule, name) = case.split_once('/').unwrap();
+        let path = format!("testcases/rules/{rule}-{}/{name}", Code::matching(rule)[0].name());
+        let folder = docs::copy("comments-in-case", &path);
+
+        c.equal(case, &"", &told(&folder, &["--select", rule, "--add-ignore=known"]).as_str());
+        c.check(fs::read(folder.join(file)).unwrap().starts_with(start.as_bytes()), || case.to_owned());
+    }
+
+    let script = "#!/bin/sh\r\nkafka-server-start.sh server.properties\r\n";
+    let folder = beside_broker("special", "start.sh", script);
+    c.equal("left", &"", &told(&folder, &["--add-ignore=known"]).as_str());
+    c.has(&fs::read_to_string(folder.join("start.sh")).unwrap(), &["#!/bin/sh\r\n# kraftlint"]);
 }
 
 fn stored(c: &mut Complaints) {

@@ -259,17 +259,22 @@ fn always_reviewed(c: &mut Complaints) {
     }
 }
 
+/// Properties as the lines of an `environment`.
+fn variables(properties: &str) -> String {
+    let mut lines = String::new();
+    for (key, value) in properties.lines().filter_map(|line| line.split_once('=')) {
+        lines += &format!("      KAFKA_{}: {value}\n", key.to_uppercase().replace('.', "_"));
+    }
+    lines
+}
+
 fn erased_data(c: &mut Complaints) {
     let folder = empty("fix-erased-data");
     for (dirs, is_erased) in [("/tmp/logs", true), ("/var/lib/kafka/data", false)] {
-        let variables = SERVER.lines().filter_map(|line| line.split_once('='));
-        let line = |(key, value): (&str, &str)| {
-            format!("      KAFKA_{}: {value}\n", key.to_uppercase().replace('.', "_"))
-        };
         let text = format!(
             "volumes: {{data: }}\nservices:\n  a:\n    image: apache/kafka:4.1.0\n    \
              volumes: ['data:/var/lib/kafka/data']\n    environment:\n{}",
-            String::from_iter(variables.chain([("log.dirs", dirs), ("num.io.thraeds", "4")]).map(line))
+            variables(&format!("{SERVER}log.dirs={dirs}\nnum.io.thraeds=4"))
         );
         run::write(&folder, "compose.yml", text);
 
@@ -285,11 +290,18 @@ fn no_cure(c: &mut Complaints) {
                        shop:\n    image: acme/shop\n    environment: [KAFKA_BOOTSTRAP_SERVERS=bus:9092]\n";
     let bare_name = format!("services:\n{}", service(1, &[1], "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"));
 
+    let reset = format!(
+        "services:\n  a:\n    image: apache/kafka:4.1.0\n    environment:\n{}---\nservices:\n  a:\n    \
+         environment:\n      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: !reset null\n",
+        variables(&SERVER.replace("offsets.topic.replication.factor=1\n", ""))
+    );
+
     let folder = empty("fix-no-cure");
-    for (rule, text) in [("KL221", own_command), ("KL310", &bare_name)] {
+    for (rule, text) in [("KL221", own_command), ("KL310", &bare_name), ("KL310", &reset)] {
         run::write(&folder, "compose.yml", text);
         let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--select", rule]);
         c.has(&ran.out, &[rule]);
+        c.equal("offered, and left out", &(text == reset), &ran.err.contains("would not remove the finding"));
         c.has(&ran.err, &["Fixed 0 findings"]);
         c.equal(rule, &text, &fs::read_to_string(folder.join("compose.yml")).unwrap().as_str());
     }

@@ -180,11 +180,18 @@ impl Suppression {
 /// The line that a comment for this label must apply to. For a whole file, the comment is at its top, below a shebang.
 fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
     let file = sources.file(label.span.file);
-    let is_in_shebang = file.bytes().starts_with(b"#!") && file.line_of(label.span.start) == 0;
-    if is_in_shebang || sources.is_whole_file(label.span) {
+    let is_at_top = file.line_of(label.span.start) == 0 && starts_with_comment(file);
+    if is_at_top || sources.is_whole_file(label.span) {
         return (label.span.file, spoken_of(file, 0));
     }
     sources.line(label.span)
+}
+
+/// Is the first line a shebang, or a comment for kraftlint?
+fn starts_with_comment(file: &File) -> bool {
+    let first = file.text(0..file.lines().get(1).map_or(file.bytes().len(), |end| *end as usize));
+    let first = first.trim_start_matches('\u{feff}');
+    first.starts_with("#!") || directive::split(first).is_some()
 }
 
 /// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.

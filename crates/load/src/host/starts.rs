@@ -188,13 +188,27 @@ fn in_script(reader: &Reader<'_>, start: &ServerStart, path: &str) -> Option<Tex
     (reader.code(start.span.file).as_str().matches(path).count() == 2).then_some(document.text)
 }
 
-/// The nodes of property files, by path.
-struct Files(BTreeMap<String, NodeRef>);
+/// The nodes of property files.
+#[derive(Default)]
+struct Files {
+    by_path: BTreeMap<String, NodeRef>,
+    /// The same for each name of a file.
+    by_name: HashMap<String, BTreeMap<String, NodeRef>>,
+}
 
 impl Files {
     fn new(nodes: &Table<NodeRef, Node>, sources: &Sources) -> Files {
-        let alone = nodes.iter().filter(|n| n.process.is_none() && n.host.is_none());
-        Files(alone.filter_map(|n| Some((sources.name(*n.files.first()?).to_owned(), n.at))).collect())
+        let mut files = Files::default();
+        for node in nodes.iter().filter(|n| n.process.is_none() && n.host.is_none()) {
+            let Some(file) = node.files.first().map(|file| sources.name(*file)) else { continue };
+            files.by_path.insert(file.to_owned(), node.at);
+            files
+                .by_name
+                .entry(path::file_name(file).to_owned())
+                .or_default()
+                .insert(file.to_owned(), node.at);
+        }
+        files
     }
 
     /// Like [`Files::spoken_of`], but an unknown part may stand for several: `node$1.properties`, `$1/base.properties`.
@@ -204,7 +218,7 @@ impl Files {
             return only.into_iter().collect();
         }
         let own = path::file_name(path.as_str());
-        let below = self.0.range(folder.to_owned()..).take_while(|(file, _)| file.starts_with(folder));
+        let below = self.by_path.range(folder.to_owned()..).take_while(|(file, _)| file.starts_with(folder));
         below
             .filter(|(file, _)| path::is_below(file, folder) && script::fits(own, path::file_name(file)))
             .map(|(_, node)| *node)
@@ -220,11 +234,11 @@ impl Files {
         if wanted.has_hole() {
             return None;
         }
-        if let Some(node) = self.0.get(&path::join(folder, wanted)) {
+        if let Some(node) = self.by_path.get(&path::join(folder, wanted)) {
             return Some(*node);
         }
         // A copy of a host's folders: `host1/etc/systemd/system` beside `host1/etc/kafka`.
-        let in_copy = |root: &str| self.0.get(&path::join(root, wanted.strip_prefix('/')?));
+        let in_copy = |root: &str| self.by_path.get(&path::join(root, wanted.strip_prefix('/')?));
         if let Some(node) = path::upwards(folder).find_map(in_copy) {
             return Some(*node);
         }
@@ -234,8 +248,9 @@ impl Files {
                 .strip_suffix(wanted.trim_start_matches("./"))
                 .is_some_and(|above| above.is_empty() || above.ends_with('/')),
         };
+        let namesakes = self.by_name.get(path::file_name(wanted))?;
         [folder, path::parent(folder)].into_iter().find_map(|near| {
-            let below = self.0.range(near.to_owned()..).take_while(|(file, _)| file.starts_with(near));
+            let below = namesakes.range(near.to_owned()..).take_while(|(file, _)| file.starts_with(near));
             let mut found = below.filter(|(file, _)| path::is_below(file, near) && fits(file));
             let (_, node) = found.next()?;
             found.next().is_none().then_some(*node)

@@ -22,6 +22,8 @@ pub(super) fn mark(reader: &mut Reader<'_>, found: &Found, servers: &mut Servers
         by_name.entry(path::file_name(&server.path).to_owned()).or_default().push(at);
     }
 
+    // The scripts of all hosts may name the same path.
+    let mut meant: HashMap<(Range<usize>, String), Vec<usize>> = HashMap::default();
     for (candidate, file) in found.files.iter().filter(|(candidate, _)| candidate.role == Role::Script) {
         if !reader.mentions(*file, &["kafka-server-start", "kafka-storage"]) {
             continue;
@@ -34,11 +36,15 @@ pub(super) fn mark(reader: &mut Reader<'_>, found: &Found, servers: &mut Servers
         let near = ranges.find(|range| !range.is_empty()).unwrap_or_default();
 
         for config in started.chain(formatted) {
-            let possible = possible_files(&by_name, near.clone(), config.as_str());
+            let key = (near.clone(), config.as_str().to_owned());
+            let possible = match meant.get(&key) {
+                Some(known) => known.clone(),
+                None => possible_files(&by_name, near.clone(), config.as_str()),
+            };
             if !reader.log.affords(*file, possible.len()) {
                 break;
             }
-            for at in meant_by(servers, possible, config.as_str()) {
+            for &at in &*meant.entry(key).or_insert_with(|| meant_by(servers, possible, config.as_str())) {
                 if let Some(server) =
                     servers.all.get_mut(at).filter(|server| server.users.last() != Some(file))
                 {

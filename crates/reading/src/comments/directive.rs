@@ -147,6 +147,7 @@ pub fn fits(file: &File, at: usize) -> bool {
 
     let name = plain_name(file);
     let is_continued = before.lines().next_back().is_some_and(|line| match by_name::extension(name) {
+        "properties" if line.trim_start().starts_with('#') => false,
         "ps1" => line.ends_with('`'),
         "bat" | "cmd" => line.ends_with('^'),
         // systemd and Docker skip a comment between two parts of a line.

@@ -36,6 +36,7 @@ impl<'m> Assignments<'m> {
     /// Starts empty, unless the first variable would discard the image's defaults. Then it starts with those.
     pub(crate) fn of(node: &'m Node) -> Assignments<'m> {
         let is_stock = image_facts(node).default_file.is_some()
+            && !new_lines::starts_with_sample(node)
             && node.settings.iter().all(|setting| setting.origin == Origin::Image);
 
         let keys: &[&str] = if is_stock { &DEFAULTS_OF_IMAGE } else { &[] };

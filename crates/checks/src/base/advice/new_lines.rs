@@ -26,7 +26,7 @@ impl<'s> Sample<'s> {
         let in_file = all().filter(|s| s.origin == Origin::File && s.mapped.is_none());
         let variables = all().filter(|s| matches!(s.origin, Origin::Environment | Origin::EnvFile));
         let sample = in_file.chain(variables).find_map(|setting| Sample::of_setting(cx, node, setting));
-        sample.or_else(|| Sample::of_container(cx, node))
+        sample.or_else(|| Sample::of_container(cx, node).filter(|_| !starts_with_sample(node)))
     }
 
     pub(crate) fn of_setting(cx: &Context<'s>, node: &Node, setting: &Setting) -> Option<Sample<'s>> {
@@ -122,6 +122,11 @@ impl<'s> Sample<'s> {
             _ => None,
         }
     }
+}
+
+/// Does a command start it with Kafka's sample file? Then no script turns variables into settings.
+pub(super) fn starts_with_sample(node: &Node) -> bool {
+    node.entry.is_none() && node.sample.is_some()
 }
 
 /// The setting of `node` for `key`, unless it comes from its image.

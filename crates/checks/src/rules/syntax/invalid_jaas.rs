@@ -56,6 +56,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
         return Vec::new();
     }
 
+    let text = &without_comment_lines(text);
     let finding = |mistake: jaas_section::Mistake| {
         let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
         Finding::new(Code::KL860, Span::new(file, mistake.at), message)
@@ -80,6 +81,17 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             .key("sasl.jaas.config")
     });
     jaas_section::mistakes(text).into_iter().map(finding).chain(without_name).chain(comment).collect()
+}
+
+/// With blanks in their place. Java skips them, so they hide no mistake.
+fn without_comment_lines(text: &str) -> String {
+    let mut code = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        let comment = if line.trim_start().starts_with("//") { line.trim_end().len() } else { 0 };
+        code.extend(std::iter::repeat_n(' ', comment));
+        code.push_str(line.get(comment..).unwrap_or_default());
+    }
+    code
 }
 
 fn in_settings(who: &dyn Fn() -> String, settings: &KafkaSettings) -> impl Iterator<Item = Finding> {

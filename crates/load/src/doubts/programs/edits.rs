@@ -113,13 +113,13 @@ fn in_task(notes: &mut Notes<'_>, task: &Value) {
 fn of_properties(notes: &mut Notes<'_>, script: &Script) {
     for edit in script.edits().iter().filter(|edit| is_for_server(edit.file.as_str())) {
         let place = edit.words.first().unwrap_or(&edit.file).span();
-        if edit.words.iter().any(|word| word.as_str().contains('=')) {
+        let adds_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
+        if !adds_file && !edit.is_sed() || edit.words.iter().any(|word| word.as_str().contains('=')) {
             continue;
         }
         for node in notes.near(&Whom::WithFile, place).into_iter().filter(|n| n.anchor.file != place.file) {
             for key in KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
-                let adds_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
                 let replaces = edit.is_sed() && edit.speaks_of(key, setting.value.as_str());
                 if (adds_file || replaces) && !notes.is_followed(place.file, key) {
                     notes.give(node, Cause::Edit.may_set(key, place));
