@@ -28,7 +28,7 @@ const BROKER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quo
 
 // `@` is the place of the comment.
 const PYTHON: &str =
-    "import kafka\nkafka.KafkaProducer(bootstrap_servers='bus:9092',\n@max_request_size=7000000)\n";
+    "import kafka\n@kafka.KafkaProducer(bootstrap_servers='bus:9092', max_request_size=7000000)\n";
 const JAVA: &str = "// K\u{f6}ln\nimport org.apache.kafka.clients.producer.*;\np.put(\"bootstrap.servers\", \"bus:9092\");\n\
                     @p.put(\"max.request.size\", 7000000);\n";
 const SQL: &str = "CREATE TABLE t WITH ('connector' = 'kafka',\n'properties.bootstrap.servers' = 'bus:9092',\n\
@@ -75,7 +75,7 @@ fn not_written(c: &mut Complaints) {
     for (name, text) in [
         ("producer.json", JSON.to_owned()),
         ("feed.py", format!("import kafka\nproducer = json.loads(\"\"\"{JSON}\"\"\")\n")),
-        ("feed.py", PYTHON.replace(",\n@", ", \\\n")),
+        ("feed.py", PYTHON.replace('@', "producer = \\\n    ")),
         ("feed.rb", format!("require 'kafka'\nproducer = <<~TEXT\n{JSON}TEXT\n")),
         ("producer.xml", XML.replace("@<entry ", "<entry\n")),
         ("compose.yml", COMMAND.replace('@', "")),

@@ -31,6 +31,7 @@ struct Base {
 
 /// The maximum length of a chain of `extends`. Real ones have three links.
 const DEPTH: u32 = 32;
+pub(super) const TOO_LONG: &str = "more than 32 services extend one another in a chain";
 
 /// Is the value of `extends` the path of a file? Compose takes it as the name of a service.
 pub(super) fn names_file(tree: &yaml::Tree, extends: NodeId) -> bool {
@@ -211,7 +212,7 @@ impl Loading<'_, '_> {
     }
 
     fn too_long(&mut self, span: Span) {
-        let why = format!("more than {DEPTH} services extend one another in a chain");
+        let why = TOO_LONG.to_owned();
         self.problems.add(span, Problem::NotSeen(Gap { span, why }));
     }
 

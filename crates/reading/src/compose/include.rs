@@ -23,9 +23,11 @@ use crate::yaml::NodeId;
 /// The maximum number of includes in one project. Without it, files with two includes each, nested thirty deep,
 /// would mean a billion.
 const INCLUDES: u32 = 2_000;
+pub(super) const TOO_MANY: &str = "there are more than 2000 includes";
 
 /// The maximum length of a chain of includes. Each link takes room on the stack.
 const DEPTH: usize = 32;
+pub(super) const TOO_DEEP: &str = "includes are nested more than 32 deep";
 
 impl Loading<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
@@ -41,7 +43,7 @@ impl Loading<'_, '_> {
         for item in values.tree().items(include) {
             if self.includes >= INCLUDES {
                 let span = values.span(*item);
-                let why = format!("there are more than {INCLUDES} includes");
+                let why = TOO_MANY.to_owned();
                 self.problems.add(span, Problem::NotSeen(Gap { span, why }));
                 break;
             }
@@ -120,7 +122,7 @@ impl Loading<'_, '_> {
             return None;
         }
         if self.including.len() >= DEPTH {
-            let why = format!("includes are nested more than {DEPTH} deep");
+            let why = TOO_DEEP.to_owned();
             self.problems.add(span, Problem::NotSeen(Gap { span, why }));
             return None;
         }

@@ -83,3 +83,9 @@ pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.
 pub use crate::container::{Gap, LongPort, Mount, MountKind, MountSource, Port, PortRange, Variable, Words};
+
+/// Is it a limit on `include` or `extends`? Any service may be in the part that was not read.
+pub fn is_beyond_limit(problem: &Problem) -> bool {
+    let limits = [include::TOO_DEEP, include::TOO_MANY, extends::TOO_LONG];
+    matches!(problem, Problem::NotSeen(gap) if limits.contains(&gap.why.as_str()))
+}

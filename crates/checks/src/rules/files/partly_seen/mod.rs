@@ -10,7 +10,7 @@ mod values;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use model::is_finished;
-use reading::compose::{Problem, WindowsPath};
+use reading::compose::{Problem, WindowsPath, is_beyond_limit};
 use reading::source::ReadError;
 
 const OWN_FILE: &str = "To run them, check the finished file, too.";
@@ -19,7 +19,7 @@ const OWN_FILE: &str = "To run them, check the finished file, too.";
 type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // Unseen input only matters in projects with a node that depends on it.
+    // Unseen input only matters in projects with a node that depends on it, unless a limit may hide that node.
     let open = cx.model.nodes.iter().filter(|node| !is_finished(cx.model, node));
     let open: HashSet<DeploymentRef> = open.filter_map(|node| node.process).map(|at| at.deployment).collect();
     let deployments =
@@ -31,7 +31,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     reported.retain(|place| !cx.settings_in(place.file).strict);
 
     check_nodes(cx, &mut reported, out);
-    out.extend(deployments().flat_map(|one| &one.problems).filter_map(|one| in_deployment(one, &reported)));
+    for (at, deployment) in cx.model.deployments.entries() {
+        let problems = deployment.problems.iter().filter(|one| open.contains(&at) || is_beyond_limit(one));
+        out.extend(problems.filter_map(|one| in_deployment(one, &reported)));
+    }
     out.extend(cx.model.problems.iter().filter_map(|one| in_other_file(cx, one)));
 }
 
