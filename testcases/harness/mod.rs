@@ -67,6 +67,7 @@ mod servers;
 #[cfg(target_os = "linux")]
 mod shell;
 mod snapshot;
+mod spares;
 mod starts;
 mod storage;
 mod storage_tool;
@@ -125,6 +126,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(invariants::trials());
     trials.extend(circles::trials());
     trials.extend(script_names::trials());
+    trials.extend(spares::trials());
     trials.extend(layers::trials());
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));

@@ -61,8 +61,8 @@ pub struct SetAside {
     pub place: Span,
     /// What it seems to be: `a copy of server.properties`.
     pub what: String,
-    /// Only the name of its folder says so.
-    pub is_by_folder: bool,
+    /// Somebody may still run it, so a hint says that it was not checked.
+    pub is_guess: bool,
 }
 
 /// How a template counts the hosts of a group, for their node ids and for the voters.

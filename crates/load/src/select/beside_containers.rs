@@ -3,6 +3,7 @@
 //! Such a file looks like a node on a further host. It is not one if it is a spare among the mounted files, or if it
 //! describes the node of a container a second time.
 
+use super::drafts;
 use super::projects::{Project, Projects};
 use super::servers::{Server, Verdict};
 use crate::shared::likeness;
@@ -10,26 +11,35 @@ use crate::shared::prelude::*;
 use model::{doubts, quorum};
 
 /// A file that describes the same node as a container.
-struct Twin<'s> {
+struct Twin<'s, 'm> {
     file: &'s Server,
-    container: &'s Node,
+    container: &'m Node,
 }
 
 /// The verdicts on those of the `files` that are not further nodes.
 pub(super) fn decide<'s>(
+    reader: &Reader<'_>,
     model: &'s Model,
-    sources: &'s Sources,
     files: &'s [Server],
 ) -> Vec<(&'s Server, Verdict)> {
-    let projects = Projects::of(model, sources);
+    let projects = Projects::of(model, &reader.sources);
+    let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
+    let mut verdicts = with_voters_of_project(&projects, &unread);
 
-    let unread = files.iter().filter(|file| !projects.may_read(file));
-    let unread = Vec::from_iter(unread.filter_map(|file| Some((file, projects.around(file)?))));
+    let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
+    unread.retain(|file| !decided.contains(&file.file));
+    verdicts.extend(drafts::decide(reader, model, &unread));
+    verdicts
+}
+
+/// The verdicts on the files that grouping would add to the cluster of a project.
+fn with_voters_of_project<'s>(projects: &Projects<'_>, unread: &[&'s Server]) -> Vec<(&'s Server, Verdict)> {
+    let unread = Vec::from_iter(unread.iter().filter_map(|file| Some((*file, projects.around(file)?))));
 
     // One such file shows how the hosts in a folder are laid out, so a slip in another makes no further node.
     let mut with_all_files = HashSet::default();
     for (file, project) in &unread {
-        if is_mounted_on_other_host(&projects, project, file) {
+        if is_mounted_on_other_host(projects, project, file) {
             with_all_files.insert(path::parent(project.folder));
         }
     }
@@ -41,7 +51,7 @@ pub(super) fn decide<'s>(
             verdicts.push((file, spare()));
         } else if is_spare(project, file) {
             spares.add(project.at, file);
-        } else if let Some(container) = same_node(&projects, project, file) {
+        } else if let Some(container) = same_node(projects, project, file) {
             twins.add(likeness::coordinator(container), Twin { file, container });
         }
     }
@@ -57,7 +67,7 @@ pub(super) fn decide<'s>(
 }
 
 fn spare() -> Verdict {
-    Verdict::SetAside { what: "a spare that no container mounts".to_owned(), is_by_folder: false }
+    Verdict::SetAside { what: "a spare that no container mounts".to_owned(), is_guess: false }
 }
 
 /// Each host has the files of all hosts, and mounts its own.
@@ -111,7 +121,7 @@ fn have_all_controllers(files: &[&Server]) -> bool {
 }
 
 /// Either form may be the one that runs, so a file that says something else than its container is still checked.
-fn decide_twins<'s>(twins: &[Twin<'s>]) -> Vec<(&'s Server, Verdict)> {
+fn decide_twins<'s>(twins: &[Twin<'s, '_>]) -> Vec<(&'s Server, Verdict)> {
     let files = Vec::from_iter(twins.iter().map(|twin| twin.file));
     let is_second_cluster = have_all_controllers(&files)
         && twins.iter().any(|twin| twin.file.is_known_to_run() || twin.other_keys().next().is_some());
@@ -122,14 +132,14 @@ fn decide_twins<'s>(twins: &[Twin<'s>]) -> Vec<(&'s Server, Verdict)> {
         let verdict = if is_second_cluster || may_break_cluster || file.is_known_to_run() {
             Verdict::Variant { of: container.name.clone(), group: "without containers".to_owned() }
         } else {
-            Verdict::SetAside { what: format!("the same node as {container}"), is_by_folder: false }
+            Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
         };
         verdicts.push((*file, verdict));
     }
     verdicts
 }
 
-impl Twin<'_> {
+impl Twin<'_, '_> {
     /// The keys for which the file has another value than the container. Their paths differ anyway.
     fn other_keys(&self) -> impl Iterator<Item = &str> {
         let node = &self.file.node;

@@ -12,7 +12,7 @@ pub(super) fn decide(servers: &mut Servers) {
     // Until it is shown to run, a copy is no evidence for another one.
     servers.decide(|_, copy| match &copy.suspicion {
         Some(Suspicion::Copy(original) | Suspicion::Backup(original)) if !copy.is_known_to_run() => {
-            Some(Verdict::SetAside { what: by_name(original), is_by_folder: false })
+            Some(Verdict::SetAside { what: by_name(original), is_guess: false })
         }
         _ => None,
     });
@@ -188,5 +188,5 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
         .iter()
         .find(|other| other.has_id_of(copy) && !likeness::have_own_places(&copy.node, &other.node))?;
     let original = twin.path.strip_prefix(path::parent(folder))?.trim_start_matches('/');
-    Some(Verdict::SetAside { what: format!("a backup of {original}"), is_by_folder: true })
+    Some(Verdict::SetAside { what: format!("a backup of {original}"), is_guess: true })
 }

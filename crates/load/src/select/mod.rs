@@ -7,10 +7,13 @@
 //! 3. It is named like a copy: it runs if the cluster needs it, and is set aside otherwise (`copies`).
 //! 4. It sets up the node of another file in another way: it is checked by itself (`variants`).
 //! 5. It is a spare among mounted files, or repeats a container: it is not a further node (`beside_containers`).
+//! 6. It repeats a node of a whole cluster in containers, and nothing `references` it: it is set aside (`drafts`).
 
 mod beside_containers;
 mod copies;
+mod drafts;
 mod projects;
+mod references;
 mod samples;
 mod servers;
 mod uses;
@@ -73,7 +76,7 @@ impl Selected {
             file.users.retain(|script| !reader.in_containers.contains(script));
         }
 
-        for (server, verdict) in beside_containers::decide(model, &reader.sources, &files) {
+        for (server, verdict) in beside_containers::decide(reader, model, &files) {
             self.record(&mut reader.log, server, &verdict);
         }
     }
@@ -90,10 +93,10 @@ impl Selected {
                     .insert(server.file, format!("is a variant of {of}, and is checked apart from it"));
                 self.variants.insert(server.file, group.clone());
             }
-            Verdict::SetAside { what, is_by_folder } => {
+            Verdict::SetAside { what, is_guess } => {
                 log.note(&server.path, false, what);
                 let place = server.node.anchor;
-                self.set_aside.push(SetAside { place, what: what.clone(), is_by_folder: *is_by_folder });
+                self.set_aside.push(SetAside { place, what: what.clone(), is_guess: *is_guess });
             }
         }
     }

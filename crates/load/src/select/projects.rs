@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::servers::Server;
-use crate::shared::likeness;
+use crate::shared::likeness::{self, Address};
 use crate::shared::prelude::*;
 use model::{DeploymentRef, Platform, quorum};
 
@@ -49,9 +49,6 @@ impl<'m> Project<'m> {
         self.mounted.is_some_and(|folder| path::is_below(&file.path, folder))
     }
 }
-
-/// A host and a port.
-type Address<'m> = (Cow<'m, str>, u16);
 
 /// Each key starts with a folder.
 #[derive(Default)]
@@ -152,7 +149,5 @@ impl<'m> Projects<'m> {
 
 /// The advertised addresses that say where a node is.
 fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
-    let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
-    let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
-    known.filter(|(host, _)| !address::is_wildcard(host) && !address::is_loopback(host))
+    likeness::advertised(node).filter(|(host, _)| !address::is_loopback(host))
 }

@@ -74,7 +74,7 @@ fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {
 
     Some(Verdict::SetAside {
         what: "one of Kafka's samples, beside an edited file".to_owned(),
-        is_by_folder: false,
+        is_guess: false,
     })
 }
 

@@ -30,7 +30,7 @@ pub(super) enum Verdict {
     },
     SetAside {
         what: String,
-        is_by_folder: bool,
+        is_guess: bool,
     },
 }
 
@@ -201,10 +201,8 @@ fn near_compose_copies(reader: &Reader<'_>, found: &Found) -> HashSet<String> {
 
 /// Most variants have a whole cluster, and so stay apart anyway. This one has more voters than ids.
 fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
-    if compose::is_default_file(name)
-        || !has_any(text, &["_QUORUM_VOTERS"])
-        || by_name::variant(name).is_empty()
-    {
+    let is_for_numbered_host = || by_name::number(name).is_some() && by_name::variant(name).is_empty();
+    if compose::is_default_file(name) || !has_any(text, &["_QUORUM_VOTERS"]) || is_for_numbered_host() {
         return false;
     }
     let ids = signs::lines(text).filter(|line| line.text.contains("_NODE_ID")).count();

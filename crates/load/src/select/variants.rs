@@ -5,6 +5,7 @@ use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters}
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use model::quorum;
+use reading::compose;
 
 pub(super) fn decide(servers: &mut Servers) {
     let mut by_id: HashMap<_, Vec<usize>> = HashMap::default();
@@ -35,6 +36,34 @@ pub(super) fn decide(servers: &mut Servers) {
         }
         verdict(servers, server, main)
     });
+    follow_other_hosts(servers);
+}
+
+/// A compose file that is a variant on one host is one on the others too, even if it has a wrong id there.
+fn follow_other_hosts(servers: &mut Servers) {
+    let key = |server: &Server| {
+        (path::parent(server.folder()).to_owned(), path::file_name(&server.path).to_owned())
+    };
+
+    let mut known = HashMap::default();
+    for (at, server) in servers.all.iter().enumerate() {
+        if server.is_compose && matches!(server.verdict, Verdict::Variant { .. }) {
+            known.insert(key(server), at);
+        }
+    }
+    if known.is_empty() {
+        return;
+    }
+
+    servers.decide(|servers, server| {
+        let other = servers.all.get(*known.get(&key(server))?)?;
+        let Verdict::Variant { of, group } = &other.verdict else { return None };
+        let main = path::child(server.folder(), of);
+        let is_alike = may_be_variant(server)
+            && likeness::share_quorum(&server.node, &other.node)
+            && servers.below(server.folder()).any(|beside| beside.path == main);
+        is_alike.then(|| Verdict::Variant { of: of.clone(), group: group.clone() })
+    });
 }
 
 /// What the variants of one node share.
@@ -49,8 +78,9 @@ fn may_be_variant(server: &Server) -> bool {
 }
 
 /// The lowest stays with the other nodes: a file that is used, has a plain name, and is numbered like them.
-fn rank(server: &Server) -> (bool, usize, bool) {
-    (server.users.is_empty(), words(server).len(), by_name::number(&server.path).is_none())
+fn rank(server: &Server) -> (bool, usize, bool, bool) {
+    let is_default = compose::is_default_file(path::file_name(&server.path));
+    (server.users.is_empty(), words(server).len(), by_name::number(&server.path).is_none(), !is_default)
 }
 
 fn words(server: &Server) -> Vec<String> {
@@ -63,7 +93,7 @@ fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict>
     if run_together || server.node.roles() != main.node.roles() {
         return None;
     }
-    if !is_variant(server, main) || is_for_missing_voter(servers, server, main) {
+    if !is_variant(servers, server, main) || is_for_missing_voter(servers, server, main) {
         return None;
     }
 
@@ -90,14 +120,19 @@ fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bo
     !missing.is_empty() && is_plain_copy && beside.iter().any(|other| !other.has_id_of(server))
 }
 
-fn is_variant(server: &Server, main: &Server) -> bool {
+fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
     let (node, other) = (&server.node, &main.node);
     if words(server) != words(main) {
         return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);
     }
     let is_numbered = by_name::number(&server.path).is_some() || by_name::names_host(stem(server));
-    if is_numbered || server.is_compose || likeness::coordinator(node).is_none() {
+    if is_numbered || likeness::coordinator(node).is_none() {
         return false;
+    }
+    if server.is_compose {
+        // With the same keys, it may be an unedited copy for another host.
+        return !likeness::have_own_places(node, other)
+            && (!likeness::have_same_keys(node, other) || has_folder_per_host(servers, server));
     }
 
     // `server-1.properties` and `server-2.properties` were made from `server.properties`.
@@ -114,6 +149,12 @@ fn is_variant(server: &Server, main: &Server) -> bool {
     // In ZooKeeper mode, there is no voter list to show that each of them is a whole cluster.
     !likeness::have_own_data(node, other)
         && (likeness::zookeeper(node).is_some() || !likeness::have_same_tuning(node, other))
+}
+
+fn has_folder_per_host(servers: &Servers, server: &Server) -> bool {
+    let mut others =
+        servers.below(path::parent(server.folder())).filter(|other| other.folder() != server.folder());
+    others.any(|other| !other.has_id_of(server) && likeness::share_quorum(&server.node, &other.node))
 }
 
 fn stem(server: &Server) -> &str {

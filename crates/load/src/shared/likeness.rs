@@ -40,6 +40,16 @@ pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     known.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host))
 }
 
+/// A host in lower case, and a port.
+pub(crate) type Address<'n> = (Cow<'n, str>, u16);
+
+/// The addresses that it advertises, as far as they are known.
+pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
+    let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
+    let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
+    known.filter(|(host, _)| !address::is_wildcard(host))
+}
+
 /// The ports that it opens, if they are written down.
 pub(crate) fn ports(node: &Node) -> Option<Vec<u16>> {
     let (_, listeners) = node.listeners()?;

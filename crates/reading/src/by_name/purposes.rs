@@ -114,6 +114,11 @@ pub fn why_foreign(file: &str) -> Option<&'static str> {
 
 /// Does an editor or a file manager keep its own copies under this name?
 fn is_of_editor(name: &str) -> bool {
+    // Emacs keeps unsaved edits in `#NAME#`.
+    if name.starts_with('#') {
+        return name.ends_with('#');
+    }
+
     let Some(hidden) = name.strip_prefix('.') else { return name == "__MACOSX" };
     matches!(hidden, "history" | "lh" | "localhistory" | "vshistory" | "ipynb_checkpoints" | "stversions")
         || hidden.starts_with(['#', '_'])

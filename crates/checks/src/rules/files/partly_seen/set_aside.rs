@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 file,
                 format!("not checked, although a voter has no node: this file is {}", file.what),
             ));
-        } else if file.is_by_folder {
+        } else if file.is_guess {
             out.push(finding(file, format!("not checked: this file looks like {}", file.what)));
         }
     }

@@ -1,0 +1,13 @@
+services:
+  bus:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    cpus: 1
+    environment:
+      KAFKA_NODE_ID: 3
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@vm1:9093,2@vm2:9093,3@vm3:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://vm3:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3
