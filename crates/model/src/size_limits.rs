@@ -45,6 +45,19 @@ pub struct NearbyLimits {
     pub least_accepted: Option<LooseLimit>,
     /// The highest that is a topic's or a broker's.
     pub most_accepted: Option<LooseLimit>,
+    /// The first that a producer's library does not have.
+    pub foreign: Option<ForeignKey>,
+}
+
+/// A limit under a name that the producer's library does not have.
+#[derive(Debug, Clone, Copy)]
+pub struct ForeignKey {
+    /// The name.
+    pub place: Span,
+    /// The library, for messages.
+    pub library: &'static str,
+    /// What to write instead, as a sentence.
+    pub advice: &'static str,
 }
 
 impl NearbyLimits {
@@ -56,6 +69,7 @@ impl NearbyLimits {
         self.most_sent = highest([other.most_sent, self.most_sent]);
         self.most_accepted = highest([other.most_accepted, self.most_accepted]);
         self.has_producer |= other.has_producer;
+        self.foreign = self.foreign.or(other.foreign);
 
         let both = [self.least_accepted, other.least_accepted];
         self.least_accepted = both.into_iter().flatten().min_by_key(|limit| limit.bytes);

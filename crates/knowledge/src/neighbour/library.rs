@@ -196,7 +196,7 @@ const UNDERSCORED: &str = "bootstrap_servers";
 const NO_JAAS: &str = "Java JAAS configuration is not supported";
 
 /// What librdkafka says is from kcat 1.7.1 with librdkafka 2.0.2.
-static MISPLACED: [Misplaced; 7] = [
+static MISPLACED: [Misplaced; 8] = [
     unknown_to_librdkafka(UNDERSCORED, "Write bootstrap.servers: in librdkafka, all names have dots."),
     Misplaced {
         says: NO_JAAS,
@@ -206,6 +206,8 @@ static MISPLACED: [Misplaced; 7] = [
         says: "Java TrustStores are not supported",
         ..unknown_to_librdkafka("ssl.truststore.location", "Use ssl.ca.location, with a file in PEM format.")
     },
+    // Seen with librdkafka 2.16.0.
+    unknown_to_librdkafka("max.request.size", "Write message.max.bytes."),
     // confluent-kafka 2.14.0 for Python refuses it, and 2.15.0 accepts it.
     Misplaced {
         client: "librdkafka before 2.15",

@@ -40,8 +40,7 @@ pub(super) fn in_file(
     }
 
     let (path, code) = (search.reader.sources.name(file), search.reader.code(file));
-    names
-        .retain(|name| code.as_str().get(name.range.clone()).is_some_and(|own| own.ends_with(&name.written)));
+    names.retain(|name| is_in_code(name, &code));
     let outline = Outline::of(&code);
     // Rust keeps its tests in the file of the code.
     names.retain(|name| !outline.headings(name.range.start).any(|heading| heading.contains("mod test")));
@@ -67,7 +66,12 @@ pub(super) fn in_file(
     found
 }
 
-fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
+/// False for a name in a comment or a message.
+pub(super) fn is_in_code(name: &Name, code: &Text) -> bool {
+    code.as_str().get(name.range.clone()).is_some_and(|own| own.ends_with(&name.written))
+}
+
+pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
     let at = name.range.start;
     let owner = owner::of(&name, outline, path);
     if owner == Owner::Other || is_getter(&name, code.as_str()) {

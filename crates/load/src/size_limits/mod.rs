@@ -6,6 +6,7 @@
 mod clues;
 mod files;
 mod known;
+mod libraries;
 mod mention;
 mod mentions;
 mod outline;

@@ -21,19 +21,21 @@ struct Statement {
     part: usize,
 }
 
+#[derive(Default)]
 pub(super) struct Outline<'t> {
     code: &'t str,
     statements: Vec<Statement>,
     parts: Vec<Rc<Clues>>,
     /// The bare key of each statement, with its parent.
     keys: HashSet<(Option<usize>, String)>,
+    /// The parents of the statements that configure a web server.
+    web_blocks: HashSet<Option<usize>>,
 }
 
 impl<'t> Outline<'t> {
     pub(super) fn of(text: &'t Text) -> Outline<'t> {
         let code = text.as_str();
-        let mut outline =
-            Outline { code, statements: Vec::new(), parts: Vec::new(), keys: HashSet::default() };
+        let mut outline = Outline { code, ..Outline::default() };
         let mut parts = vec![Clues::default()];
         let mut document = 0;
         // The statements whose blocks are still open, with their depths.
@@ -60,7 +62,11 @@ impl<'t> Outline<'t> {
             if let Some(clues) = parts.get_mut(part) {
                 clues.add(statement, heading);
             }
-            outline.keys.insert((parent, key(statement.as_str())));
+            let key = key(statement.as_str());
+            if is_for_web_server(&key) {
+                outline.web_blocks.insert(parent);
+            }
+            outline.keys.insert((parent, key));
             outline.statements.push(Statement { range, parent, part });
         }
         outline.parts = parts.into_iter().map(Rc::new).collect();
@@ -97,6 +103,11 @@ impl<'t> Outline<'t> {
         let parent = self.statement(at).and_then(|statement| statement.parent);
         keys.iter().any(|key| self.keys.contains(&(parent, (*key).to_owned())))
             || self.before(at).split([',', '{', '(']).any(|entry| keys.contains(&key(entry).as_str()))
+    }
+
+    /// Does the same block also configure a web server?
+    pub(super) fn is_beside_web_server(&self, at: usize) -> bool {
+        self.web_blocks.contains(&self.statement(at).and_then(|statement| statement.parent))
     }
 
     /// The whole bare key of each statement.
@@ -151,6 +162,13 @@ fn starts_part(statement: &str, heading: &str) -> bool {
     statement.starts_with("---")
         || starts_with_any(heading, &["services:", "jobs:"])
         || (is_command && !is_of_yaml)
+}
+
+fn is_for_web_server(key: &str) -> bool {
+    const STARTS: [&str; 8] =
+        ["http", "cors", "allowedorigins", "allowedhosts", "ratelimit", "listenaddr", "grpc", "jwt"];
+    let has_port = matches!(key.strip_suffix("port"), Some("" | "api" | "app" | "listen" | "server" | "web"));
+    has_port || (starts_with_any(key, &STARTS) && !key.ends_with("proxy"))
 }
 
 fn key(statement: &str) -> String {

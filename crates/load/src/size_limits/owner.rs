@@ -111,8 +111,11 @@ fn last_of(list: &str, words: &[String]) -> Option<usize> {
 fn by_other_settings(name: &Name, outline: &Outline<'_>, is_below_kafka: bool) -> Owner {
     let at = name.range.start;
     let clues = outline.clues(at);
-    let is_among_kafkas_keys =
-        outline.has_sibling(at, &["bootstrapservers", "brokers", "metadatabrokerlist", "acks", "lingerms"]);
+    // A flat list, such as an env file, has the address of the brokers beside all other settings.
+    let may_be_for_web = name.stem == REQUEST && outline.is_beside_web_server(at);
+    let is_among_kafkas_keys = outline.has_sibling(at, &["acks", "lingerms"])
+        || (!may_be_for_web
+            && outline.has_sibling(at, &["bootstrapservers", "brokers", "metadatabrokerlist"]));
     let is_for_kafka = is_below_kafka
         || (is_among_kafkas_keys && !name.has_prefix)
         || (is_spelled_as_in_kafka(name) && (clues.says_kafka || !name.has_prefix));

@@ -2,6 +2,7 @@
 
 use super::files;
 use super::known::{Known, Member};
+use super::libraries;
 use super::mention::{Mention, Size};
 use super::mentions;
 use super::owner::Owner;
@@ -13,7 +14,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{self, About, Doubt};
 use model::inferred::Inferred;
-use model::size_limits::{LikelyProducer, NearbyLimits, SizeLimits};
+use model::size_limits::{ForeignKey, LikelyProducer, NearbyLimits, SizeLimits};
 use model::{Clusters, LooseLimit};
 
 #[derive(Default)]
@@ -46,12 +47,13 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters) -> Found {
     }
 
     let known = Known::new(&reader.sources, model, clusters, &named);
+    let foreign = libraries::foreign_keys(reader, model, &named);
     let search = Search::new(reader, model);
     let mut all = Vec::from_iter(
         named.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)),
     );
     let strays = known.strays();
-    if all.is_empty() && strays.is_empty() {
+    if all.is_empty() && strays.is_empty() && foreign.is_empty() {
         return Found::default();
     }
 
@@ -74,6 +76,9 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters) -> Found {
         if !sorter.found.limits.worked_out.contains(&mention.place) {
             sorter.add(&mention, Some(member));
         }
+    }
+    for (mention, key) in foreign {
+        sorter.add_foreign(&mention, key);
     }
     sorter.finish()
 }
@@ -134,6 +139,21 @@ impl<'m> Sorter<'m> {
         self.found.sent.push(loose(mention));
         self.found.doubts.push((doubt, size.written.span()));
         self.found.limits.producers.entry(cluster).or_default().push(producer(program, mention, size));
+    }
+
+    fn add_foreign(&mut self, mention: &Mention, key: ForeignKey) {
+        let program = self.programs.of(mention, None);
+        let nearby = NearbyLimits { foreign: Some(key), ..NearbyLimits::default() };
+        match self.targets.of(&program) {
+            Target::Named(cluster) | Target::Beside(cluster) => {
+                self.found.limits.nearby.entry(cluster).or_default().merge(nearby);
+            }
+            Target::Open if program.is_in_use => {
+                let file = self.sources.name(mention.place.file);
+                self.open.add(self.model.setup(file), (file, nearby));
+            }
+            Target::Open | Target::Elsewhere => {}
+        }
     }
 
     fn leave_open(&mut self, mention: &Mention) {

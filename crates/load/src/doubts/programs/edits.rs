@@ -33,6 +33,19 @@ pub(super) fn in_script(notes: &mut Notes<'_>, script: &Script) {
     of_yaml(notes, script);
 }
 
+/// Whichever tool fills in the template of a script, its commands stay the same.
+pub(super) fn in_templates(notes: &mut Notes<'_>) {
+    let reader = notes.reader;
+    for file in distinct(notes.of_other_tools.iter().copied()) {
+        let source = reader.sources.file(file);
+        let is_shell =
+            by_name::has_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
+        if is_shell && by_name::is_template(source.name()) && !notes.is_for_other_tool(file) {
+            in_script(notes, &reader.script(file));
+        }
+    }
+}
+
 fn only_reads(command: &Command) -> bool {
     let program = command.program();
     let is_tool = program.starts_with("kafka-") && !script::starts_server(command);

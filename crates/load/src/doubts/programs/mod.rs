@@ -27,6 +27,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             edits::in_script(notes, script);
         }
     }
+    edits::in_templates(notes);
     edits::in_tasks(notes);
     owners::in_guides_and_images(notes);
 }

@@ -9,6 +9,7 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use model::LooseLimit;
 use model::inferred::Inferred;
+use model::size_limits::ForeignKey;
 use reading::state::{Number, State};
 
 const WRITE_NUMBER: &str = "Write the number there, or give its variable a value.";
@@ -18,6 +19,13 @@ const OWN_TOPICS: &str = "Make sure that its own topics accept its messages. The
 const FOR_PRODUCER: &str = "If it writes to this cluster, lower it or raise the limit of the brokers and topics. If not, accept this gap.";
 const FOR_TOPIC: &str =
     "If producers write to this topic or broker, raise it or lower their limits. If not, accept this gap.";
+
+/// A limit that never takes effect does not show what a producer sends.
+pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
+    let Some(ForeignKey { place, library, advice }) = limits.nearby.foreign else { return Ok(()) };
+    let what = format!("{library} has no setting with the name of this limit");
+    Err(Missing::to_supply(what, place, advice))
+}
 
 pub(super) fn of_producers(producers: &Producers<'_>) -> Result<(), Missing> {
     let Some((name, unknown)) = producers.unknown.first() else { return Ok(()) };

@@ -62,6 +62,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return does_not_apply("no broker is in these files");
     }
 
+    gaps::of_libraries(&limits)?;
     gaps::of_producers(&producers)?;
     let sent = producers.known.iter().map(|producer| producer.bytes).max();
     if sent.is_none() && limits.nearby.most_sent.is_none() {
