@@ -113,6 +113,7 @@ pub use place::{Resolved, Through, is_local, port_variables, project_of};
 pub use probe::{Action, Probe};
 pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};
+pub use siblings::is_parked;
 pub use stack::Stack;
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{

@@ -64,6 +64,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     }
 
     let cx = Context::new(&loaded, settings);
+    weigh::parked::lower(&mut found, &cx);
     let suspected = Faults::among(&cx, &found);
     let unparsed = Unparsed::among(&found, cx.sources);
     unparsed.silence(&mut found, &cx, &loaded.clusters);

@@ -5,6 +5,7 @@ use crate::instance::Networking;
 use crate::machine;
 use crate::node::Node;
 use crate::quorum;
+use crate::siblings::is_parked;
 use crate::stack::Stack;
 use crate::table::ProcessRef;
 use crate::tables::Model;
@@ -106,6 +107,11 @@ impl Model {
     /// Do two nodes run at the same time? Services with different profiles are alternatives, and a service
     /// without containers never runs.
     pub fn together(&self, a: &Node, b: &Node) -> bool {
+        // A cluster that is scaled to zero as a whole also comes back as a whole.
+        if is_parked(self, a) != is_parked(self, b) {
+            return false;
+        }
+
         let (Some(x), Some(y)) = (a.process, b.process) else { return true };
         let is_one_deployment = x.deployment == y.deployment;
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };

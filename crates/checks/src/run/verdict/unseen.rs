@@ -8,6 +8,7 @@ use crate::base::wording::supply::is_left_to_operator;
 use crate::rules::startup::values::shows_all_settings;
 use crate::run::report::outside::depends_on_more;
 use model::is_finished;
+use model::links::runs;
 
 /// Whether a node finds its quorum depends on these.
 const KEYS: [&str; 4] = [
@@ -24,6 +25,10 @@ const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replica
 pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
     if roster.uses_zookeeper() {
         return Some("its brokers use ZooKeeper, which is not checked".to_owned());
+    }
+
+    if let Some(node) = needed_without_replicas(roster) {
+        return Some(format!("no pod or container runs for {node}, because it has 0 replicas"));
     }
 
     let hidden = roster.nodes.iter().filter(|node| has_hidden_settings(roster.cx.model, node));
@@ -51,6 +56,22 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
     needed.into_iter().find_map(|check| open(answers, check)).map(|answer| answer.marked_reason.clone())
+}
+
+/// A node that is scaled to zero, although no other takes its place as a voter or as a broker.
+fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
+    let (running, parked): (Vec<&Node>, Vec<&Node>) =
+        roster.nodes.iter().partition(|node| runs(roster.cx.model, node));
+    if parked.is_empty() {
+        return None;
+    }
+
+    let lacks_broker = !running.iter().any(|node| may_be_broker(node));
+    let controllers = roster.count(running.into_iter().filter(|node| node.is_controller()));
+    let lacks_voter = controllers < roster.voters().unwrap_or(1);
+    parked
+        .into_iter()
+        .find(|node| (lacks_broker && may_be_broker(node)) || (lacks_voter && node.is_controller()))
 }
 
 /// What must also be true, and is usually in no file.

@@ -83,6 +83,7 @@ fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
 fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Clusters) {
     refusal::settle(found, cx.model);
     found.retain(|finding| !finding.quiet);
+    weigh::parked::lower(found, cx);
     weigh::findings(found, cx, clusters);
     consequences::silence(found, cx.sources);
     filled_in::silence(found, cx.model, cx.sources);

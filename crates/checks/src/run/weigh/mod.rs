@@ -1,6 +1,7 @@
 //! Decides how sure each finding is. A rule says how bad a fault is; with a doubt beneath it, it is a hint that says what it assumes.
 
 pub(crate) mod catching_up;
+pub(super) mod parked;
 mod unset;
 
 use std::cell::OnceCell;
@@ -58,6 +59,8 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
         About::AsWritten => Severity::Info,
         About::AllNodes { is_likely: true } | About::Placed => Severity::Warning,
+        // The protocol and the mechanism fit, which speaks for this cluster.
+        About::Together if finding.code == Code::KL807 => Severity::Warning,
         // The values are written down, and they do not fit.
         _ if is_founding(finding) => Severity::Warning,
         _ => Severity::Info,

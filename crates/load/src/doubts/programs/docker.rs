@@ -43,7 +43,13 @@ pub(super) fn copy(notes: &mut Notes<'_>, command: &Command) {
 }
 
 fn scale(notes: &mut Notes<'_>, command: &Command, service: &str, count: &str) {
-    if !matches!(count, "0" | "1") {
+    let is_parked = |node: &&Node| notes.model.replicas(node) == Some(0) && notes.is_called(node, service);
+    let adds_copies = match count {
+        "0" => false,
+        "1" => notes.near(&Whom::Containers, command.span).iter().any(is_parked),
+        _ => true,
+    };
+    if adds_copies {
         notes.add(
             Whom::Containers,
             Cause::Edit.may_change(Aspect::Count, command.span).workload(Some(service)),

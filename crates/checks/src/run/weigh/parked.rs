@@ -1,0 +1,27 @@
+//! Kafka never sees the settings of a workload that is scaled to zero.
+
+use crate::base::prelude::*;
+use model::is_parked;
+
+const NO_REPLICAS: &str = "This is only a hint because it has 0 replicas; fix it before you scale it up.";
+
+/// Makes hints of their refusals. A cluster that is scaled to zero as a whole is meant to come back as it is.
+pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
+    let (parked, running): (Vec<&Node>, Vec<&Node>) =
+        cx.model.nodes.iter().partition(|node| is_parked(cx.model, node));
+    if parked.is_empty() {
+        return;
+    }
+
+    let in_use: HashSet<_> = running.iter().map(|node| cx.cluster_of(node)).collect();
+    let left_out = parked.iter().filter(|node| in_use.contains(&cx.cluster_of(node)));
+    let left_out: HashSet<NodeRef> = left_out.map(|node| node.at).collect();
+
+    for finding in found.iter_mut().filter(|finding| finding.severity > Severity::Info) {
+        let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
+        if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
+            finding.severity = Severity::Info;
+            finding.advice.push(NO_REPLICAS.into());
+        }
+    }
+}
