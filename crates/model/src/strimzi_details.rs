@@ -10,6 +10,8 @@ pub struct StrimziDetails {
     pub listeners: Vec<ListenerHosts>,
     /// The first of each pool.
     pub storage_gaps: Vec<StorageGap>,
+    /// It has the annotation without which a cluster with ZooKeeper ignores its pools.
+    pub enables_pools: bool,
 }
 
 /// The `configuration` of a listener.

@@ -196,17 +196,28 @@ pub(super) fn unreplaced_in_sources<'m>(group: &Group<'m>, container: &'m Value)
     let maps = container.items("envFrom").iter().filter(|entry| entry.has("configMapRef"));
     let of_maps =
         maps.filter_map(|entry| all_of(group, entry)).flatten().filter(|(key, _)| !is_own(key.as_str()));
+    let imported = LazyCell::new(|| imported_names(group, container));
     let of_keys = variables.iter().filter(|variable| variable.has("valueFrom.configMapKeyRef"));
     let values =
         of_maps.chain(of_keys.filter_map(|variable| variable.text("name").zip(referred(group, variable))));
     let script = LazyCell::new(|| workload::script(container));
     let reference = |(key, value): (Text, Text)| {
-        let (start, name) = references_in(value.as_str()).find(|(_, name)| is_own(name))?;
+        let (start, name) =
+            references_in(value.as_str()).find(|(_, name)| is_own(name) || imported.contains(*name))?;
         let reference = value.slice().range(start..start + name.len() + "$()".len());
         let is_replaced = script.mentions(key.as_str());
         (!is_replaced && group.overlays.is_empty()).then(|| (reference.span(), reference.as_str().to_owned()))
     };
     values.filter_map(reference).collect()
+}
+
+/// The keys of the ConfigMaps and Secrets that the container takes all or some of its variables from.
+fn imported_names<'m>(group: &Group<'m>, container: &'m Value) -> HashSet<String> {
+    let whole = container.items("envFrom").iter().filter_map(|entry| all_of(group, entry));
+    let sources = container.items("env").iter().filter_map(key_source);
+    let sources = distinct(sources.map(|(kind, from)| (kind, from.str("name"))));
+    let in_part = sources.into_iter().filter_map(|(kind, name)| group.data(kind, name));
+    whole.flatten().chain(in_part.flatten()).map(|(key, _)| key.as_str().to_owned()).collect()
 }
 
 /// Each `$(NAME)`: where it starts, and the name.

@@ -42,7 +42,7 @@ fn finding(who: &str, span: Span, written: &str) -> Finding {
             ),
             false if name.contains(' ') || name == "hostname" => "Kubernetes runs no commands here. Set the variable with `export` in the command of the container, before it starts Kafka.".to_owned(),
             false => format!(
-                "It only knows the variables further up in the list. Define {name} there, before the variable that uses it."
+                "It replaces nothing in a ConfigMap, and in env it only knows the variables further up. Define both variables in env, {name} first."
             ),
         };
     let message = format!("Kubernetes does not replace {written}, so {who} gets it as it is written");

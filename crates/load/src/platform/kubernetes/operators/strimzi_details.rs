@@ -9,6 +9,8 @@ pub(super) fn read(cluster: &Found<'_>, pools: &Pools<'_, '_>) -> StrimziDetails
     let mut details = StrimziDetails::default();
     if cluster.is_final() {
         details.listeners.extend(cluster.spec.items("kafka.listeners").iter().filter_map(hosts));
+        let annotations = cluster.object.root.at("metadata.annotations");
+        details.enables_pools = annotations.get("strimzi.io/node-pools").as_str() == "enabled";
     }
 
     for (found, pool) in pools.all.iter().filter(|(found, _)| found.is_final()) {

@@ -6,6 +6,7 @@ use super::resources::{all, clusters};
 use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
+use model::strimzi_details::StrimziDetails;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
@@ -69,6 +70,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         found.extend(stray_pool(cx, cluster, pools));
         found.extend(unknown_mode(cluster));
+        if StrimziDetails::of(cx.model, cluster.node).is_some_and(|details| details.enables_pools) {
+            found.extend(controllers_with_zookeeper(cluster, pools));
+        }
         found.extend(without_annotations(cluster, pools, versions));
         found.extend(pools.iter().filter_map(|pool| ephemeral(pool, pools)));
 
@@ -359,6 +363,30 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
         .help("The cluster stays with ZooKeeper. Write migration to start the migration, and enabled to finish it.")
         .key("annotations");
     Some(finding)
+}
+
+/// Until a migration starts, each pool must only have brokers (`validateZooKeeperBasedProcessRoles` in `NodePoolUtils.java`).
+fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+    let is_disabled = cluster.mode.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
+    if !cluster.has_zookeeper || !is_disabled || cluster.may_get_annotations || !cluster.owns_pools {
+        return None;
+    }
+
+    let mut own = pools.iter().filter(|pool| !pool.is_patched && pool.folder == cluster.folder);
+    let (pool, role) = own.find_map(|pool| Some((pool, pool.role("controller")?)))?;
+    let message = format!(
+        "the node pool {} has the role controller, but {} uses ZooKeeper and is not migrating",
+        pool.name, cluster.name
+    );
+    let finding = Finding::at(Code::KL632, role.slice(), message)
+        .label("only allowed with KRaft")
+        .related_text(cluster.mode.as_ref().unwrap_or(&cluster.name), "KRaft is not switched on")
+        .help(
+            "Strimzi neither creates nor changes the cluster. Leave out the controllers until you migrate, or \
+             start the migration with a pool of their own and the annotation strimzi.io/kraft: migration.",
+        )
+        .precaution("If the controllers already run, keep them, and copy the annotation from the running cluster.");
+    Some(finding.key("roles"))
 }
 
 /// Strimzi up to 0.45 takes a cluster without annotations for one with ZooKeeper.

@@ -1,0 +1,1 @@
+kubectl annotate kafka bus strimzi.io/kraft=migration --overwrite
