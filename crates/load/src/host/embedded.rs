@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::pieces::{self, Piece};
 use crate::platform::kubernetes::objects::{Made, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
@@ -64,12 +65,14 @@ pub(crate) fn find(
         // Such a file has just enough for the storage tool.
         let only_formats = !scripts.iter().flat_map(|script| &script.commands).any(copies)
             && scripts.iter().any(|script| !script.formats().is_empty() && script.server_starts().is_empty());
-        for HereDocument { text, is_appended, command } in texts {
-            if is_manifest(text.as_str()) || only_formats && command.contains("/tmp/") {
+        let mut unread = Vec::new();
+        for document in texts {
+            let text = &document.text;
+            if is_manifest(text.as_str()) || only_formats && document.command.contains("/tmp/") {
                 continue;
             }
             let (parsed, has_all_keys) = match jinja::is_for_terraform(&candidate.path) {
-                true => template::certain(&text, Syntax::Terraform),
+                true => template::certain(text, Syntax::Terraform),
                 false => (properties::parse_text(text.slice()), true),
             };
             if !owner::is_server(&parsed) {
@@ -88,6 +91,11 @@ pub(crate) fn find(
                 }
                 continue;
             }
+            unread.push(Piece { document, parsed, has_all_keys });
+        }
+
+        for (Piece { document, parsed, has_all_keys }, added) in pieces::by_file(unread) {
+            let HereDocument { text, is_appended, .. } = document;
             found += 1;
             let name = reader.sources.name(*file);
             let shown = reader.names.of_file(name);
@@ -100,6 +108,7 @@ pub(crate) fn find(
             let filled =
                 (!has_all_keys).then(|| gap(node.anchor, "it is a template that another program fills in"));
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
+            pieces::append(&mut node, &added);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
                 Some((at, origin)) => {
                     node.mark_edited_unknown(&PossibleEdits::after(&edits, at, writes_server));
@@ -121,9 +130,11 @@ pub(crate) fn find(
                 node.incomplete = node.incomplete.take().or(open);
                 node.is_written_by_script = true;
             }
-            reader.log.comments.extend(&parsed.comments);
             let node = model.add(node);
-            model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
+            for piece in std::iter::once(parsed).chain(added) {
+                reader.log.comments.extend(&piece.comments);
+                model.documents.push(Document::of_node(*file, Arc::new(piece), node));
+            }
         }
         if found > 0 {
             reader.log.note(&candidate.path, true, "server properties inside");

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{log_dirs, spring_boot, topic_files};
+use super::{log_dirs, login_files, spring_boot, topic_files};
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
@@ -18,7 +18,7 @@ use crate::shared::standalone;
 use knowledge::kafka::mention;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::{Parser, SPRING, connect};
-use model::{Connector, Document, DocumentKind, given};
+use model::{ClientKind, Connector, Document, DocumentKind, given};
 use reading::jinja::ANY_LINES;
 use reading::properties;
 use reading::source::role_of;
@@ -28,6 +28,7 @@ use reading::source::{self, Files};
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mut metas = Vec::new();
     let mut applications = Vec::new();
+    let mut logins = Vec::new();
     // Files that containers mount provide the settings of their nodes.
     let by_file: BTreeMap<FileId, NodeRef> =
         model.nodes.iter().flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.at))).collect();
@@ -59,6 +60,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         let owner = if is_mounted { Some(Owner::Server) } else { owner::of(&name, &parsed) };
         let Some(owner) = owner else {
             reader.log.note(&name, false, "no settings of a Kafka server or client");
+            logins.extend(login_files::is_login(&parsed).then_some(file));
             continue;
         };
         let shown = reader.names.of_file(&name);
@@ -101,6 +103,10 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         };
         reader.log.note(&name, true, what);
         model.documents.push(Document { file, properties: parsed, kind, node, client: None });
+    }
+    for file in login_files::standalone(reader, model, candidates, logins) {
+        let parsed = reader.parse(file);
+        add_program(reader, model, file, Owner::Client(ClientKind::Admin), &parsed);
     }
     framework::read_yaml(reader, model, candidates, &mut applications);
     add_applications(reader, model, &applications);

@@ -2,6 +2,7 @@
 
 pub(crate) mod hosted_kafka;
 pub(crate) mod scram_login;
+mod without_address;
 
 use crate::base::prelude::*;
 use knowledge::neighbour::login::{self, By, Credentials, Used};
@@ -52,6 +53,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = finding.related_value(answer.listener.entry, "the listener that answers");
         out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
     }
+    out.extend(without_address::check(cx, |connection| wrong_user(cx, connection)));
+}
+
+/// Another mechanism would rather suggest that the client is for another cluster.
+fn wrong_user(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+    let answer = connection.answer()?;
+    let own = connection.credentials(cx.model, cx.cluster);
+    let finding = login(connection, &own, answer.node, answer.listener.name)?;
+    let finding = finding.related_value(answer.listener.entry, "the listener with the client's protocol");
+    (finding.code == Code::KL807).then_some(finding)
 }
 
 /// Does a container ask the same address, from the same place?

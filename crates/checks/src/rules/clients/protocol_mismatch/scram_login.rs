@@ -1,5 +1,6 @@
 //! KL807: a client whose user for SCRAM is created with another password, or for the other mechanism.
 
+use super::without_address;
 use crate::base::lookups::scram_users::{self, Difference};
 use crate::base::prelude::*;
 
@@ -15,6 +16,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
+    out.extend(without_address::check(cx, |connection| {
+        let listener = connection.answer()?.listener.entry;
+        Some(refused(cx, connection)?.related_value(listener, "the listener with the client's protocol"))
+    }));
 }
 
 fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
