@@ -11,7 +11,7 @@ use engine::cluster::Model;
 use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
 use reading::by_name;
-use reading::comments::directive::{self, Signs};
+use reading::comments::directive;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
@@ -152,7 +152,7 @@ impl<'r> Writer<'r> {
         }
         let [finding] = group.findings.as_slice() else { return None };
 
-        // On a broker's line, the comment for one client or topic would also hide the findings of all later ones.
+        // On a broker's line, the comment for one client or topic would also hide those of later ones.
         if !finding.code.is_about_change() && !self.node_lines.contains(&(group.file, group.line)) {
             return None;
         }
@@ -232,7 +232,7 @@ impl<'r> Writer<'r> {
         codes.order();
         codes.dedup();
         let comment = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);
-        let comment = Signs::for_file(file)?.around(comment.trim_end())?;
+        let comment = directive::signs_for(file)?.around(comment.trim_end())?;
 
         let (start, text) = line(file, group.line);
         let (at, replacement) = match spot {

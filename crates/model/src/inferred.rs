@@ -49,7 +49,7 @@ pub struct Inferred {
     pub tool_folders: HashMap<String, String>,
     /// The firewalls of the hosts of inventories, by machine.
     pub firewalls: HashMap<String, Vec<Firewall>>,
-    /// Comments for kraftlint in files that were only searched. They count, but another run may be the one that needs them.
+    /// Comments for kraftlint in files that were only searched. Another run may need those that seem unused.
     pub other_comments: Vec<Span>,
     pub(crate) scripted: HashMap<NodeRef, Scripted>,
 }

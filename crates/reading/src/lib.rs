@@ -12,6 +12,7 @@
 
 pub mod budget;
 pub mod by_name;
+pub mod comment_signs;
 pub mod comments;
 pub mod compose;
 pub mod container;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use engine::diagnostic::{Code, Diagnostic};
 use libtest_mimic::Trial;
-use reading::comments::directive::Signs;
+use reading::comments::directive::signs_for;
 use reading::source::path;
 
 use super::{Test, told};
@@ -29,15 +29,18 @@ const BROKER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quo
 // `@` is the place of the comment.
 const PYTHON: &str =
     "import kafka\n@kafka.KafkaProducer(bootstrap_servers='bus:9092', max_request_size=7000000)\n";
-const JAVA: &str = "// K\u{f6}ln\nimport org.apache.kafka.clients.producer.*;\np.put(\"bootstrap.servers\", \"bus:9092\");\n\
+const JAVA: &str = "// K\u{f6}ln\nimport org.apache.kafka.clients.producer.*;\n\
+                    p.put(\"bootstrap.servers\", \"bus:9092\");\n\
                     @p.put(\"max.request.size\", 7000000);\n";
-const SQL: &str = "CREATE TABLE t WITH ('connector' = 'kafka',\n'properties.bootstrap.servers' = 'bus:9092',\n\
+const SQL: &str = "CREATE TABLE t WITH ('connector' = 'kafka',\n\
+                   'properties.bootstrap.servers' = 'bus:9092',\n\
                    @'properties.max.request.size' = '7000000');\n";
 const XML: &str = "<producer>\n<entry key=\"bootstrap.servers\" value=\"bus:9092\"/>\n\
                    @<entry key=\"max.request.size\" value=\"7000000\"/>\n</producer>\n";
 const TOML: &str = "[kafka.producer]\nbootstrap_servers = \"bus:9092\"\n@max_request_size = 7000000\n";
 const JSON: &str = "{\n\"bootstrap.servers\": \"bus:9092\",\n\"max.request.size\": 7000000\n}\n";
-const COMMAND: &str = "services:\n  feed:\n    image: acme/feed\n    command:\n    - sh\n    - -c\n    - |\n      cd /\n\
+const COMMAND: &str = "services:\n  feed:\n    image: acme/feed\n    command:\n    \
+                       - sh\n    - -c\n    - |\n      cd /\n\
                        @      kafka-console-producer.sh --bootstrap-server bus:9092 --topic a \
                        --producer-property max.request.size=7000000\n";
 
@@ -164,7 +167,7 @@ pub(super) fn in_each_kind_of_file(subjects: &[Subject]) -> Trial {
 fn is_ignored_by_comment(subject: &Subject, finding: &Diagnostic) -> Option<bool> {
     let (report, place) = (subject.report(), finding.primary.span);
     let file = report.sources.file(place.file);
-    let comment = Signs::for_file(file)?.around(&format!("kraftlint: ignore[{}] why", finding.rule()))?;
+    let comment = signs_for(file)?.around(&format!("kraftlint: ignore[{}] why", finding.rule()))?;
 
     let mut text = String::from_utf8(file.bytes().to_vec()).ok().filter(|text| !text.is_empty())?;
     text.insert_str(file.lines()[file.line_of(place.start)] as usize, &format!("{comment}\n"));

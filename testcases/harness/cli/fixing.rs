@@ -285,7 +285,8 @@ fn erased_data(c: &mut Complaints) {
 }
 
 fn no_cure(c: &mut Complaints) {
-    let own_command = "services:\n  bus:\n    image: apache/kafka:4.1.0\n    environment:\n      LANG: C\n    \
+    let own_command = "services:\n  bus:\n    image: apache/kafka:4.1.0\n    \
+                       environment:\n      LANG: C\n    \
                        command: /opt/kafka/bin/kafka-server-start.sh /opt/kafka/config/server.properties\n  \
                        shop:\n    image: acme/shop\n    environment: [KAFKA_BOOTSTRAP_SERVERS=bus:9092]\n";
     let bare_name = format!("services:\n{}", service(1, &[1], "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"));

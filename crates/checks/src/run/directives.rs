@@ -12,7 +12,7 @@ use crate::base::diagnostic::{Code, Diagnostic, Label};
 use crate::base::settings::Pattern;
 use model::Model;
 use model::inferred::Inferred;
-use reading::comments::directive;
+use reading::comment_signs;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{File, FileId, MARK, Sources, Span};
@@ -177,7 +177,7 @@ impl Suppression {
     }
 }
 
-/// The line that a comment for this label must apply to. For a whole file, the comment is at its top, below a shebang.
+/// The line that a comment for this label must apply to. For a whole file, the comment is at its top.
 fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
     let file = sources.file(label.span.file);
     let is_at_top = file.line_of(label.span.start) == 0 && starts_with_comment(file);
@@ -191,7 +191,7 @@ fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
 fn starts_with_comment(file: &File) -> bool {
     let first = file.text(0..file.lines().get(1).map_or(file.bytes().len(), |end| *end as usize));
     let first = first.trim_start_matches('\u{feff}');
-    first.starts_with("#!") || directive::split(first).is_some()
+    first.starts_with("#!") || comment_signs::split(first).is_some()
 }
 
 /// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.
@@ -207,7 +207,7 @@ fn comments_needed(finding: &Diagnostic, model: &Model, sources: &Sources) -> us
 
 /// The rules that a comment names, separated by commas. `None` if the comment is not for kraftlint.
 fn suppression(text: &str, comment: Span) -> Option<Suppression> {
-    let (_, body) = directive::split(text)?;
+    let (_, body) = comment_signs::split(text)?;
     let list = text
         .get(body.clone())?
         .strip_prefix(MARK)
@@ -228,7 +228,7 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
 
 /// A comment that tries to ignore rules in another way, such as `# kraftlint disable=KL101`.
 fn malformed(text: &str, comment: Span) -> Option<Suppression> {
-    let (_, body) = directive::split(text)?;
+    let (_, body) = comment_signs::split(text)?;
     let rest = text.get(body.clone())?.strip_prefix(MARK.trim_end_matches(':'))?;
     // `kraftlint --ignore KL101` is a command.
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start_matches([':', ' ', '\t']);
@@ -278,7 +278,7 @@ fn spoken_of(file: &File, start: u32) -> usize {
 
     // There may be several comments above one line.
     let comment = String::from_utf8_lossy(line(own).unwrap_or_default().1);
-    let sign = directive::split(&comment).map_or("#", |(signs, _)| signs.open);
+    let sign = comment_signs::split(&comment).map_or("#", |(signs, _)| signs.open);
     let is_comment = |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(sign.as_bytes()));
     own + 1 + (own + 1..).take(MOST_BETWEEN).take_while(is_comment).count()
 }

@@ -1,85 +1,30 @@
 //! Comments for kraftlint in each language: how they are found, and how and where one can be written.
 
 use std::borrow::Cow;
-use std::ops::Range;
 
 use super::{C, CONFIG, PHP, PYTHON, Syntax, XML, scan};
 use crate::by_name;
-use crate::source::{File, FileId, MARK, Role, Span, path, role_of};
+use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, split};
+use crate::source::{File, FileId, Role, Span, path, role_of};
 
-/// What comes before and after the text of a comment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Signs {
-    /// Such as `//`.
-    pub open: &'static str,
-    /// Empty if the comment ends with its line.
-    pub close: &'static str,
-}
-
-const HASH: Signs = Signs::line("#");
-const SLASHES: Signs = Signs::line("//");
-const DASHES: Signs = Signs::line("--");
-const REM: Signs = Signs::line("REM");
-const MARKUP: Signs = Signs { open: "<!--", close: "-->" };
-const JINJA: Signs = Signs { open: "{#", close: "#}" };
-
-/// Apart from `#` and `!`, which may be repeated.
-const OTHERS: [Signs; 9] = [
-    SLASHES,
-    DASHES,
-    REM,
-    MARKUP,
-    JINJA,
-    Signs::line("rem"),
-    Signs::line("::"),
-    Signs::line(";"),
-    Signs { open: "/*", close: "*/" },
-];
-
-impl Signs {
-    const fn line(open: &'static str) -> Signs {
-        Signs { open, close: "" }
-    }
-
-    /// Those of a new comment in `file`. JSON has none.
-    pub fn for_file(file: &File) -> Option<Signs> {
-        let name = plain_name(file);
-        let start = file.bytes().strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes()).trim_ascii_start();
-        Some(match by_name::extension(name) {
-            "json" => return is_jinja(file).then_some(JINJA),
-            "py" | "rb" | "ex" | "exs" => HASH,
-            "sql" | "ksql" => DASHES,
-            "bat" | "cmd" => REM,
-            "xml" | "csproj" | "md" => MARKUP,
-            "config" if start.starts_with(b"<") => MARKUP,
-            "mod" | "jaas" | "alloy" | "bicep" | "cue" | "jsonnet" | "libsonnet" | "sbt" => SLASHES,
-            _ if by_name::is_source(name) || name.starts_with("Jenkinsfile") || is_jaas(file) => SLASHES,
-            _ if start.strip_prefix(b"{").is_some_and(|rest| rest.trim_ascii().starts_with(b"\"")) => {
-                return (role_of(name) == Some(Role::Yaml)).then_some(HASH);
-            }
-            _ => HASH,
-        })
-    }
-
-    /// The comment that says `text`, unless that would end it early or continue it on the next line.
-    pub fn around(self, text: &str) -> Option<String> {
-        let end = if self == MARKUP { "--" } else { self.close };
-        if text.ends_with('\\') || !end.is_empty() && text.contains(end) {
-            return None;
+/// The signs of a new comment in `file`. JSON has none.
+pub fn signs_for(file: &File) -> Option<Signs> {
+    let name = plain_name(file);
+    let start = file.bytes().strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes()).trim_ascii_start();
+    Some(match by_name::extension(name) {
+        "json" => return is_jinja(file).then_some(JINJA),
+        "py" | "rb" | "ex" | "exs" => HASH,
+        "sql" | "ksql" => DASHES,
+        "bat" | "cmd" => REM,
+        "xml" | "csproj" | "md" => MARKUP,
+        "config" if start.starts_with(b"<") => MARKUP,
+        "mod" | "jaas" | "alloy" | "bicep" | "cue" | "jsonnet" | "libsonnet" | "sbt" => SLASHES,
+        _ if by_name::is_source(name) || name.starts_with("Jenkinsfile") || is_jaas(file) => SLASHES,
+        _ if start.strip_prefix(b"{").is_some_and(|rest| rest.trim_ascii().starts_with(b"\"")) => {
+            return (role_of(name) == Some(Role::Yaml)).then_some(HASH);
         }
-        Some(format!("{} {text} {}", self.open, self.close).trim_end().to_owned())
-    }
-}
-
-/// The signs of a comment that begins with our name, and where the text between them is.
-pub fn split(comment: &str) -> Option<(Signs, Range<usize>)> {
-    let other = OTHERS.iter().find_map(|signs| Some((*signs, comment.strip_prefix(signs.open)?)));
-    let (signs, rest) = other.unwrap_or_else(|| (HASH, comment.trim_start_matches(['#', '!'])));
-
-    let start = comment.len() - rest.trim_start().len();
-    let end = comment.trim_end().strip_suffix(signs.close)?.len();
-    let is_ours = comment.get(start..end)?.starts_with(MARK.trim_end_matches(':'));
-    (is_ours && rest.len() < comment.len()).then_some((signs, start..end))
+        _ => HASH,
+    })
 }
 
 /// The comments for kraftlint in a file that has no parser.
@@ -92,7 +37,7 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
     });
 
     // These only count on a line of their own.
-    let is_batch = Signs::for_file(file) == Some(REM);
+    let is_batch = signs_for(file) == Some(REM);
     let mut at = 0;
     for line in text.split_inclusive('\n') {
         if is_batch || is_jinja(file) && line.trim_start().starts_with(JINJA.open) {
@@ -170,10 +115,14 @@ pub fn fits(file: &File, at: usize) -> bool {
     }
 
     let code = scan(&syntax(file), before, &mut |_| {});
-    if Signs::for_file(file) == Some(MARKUP) {
+    if signs_for(file) == Some(MARKUP) {
         return code.rfind('<') <= code.rfind('>') && code.rfind("<![CDATA[") <= code.rfind("]]>");
     }
-    !ends_in_string(&code) && !ends_in_here_document(&code)
+
+    // Terraform's here-documents have scripts and property files, which take comments. JSON and XML do not.
+    let takes_comments =
+        by_name::is_for_provisioning(name) && line.trim_start().starts_with(char::is_alphabetic);
+    !ends_in_string(&code) && (takes_comments || !ends_in_here_document(&code))
 }
 
 fn is_property(line: &str) -> bool {
@@ -205,7 +154,7 @@ fn ends_in_here_document(code: &str) -> bool {
 
 fn syntax(file: &File) -> Syntax {
     let name = plain_name(file);
-    match (by_name::extension(name), Signs::for_file(file)) {
+    match (by_name::extension(name), signs_for(file)) {
         ("php" | "jsonnet" | "libsonnet" | "tfvars" | "nomad", _) => PHP,
         ("toml", _) => PYTHON,
         (_, Some(MARKUP)) => XML,

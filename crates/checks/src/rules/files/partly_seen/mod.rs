@@ -19,7 +19,7 @@ const OWN_FILE: &str = "To run them, check the finished file, too.";
 type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // Unseen input only matters in projects with a node that depends on it, unless a limit may hide that node.
+    // Unseen input only matters in projects with a node that depends on it, unless a limit may hide one.
     let open = cx.model.nodes.iter().filter(|node| !is_finished(cx.model, node));
     let open: HashSet<DeploymentRef> = open.filter_map(|node| node.process).map(|at| at.deployment).collect();
     let deployments =
