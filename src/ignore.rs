@@ -11,6 +11,7 @@ use engine::cluster::Model;
 use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
 use reading::by_name;
+use reading::comment_signs::{is_hcl, lines_covered};
 use reading::comments::directive;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
@@ -89,7 +90,12 @@ fn groups<'r>(wanted: &[&'r Diagnostic], report: &Report) -> Vec<Group<'r>> {
 }
 
 fn line_of(span: Span, report: &Report) -> (FileId, usize) {
-    (span.file, report.sources.file(span.file).line_of(span.start))
+    let file = report.sources.file(span.file);
+    let line = file.line_of(span.start);
+    if !is_hcl(file) {
+        return (span.file, line);
+    }
+    (span.file, (0..line).find(|above| lines_covered(file, *above).contains(&line)).unwrap_or(line))
 }
 
 /// The lines that define nodes.

@@ -1,8 +1,9 @@
-//! The signs around one comment for kraftlint. Finding it in a file is the job of `comments`.
+//! The signs around one comment for kraftlint, and its reach. Finding it in a file is the job of `comments`.
 
 use std::ops::Range;
 
-use crate::source::MARK;
+use crate::by_name;
+use crate::source::{File, MARK};
 
 /// What comes before and after the text of a comment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,4 +58,28 @@ pub fn split(comment: &str) -> Option<(Signs, Range<usize>)> {
     let end = comment.trim_end().strip_suffix(signs.close)?.len();
     let is_ours = comment.get(start..end)?.starts_with(MARK.trim_end_matches(':'));
     (is_ours && rest.len() < comment.len()).then_some((signs, start..end))
+}
+
+/// The lines that a comment above `line` is for: that one, and in Terraform the here-document that it opens.
+///
+/// A comment inside would change a value such as `user_data`, which can replace the machine.
+pub fn lines_covered(file: &File, line: usize) -> Range<usize> {
+    line..end_of_here_document(file, line).unwrap_or(line + 1)
+}
+
+/// Is it for Terraform or Nomad?
+pub fn is_hcl(file: &File) -> bool {
+    matches!(by_name::extension(file.name()), "tf" | "tfvars" | "hcl" | "nomad")
+}
+
+fn end_of_here_document(file: &File, first: usize) -> Option<usize> {
+    if !is_hcl(file) {
+        return None;
+    }
+    let rest = file.bytes().get(*file.lines().get(first)? as usize..)?;
+    let mut lines = rest.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii);
+
+    let (_, mark) = std::str::from_utf8(lines.next()?).ok()?.rsplit_once("<<")?;
+    let length = lines.position(|line| line == mark.trim_start_matches('-').as_bytes())?;
+    Some(first + 1 + length)
 }

@@ -32,7 +32,10 @@ fn gaps() -> Vec<(&'static str, String, &'static [&'static str])> {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("supply::a baseline accepts a gap in JSON", in_json)];
+    let mut trials = vec![
+        trial("supply::a baseline accepts a gap in JSON", in_json),
+        trial("supply::a comment leaves user_data alone", above_user_data),
+    ];
     for (name, text, hidden) in gaps() {
         trials.push(trial(format!("supply::accept {name}"), move |c| {
             let folder = files(&format!("comment for {name}"), &text, hidden);
@@ -48,6 +51,17 @@ pub(super) fn trials() -> Vec<Trial> {
 fn in_json(c: &mut Complaints) {
     let json = "=== kafka.json\n{\"apiVersion\": \"v1\", \"env\": [\"KAFKA_NODE_ID=1\", \"KAFKA_PROCESS_ROLES=broker\"]}";
     by_baseline(&files("json", &(form("compose") + json), &[]), c);
+}
+
+/// Terraform may replace a machine whose `user_data` has changed.
+fn above_user_data(c: &mut Complaints) {
+    let folder = files("comment above user_data", &(form("compose") + TERRAFORM), &[]);
+    run::run(&folder, ADD_COMMENTS);
+
+    let text = std::fs::read_to_string(folder.join("main.tf")).unwrap();
+    let (above, value) = text.split_once("user_data").unwrap();
+    c.has(above, &["# kraftlint: ignore[KL903]"]);
+    c.lacks(value, &["kraftlint"]);
 }
 
 fn by_baseline(folder: &Path, c: &mut Complaints) {

@@ -81,8 +81,10 @@ impl Suppressions {
             if let Some(mut suppression) = suppression(&text, comment).or_else(|| malformed(&text, comment)) {
                 suppression.is_in_checked_file = checked.contains(&comment);
                 found.need_reasons.extend(needs_reason(comment.file).then_some(comment.file));
-                let line = spoken_of(sources.file(comment.file), comment.start);
-                found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
+                let file = sources.file(comment.file);
+                for line in comment_signs::lines_covered(file, spoken_of(file, comment.start)) {
+                    found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
+                }
                 found.all.push(suppression);
             }
         }

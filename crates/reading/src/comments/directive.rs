@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{C, CONFIG, PHP, PYTHON, Syntax, XML, scan};
 use crate::by_name;
-use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, split};
+use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, is_hcl, split};
 use crate::source::{File, FileId, Role, Span, path, role_of};
 
 /// The signs of a new comment in `file`. JSON has none.
@@ -119,9 +119,10 @@ pub fn fits(file: &File, at: usize) -> bool {
         return code.rfind('<') <= code.rfind('>') && code.rfind("<![CDATA[") <= code.rfind("]]>");
     }
 
-    // Terraform's here-documents have scripts and property files, which take comments. JSON and XML do not.
-    let takes_comments =
-        by_name::is_for_provisioning(name) && line.trim_start().starts_with(char::is_alphabetic);
+    // A Vagrantfile's here-documents have scripts and property files, which take comments. JSON and XML do not.
+    let takes_comments = by_name::is_for_provisioning(name)
+        && !is_hcl(file)
+        && line.trim_start().starts_with(char::is_alphabetic);
     !ends_in_string(&code) && (takes_comments || !ends_in_here_document(&code))
 }
 
