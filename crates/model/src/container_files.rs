@@ -39,7 +39,12 @@ pub fn are_all_shown(node: &Node) -> bool {
     node.known.shows_all_files
 }
 
-/// Records that.
+/// Do the settings in the files stay as they are? Unseen variables may add others.
+pub fn keeps_settings(node: &Node) -> bool {
+    node.is_complete() || are_all_shown(node) && node.incomplete.is_some()
+}
+
+/// Records that all of its files are shown.
 pub fn mark_all_shown(node: &mut Node) {
     node.known.shows_all_files = true;
 }

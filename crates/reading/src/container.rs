@@ -155,6 +155,14 @@ pub struct Switches {
     pub is_removed: bool,
 }
 
+/// The reason of a [`Gap`] for a source in `envFrom`.
+pub const UNSEEN_SOURCE: &str = "it takes variables from a ConfigMap or Secret that was not read";
+
+/// Is it an env file, or its like in Kubernetes? That has variables, but no mounts, ports or services.
+pub fn only_hides_variables(gap: &Gap) -> bool {
+    gap.why.contains("env file ") || gap.why == UNSEEN_SOURCE
+}
+
 /// Words of a command.
 #[derive(Debug, Clone)]
 pub struct Words {

@@ -6,6 +6,7 @@ use super::run::Run;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
+use knowledge::image::dockerfile::Built;
 use knowledge::image::{ConfigFile, Environment, Facts, Family};
 use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
@@ -127,7 +128,11 @@ pub(super) fn stays_empty(
 
     let MountSource::Volume(name) = &mount.source else { return false };
     let is_it = |other: &&Mount| matches!(&other.source, MountSource::Volume(other) if other.as_str() == name.as_str());
-    let is_plain = process.build.is_none() && !process.is_prepared && container.words.is_empty();
+    let is_filled =
+        |built: &Built| built.is_changed || built.files.iter().any(|copy| copy.path().starts_with("/mnt"));
+    let is_plain = container.built.as_ref().map_or(process.build.is_none(), |built| !is_filled(built))
+        && !process.is_prepared
+        && (container.words.is_empty() || run.is_harmless);
     is_plain
         && process.variable("KAFKA_PROCESS_ROLES").is_some()
         && mount.target.as_str().starts_with("/mnt/")

@@ -21,6 +21,7 @@ use crate::shared::prelude::*;
 use model::{Document, Instance, Phase};
 use process::{Containers, Stage};
 use reading::compose::{Problem, WindowsPath};
+use reading::container::only_hides_variables;
 
 /// Adds what the containers run, in the deployments from number `first` on.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {
@@ -99,8 +100,8 @@ fn hides_something(problem: &Problem) -> bool {
         Problem::Syntax { .. }
         | Problem::NotUtf8 { .. }
         | Problem::DuplicateKey { .. }
-        | Problem::Unreadable { .. }
-        | Problem::NotSeen(_) => true,
+        | Problem::Unreadable { .. } => true,
+        Problem::NotSeen(gap) => !only_hides_variables(gap),
         _ => false,
     }
 }

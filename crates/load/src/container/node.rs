@@ -13,6 +13,7 @@ use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
 use reading::compose::Problem;
+use reading::container::only_hides_variables;
 use reading::words::ends_with_any;
 
 /// The node that the container runs, if it runs one.
@@ -255,11 +256,8 @@ pub(super) fn note_what_is_shown(node: &mut Node, deployment: &Deployment, run: 
     let (Some(entry), Some(at)) = (&mut node.entry, node.process) else { return };
     entry.complete &= is_complete;
 
-    // An env file only has variables. Whatever else is missing of a service may also have ports.
-    let only_lacks_variables = match deployment.pod_of(at) {
-        Some(pod) => !pod.may_get_volumes,
-        None => deployment.processes.get(at.process).is_some_and(|own| !own.instance.ports_incomplete),
-    };
+    let unseen = deployment.processes.get(at.process).and_then(|own| own.environment_incomplete.as_ref());
+    let only_lacks_variables = unseen.is_some_and(only_hides_variables);
     if entry.pristine && is_complete && !run.adds_files && (entry.complete || only_lacks_variables) {
         model::container_files::mark_all_shown(node);
     }

@@ -6,10 +6,11 @@ use crate::deployment::{Deployment, Process};
 use crate::node::Node;
 use crate::table::DeploymentRef;
 use crate::tables::Model;
+use knowledge::image::variable::names_server;
 use knowledge::kafka::listener::Listener;
 use knowledge::neighbour::proxy::may_be_proxy;
 use reading::compose::Problem;
-use reading::container::Port;
+use reading::container::{Port, only_hides_variables};
 use reading::text::Slice;
 
 /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
@@ -35,7 +36,10 @@ pub fn to_controller<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m
 /// May a service of the project take `port` of the host, and pass it on to a node?
 pub fn may_forward(model: &Model, project: DeploymentRef, port: u16) -> bool {
     let may_take = |process: &Process| {
-        let is_proxy = || process.image.as_ref().is_none_or(|image| may_be_proxy(image.as_str()));
+        let is_proxy = || match &process.image {
+            Some(image) => may_be_proxy(image.as_str()),
+            None => !process.variable_names().any(names_server),
+        };
         let has_it = |entry: &Port| {
             entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
         };
@@ -50,7 +54,7 @@ pub fn may_forward(model: &Model, project: DeploymentRef, port: u16) -> bool {
 pub fn client_port_variable<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
     let (project, process) = (model.deployment_of(node.process)?, model.process_of(node)?);
     // The service that it extends may have more ports.
-    if process.environment_incomplete.is_some() {
+    if process.environment_incomplete.as_ref().is_some_and(|gap| !only_hides_variables(gap)) {
         return None;
     }
 

@@ -13,6 +13,7 @@ use super::values::Values;
 use super::variables::Variables;
 use super::windows_paths::WindowsPath;
 use super::{other_options, resources, service, volumes};
+use crate::container::only_hides_variables;
 use crate::hash::HashSet;
 use crate::interpolate::Value;
 use crate::source::{FileId, Span, path};
@@ -108,10 +109,8 @@ pub(super) fn load(
 fn may_hide_declarations(problem: &Problem) -> bool {
     match problem {
         Problem::MissingReference { what, .. } => *what != "env_file" && WindowsPath::of(problem).is_none(),
-        Problem::Syntax { .. }
-        | Problem::NotUtf8 { .. }
-        | Problem::NotSeen(_)
-        | Problem::Unreadable { .. } => true,
+        Problem::NotSeen(gap) => !only_hides_variables(gap),
+        Problem::Syntax { .. } | Problem::NotUtf8 { .. } | Problem::Unreadable { .. } => true,
         _ => false,
     }
 }

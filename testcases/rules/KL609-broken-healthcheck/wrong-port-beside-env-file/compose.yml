@@ -1,7 +1,7 @@
 services:
   bus:
     image: apache/kafka:4.1.0
-    env_file: site.env
+    env_file: /srv/site/bus.env
     healthcheck:
       test: /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9092 --list
     environment:

@@ -18,6 +18,7 @@ use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
 use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
+use model::container_files::stock_image_at;
 use model::links::Links;
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
@@ -110,9 +111,9 @@ impl<'m> Context<'m> {
         members.filter(move |other| *other != node).take(MOST)
     }
 
-    /// The image that a node names.
+    /// The image that a node names, or the one to which its Dockerfile only adds jars and the like.
     pub(crate) fn image_of(&self, node: &Node) -> Option<&'m Text> {
-        self.process_of(node)?.image.as_ref()
+        stock_image_at(self.model, node.process?).or(self.process_of(node)?.image.as_ref())
     }
 
     /// The node that a script or systemd unit starts with its file.

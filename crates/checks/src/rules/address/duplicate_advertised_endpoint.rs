@@ -2,6 +2,7 @@
 
 use crate::base::prelude::*;
 use model::connections::audience::Audience;
+use model::container_files::keeps_settings;
 use model::project_of;
 
 /// A broker that advertises a certain address.
@@ -62,7 +63,7 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
     // Files with the same id are versions of one node, or KL101 reports them.
     let ids = a.node.id().zip(b.node.id());
     // Pods are different nodes, whichever ids they get.
-    let are_pods = a.node != b.node && a.node.is_complete() && cx.model.are_siblings(a.node, b.node);
+    let are_pods = a.node != b.node && keeps_settings(a.node) && cx.model.are_siblings(a.node, b.node);
     if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.together(a.node, b.node) {
         return false;
     }

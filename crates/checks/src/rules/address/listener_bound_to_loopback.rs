@@ -29,9 +29,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if !node.is_broker() {
             continue;
         }
-        let inter = node.inter_broker();
         for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
-            let between = inter.as_ref().is_some_and(|inter| inter.name() == listener.name);
+            let between = is_between_brokers(node, listener.name);
             let link = cx.links.to_broker(node).filter(|link| between && link.barrier().is_some());
             let peer = link.map(|link| link.from).filter(|peer| *peer != node);
             let unbound = format!("{}://:{}", listener.name, listener.port_text);

@@ -4,6 +4,7 @@
 
 use crate::base::prelude::*;
 use knowledge::image::WrittenFolders;
+use model::container_files::stock_image;
 use model::storage::volumes::volume_at;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -32,7 +33,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
     let Some(value) = read_only else { return };
-    if volume.is_some() || process.build.is_some() {
+    if volume.is_some() || stock_image(cx.model, node).is_none() {
         return;
     }
 

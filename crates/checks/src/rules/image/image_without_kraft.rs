@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
 
-    let Some(image) = node.built.as_ref().map(|built| &built.base).or(cx.image_of(node)) else { return };
+    let Some(image) = cx.image_of(node) else { return };
     let reference = Reference::parse(image.as_str());
     let Some((what, help, severity)) = judge(node, &reference) else { return };
     out.push(finding(node, roles, what, help, severity, image));

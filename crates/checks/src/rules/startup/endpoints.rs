@@ -445,7 +445,13 @@ fn broker(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
             say(say::advertises_unopened(node, &listener));
         }
     }
-    let Some(inter) = node.inter_broker() else { return };
+    let Some(inter) = node.inter_broker() else {
+        // Whichever listener is chosen, it is not there.
+        if offered.is_empty() {
+            say(say::no_broker_listener(node));
+        }
+        return;
+    };
     // `controller_listener` reports why this one is not offered.
     let is_for_controllers = written.is_kraft() && era.is_controller(inter.name());
     if inter.name().has_hole() || is_for_controllers {

@@ -9,6 +9,8 @@ use crate::shared::prelude::*;
 enum Tie<'m> {
     Name(&'m str),
     Label(Label),
+    /// The Service selects no pod anywhere, but has Kafka's usual port.
+    Port,
 }
 
 /// The Services that no workload of their own folder uses.
@@ -25,6 +27,7 @@ impl<'m> NearbyServices<'m> {
         for workload in objects {
             used.extend(ties_of_workload(workload).into_iter().map(|tie| (folder_of(workload), tie)));
         }
+        let anywhere: HashSet<&Tie<'m>> = used.iter().map(|(_, tie)| tie).collect();
 
         let mut by_tie: HashMap<_, Vec<&Object>> = HashMap::default();
         for &service in objects.iter().filter(|object| object.is("Service")) {
@@ -34,7 +37,9 @@ impl<'m> NearbyServices<'m> {
                 continue;
             }
 
-            for tie in selector.into_iter().chain([name]) {
+            let is_stray = !selector.iter().all(|tie| anywhere.contains(tie));
+            let port = (is_stray && has_kafkas_port(service)).then_some(Tie::Port);
+            for tie in selector.into_iter().chain([name]).chain(port) {
                 for place in path::upwards(folder).chain([""]).take(2) {
                     by_tie.entry((place, tie.clone())).or_default().push(service);
                 }
@@ -48,10 +53,17 @@ impl<'m> NearbyServices<'m> {
         let mut by_name = Groups::default();
         for workload in objects {
             let ties = ties_of_workload(workload);
-            for service in self.tied_to(folder, &ties) {
-                let fits = ties.contains(&Tie::Name(service.name()))
-                    || selector(service).iter().all(|tie| ties.contains(tie));
-                if fits && self.may_be_applied_with(service, workload) {
+            let mut services = self.tied_to(folder, &ties);
+            services.retain(|service| {
+                ties.contains(&Tie::Name(service.name()))
+                    || selector(service).iter().all(|tie| ties.contains(tie))
+            });
+            if workload.is("StatefulSet") {
+                services.extend(self.tied_to(folder, &[Tie::Port]));
+            }
+
+            for service in services {
+                if self.may_be_applied_with(service, workload) {
                     by_name.add(service.name(), service);
                 }
             }
@@ -99,4 +111,8 @@ fn ties_of_workload(object: &Object) -> Vec<Tie<'_>> {
 
 fn selector<'m>(service: &Object) -> Vec<Tie<'m>> {
     service.root.labels("spec.selector").iter().map(for_set).map(Tie::Label).collect()
+}
+
+fn has_kafkas_port(service: &Object) -> bool {
+    service.root.items("spec.ports").iter().any(|port| port.port("port") == Some(9092))
 }

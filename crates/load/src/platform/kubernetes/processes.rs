@@ -17,8 +17,7 @@ use knowledge::image::variable::without_prefix;
 use knowledge::image::{self, Facts};
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
-use reading::container::Gap;
-use reading::container::Words;
+use reading::container::{Gap, UNSEEN_SOURCE, Words};
 use reading::{comments, jinja};
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
@@ -162,9 +161,11 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     }
     process.environment = environment;
     bitnami::prepare(workload, &mut process);
-    if !is_all || may_have_hidden_settings(workload, &process, is_kafka) {
+    let is_hidden = may_have_hidden_settings(workload, &process, is_kafka);
+    if is_hidden || !is_all {
         let why = match workload.object.is_broken && !workload.object.is_template {
             true => "its file is not valid YAML",
+            false if !is_hidden && container.has("envFrom") => UNSEEN_SOURCE,
             false => "in Kubernetes, a start script or an operator may add settings",
         };
         process.environment_incomplete = container.span("image").map(|place| gap(place, why));

@@ -30,7 +30,8 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
         );
     }
 
-    let is_latest = Reference::parse(process.image.as_ref()?.known()?).is_latest();
+    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
+    let is_latest = Reference::parse(image.known()?).is_latest();
     if !is_latest || !contents.lacks(program, VersionSet::since(node.versions.newest()?.parts())) {
         return None;
     }

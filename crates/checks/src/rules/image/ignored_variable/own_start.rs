@@ -4,6 +4,7 @@ use crate::base::lookups::copied_scripts;
 use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use knowledge::image::variable;
+use model::container_files::stock_image;
 
 /// Besides Kafka's tools, the programs that make no settings unless their output goes to a file.
 const HARMLESS: &str =
@@ -23,7 +24,7 @@ pub(super) fn find<'m>(cx: &'m OneNode<'_>, process: &'m Process) -> Option<OwnS
 
     let script = match script_file(cx, process) {
         Some(script) if script.commands.iter().all(is_harmless) => script,
-        None if is_plain_command(process) => process.actions(),
+        None if is_plain_command(process) && stock_image(cx.model, cx.node).is_some() => process.actions(),
         _ => return None,
     };
     let word = script.own_words().find(|word| word.as_str().contains("kafka-server-start"))?;
@@ -69,7 +70,6 @@ fn is_plain_command(process: &Process) -> bool {
         first.contains("kafka-server-start") || (first.ends_with("sh") && !first.ends_with(".sh"));
 
     is_direct
-        && process.build.is_none()
         && !process.has_unknown_word()
         && !script.mentions_any(variable::prefixes())
         && !script.mentions_any(&["env", "eval"])

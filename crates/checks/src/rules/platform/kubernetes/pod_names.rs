@@ -5,6 +5,7 @@
 use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
 use crate::base::prelude::*;
 use model::connections::{Place, Route};
+use model::container_files::keeps_settings;
 use model::{Networking, Pod};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -26,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let deployment = cx.model.deployment_of(at).filter(|deployment| deployment.is_kubernetes())?;
         let found =
             if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
-        found.filter(|broker| broker.is_complete() && broker.process != Some(at))
+        found.filter(|broker| keeps_settings(broker) && broker.process != Some(at))
     };
     // One good server in a list is enough. Several pods may get theirs from one ConfigMap.
     let mut seen = HashSet::default();
@@ -72,11 +73,12 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
         return None;
     }
 
-    let (setting, inter) = (node.settings.get("advertised.listeners")?, node.inter_broker()?);
+    let (setting, listeners) = node.advertised()?;
+    let between = listeners.names().find(|name| is_between_brokers(node, name))?;
     let written = cx.sources.text(setting.value.place());
     let mut names =
         pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
-    let name = names.find(|name| written.contains(&format!("{}://{name}:", inter.name())))?;
+    let name = names.find(|name| written.contains(&format!("{between}://{name}:")))?;
 
     if pod.has_own_services() {
         return None;
@@ -203,7 +205,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let right = names(cx, node).find(|name| cx.model.has_service(name))?;
     let process = cx.process_of(node)?;
-    if !node.is_complete() || matches!(process.networking(), Networking::Host(_)) {
+    if !keeps_settings(node) || matches!(process.networking(), Networking::Host(_)) {
         return None;
     }
 
@@ -229,9 +231,11 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         Some(host) => (Code::KL119, host, setting.key(), "looks for its controller at"),
         None => {
             let (setting, listeners) = node.advertised()?;
-            let inter = node.inter_broker()?;
-            let host =
-                listeners.iter().filter(|l| l.name == inter.name()).map(|l| l.host).find(is_unknown)?;
+            let host = listeners
+                .iter()
+                .filter(|l| is_between_brokers(node, l.name))
+                .map(|l| l.host)
+                .find(is_unknown)?;
             (Code::KL227, host, setting.key(), "advertises")
         }
     };
