@@ -46,6 +46,10 @@ const NO_ADDRESS: &str = "the address of the program or command no longer leads 
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    (
+        "KL240-controller-port-not-exposed/variable-on-both-sides",
+        "only the advertised address says what the variable is for",
+    ),
     ("KL401-message-size-mismatch/limit-of-librdkafka", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/misplaced-instead-of-broker-key", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/named-topic-beside-larger", DEFAULT_UNKNOWN),

@@ -8,9 +8,9 @@ use reading::source::path;
 
 /// Programs that wait, print, or prepare the process and its directories.
 const HARMLESS: &str = "\
-    : [ [[ break cat chgrp chmod chown continue cub cut date df dig echo exit expr getent grep hostname id \
-    kafka-storage kafka-storage.sh kafka-topics kafka-topics.sh ls mkdir nc nslookup ping printenv printf \
-    pwd rev rmdir seq set sleep sync sysctl test true ulimit umask uname whoami";
+    : [ [[ break cat cd chgrp chmod chown continue cub cut date df dig echo exit expr getent grep hostname \
+    id kafka-storage kafka-storage.sh kafka-topics kafka-topics.sh ls mkdir nc nslookup ping printenv \
+    printf pwd rev rmdir seq set sleep sync sysctl test true ulimit umask uname whoami";
 
 /// Does it leave the settings, variables and scripts as they are, apart from exports that are followed?
 pub(super) fn keeps_settings(command: &Command, exported: &HashSet<&str>) -> bool {
@@ -29,8 +29,12 @@ pub(super) fn keeps_settings(command: &Command, exported: &HashSet<&str>) -> boo
 /// Does it put jars or key stores into the container, and nothing else?
 pub fn adds_jar_or_store(command: &Command) -> bool {
     match (command.program(), operands(command).as_slice()) {
-        ("keytool" | "openssl", _) => true,
-        ("cp" | "ln" | "mv", [sources @ .., _]) => sources.iter().all(|file| is_jar_or_store(file)),
+        ("keytool" | "openssl" | "update-ca-certificates", _) => true,
+        ("cp" | "ln" | "mv", [sources @ .., target]) => {
+            certificate::is_store(target)
+                || path::is_below(target, "/etc/kafka/secrets")
+                || sources.iter().all(|file| is_jar_or_store(file))
+        }
         ("curl" | "wget", operands @ [_, ..]) => operands.iter().all(|file| is_jar_or_store(file)),
         _ => false,
     }
@@ -47,7 +51,9 @@ fn is_harmless(command: &Command) -> bool {
     let Some(first) = command.words.first() else { return true };
 
     match path::file_name(first.text.as_str()) {
-        "rm" => operands(command).iter().all(|file| file.contains("lost+found") || file.ends_with(".lock")),
+        "env" => command.words.len() == 1,
+        "curl" => !command.texts().any(|word| word.starts_with('-') && word.contains(['o', 'O'])),
+        "rm" | "touch" => operands(command).into_iter().all(is_scratch),
         program => HARMLESS.split(' ').any(|known| known == program),
     }
 }
@@ -61,6 +67,11 @@ fn only_prints(command: &Command) -> bool {
     command.is_substituted()
         && (FILTERS.contains(&command.program()) || command.has_word("random-uuid"))
         && !command.texts().any(may_write)
+}
+
+/// No image reads anything from there.
+fn is_scratch(file: &str) -> bool {
+    file.starts_with("/tmp/") || file.contains("lost+found") || file.ends_with(".lock")
 }
 
 fn operands(command: &Command) -> Vec<&str> {

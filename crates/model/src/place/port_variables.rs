@@ -16,7 +16,7 @@ use reading::text::Slice;
 /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
 pub fn to_listeners<'m>(model: &'m Model, node: &Node, port: u16, wanted: &[Listener<'_>]) -> Through<'m> {
     model.through_unless(node, port, &|process| {
-        process.instance.ports_incomplete || has_unknown_host_port(process, wanted)
+        process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
     })
 }
 
@@ -29,7 +29,7 @@ pub fn to_broker<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
 pub fn to_controller<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
     model.through_unless(node, port, &|process| {
         process.instance.ports_incomplete && client_port_variable(model, node).is_none()
-            || has_unknown_host_port(process, &node.controller_listeners().unwrap_or_default())
+            || has_unknown_host_port(process, &controller_ports(node, port))
     })
 }
 
@@ -69,10 +69,22 @@ pub fn client_port_variable<'m>(model: &'m Model, node: &Node) -> Option<&'m str
     found
 }
 
-fn has_unknown_host_port(process: &Process, wanted: &[Listener<'_>]) -> bool {
-    let may_lead_there = |entry: &Port| {
-        wanted.is_empty() || wanted.iter().any(|one| one.port().is_none_or(|own| entry.target.covers(own)))
-    };
+/// Empty if one of them is unknown.
+fn ports_of(listeners: &[Listener<'_>]) -> Vec<u16> {
+    listeners.iter().map(|listener| listener.port()).collect::<Option<_>>().unwrap_or_default()
+}
+
+/// A node that lacks the keys for its controller listener is meant to have it at the port that is `asked`.
+fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
+    if ["listeners", "controller.listener.names"].iter().any(|key| node.lookup(key).is_unset()) {
+        return vec![asked];
+    }
+    ports_of(&node.controller_listeners().unwrap_or_default())
+}
+
+fn has_unknown_host_port(process: &Process, targets: &[u16]) -> bool {
+    let may_lead_there =
+        |entry: &Port| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
     process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_there(entry))
 }
 

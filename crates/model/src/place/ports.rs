@@ -103,7 +103,7 @@ impl Model {
 
         let advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
         let mut hosts = Vec::from_iter(advertised.map(|listener| listener.host()));
-        if let Some((_, voters)) = node.voters().filter(|_| node.is_controller()) {
+        if let Some((_, voters)) = node.voters().filter(|_| node.is_controller() || !node.is_broker()) {
             hosts.push(node.id().and_then(|id| voters.get(id)?.host()));
         }
 

@@ -1,7 +1,7 @@
 services:
   bus:
     image: apache/kafka:4.1.0
-    command: [bash, -c, "umask 027 && mkdir -p /tmp/dumps && cp /extra/*.jar /opt/kafka/libs/ && exec /etc/kafka/docker/run"]
+    command: [bash, -c, "umask 027 && cd /tmp && rm -f /tmp/ready && curl -sf http://vault && mkdir -p /tmp/dumps && cp /extra/*.jar /opt/kafka/libs/ && exec /etc/kafka/docker/run"]
     environment:
       CLUSTER_ID: Vw3c9LmQRZ2hXo5Tn8yKbA
       KAFKA_NODE_ID: 1

@@ -448,7 +448,9 @@ fn broker(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let Some(inter) = node.inter_broker() else {
         // Whichever listener is chosen, it is not there.
         if offered.is_empty() {
-            say(say::no_broker_listener(node));
+            let mut finding = say::no_broker_listener(node);
+            finding.keys.retain(|key| key != "inter.broker.listener.name");
+            say(finding);
         }
         return;
     };

@@ -16,6 +16,7 @@ mod groups;
 mod installs;
 pub(crate) mod kustomization_slips;
 pub(crate) mod kustomize;
+mod labels;
 mod namesakes;
 mod nearby_services;
 mod network_policies;

@@ -1,7 +1,7 @@
 //! Services that are not in the folder of their pods, as with `services/` beside `workloads/`.
 
+use super::labels::{Label, for_set, pod_labels};
 use super::objects::Object;
-use super::services::{Label, for_set, pod_labels};
 use crate::shared::prelude::*;
 
 /// What ties a Service to a workload.

@@ -3,15 +3,14 @@
 use std::sync::Arc;
 
 use super::groups::Group;
+use super::labels::{Label, for_set, pod_labels};
 use super::objects::Object;
 use super::ordinals;
 use super::substitution::{self, is_plain};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
+use knowledge::kubernetes::POD_LABELS;
 use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
-
-pub(super) type Label = (String, String);
 
 /// The Services of a group.
 pub(super) struct Services<'m> {
@@ -141,26 +140,6 @@ impl<'m> Services<'m> {
         };
         [name.to_owned()].into_iter().chain(longer).map(endpoint).collect()
     }
-}
-
-/// A label of a selector, in which the name of a pod stands for its set, and its number is left out.
-pub(super) fn for_set((key, value): &Label) -> Label {
-    let value = match key.as_str() {
-        POD_INDEX_LABEL => "",
-        POD_NAME_LABEL => value.rsplit_once('-').map_or(value.as_str(), |(set, _)| set),
-        _ => value,
-    };
-    (key.clone(), value.to_owned())
-}
-
-/// The labels of a workload's pods, in the same form.
-pub(super) fn pod_labels(workload: &Object) -> Vec<Label> {
-    let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
-    if workload.is("StatefulSet") {
-        labels.push((POD_NAME_LABEL.to_owned(), workload.name().to_owned()));
-        labels.push((POD_INDEX_LABEL.to_owned(), String::new()));
-    }
-    labels
 }
 
 /// `kafka-0.peers`: the names that a pod has below a Service. An instance without a number has those of all pods.
