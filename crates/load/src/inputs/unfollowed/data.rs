@@ -30,6 +30,39 @@ pub(super) struct DataNames {
     paths: BTreeMap<String, Owners>,
     /// Claims and volumes. Those of Compose are also here without their project, as `_data`.
     volumes: HashMap<String, Owners>,
+    beginnings: Beginnings,
+}
+
+/// The first two bytes of each name. Even a pattern must have them, and most text has none.
+#[derive(Default)]
+struct Beginnings {
+    /// For each first byte, the second ones.
+    pairs: Vec<Vec<u8>>,
+    /// A name starts with a folder of one letter, so any text may have it.
+    is_open: bool,
+}
+
+impl Beginnings {
+    fn new<'n>(names: impl Iterator<Item = &'n String>) -> Beginnings {
+        let mut all = Beginnings { pairs: vec![Vec::new(); 256], is_open: false };
+        for start in distinct(names.map(|name| name.as_bytes().first_chunk::<2>())) {
+            let Some(&[first, second]) = start.filter(|[_, second]| *second != b'/') else {
+                all.is_open = true;
+                continue;
+            };
+            if let Some(seconds) = all.pairs.get_mut(usize::from(first)) {
+                seconds.push(second);
+            }
+        }
+        all
+    }
+
+    fn are_in(&self, text: &str) -> bool {
+        let is_one = |(first, second): (u8, u8)| {
+            self.pairs.get(usize::from(first)).is_some_and(|seconds| seconds.contains(&second))
+        };
+        self.is_open || text.bytes().zip(text.bytes().skip(1)).any(is_one)
+    }
 }
 
 impl Owners {
@@ -48,6 +81,7 @@ impl DataNames {
                 names.add_volume(node, &dir);
             }
         }
+        names.beginnings = Beginnings::new(names.paths.keys().chain(names.volumes.keys()));
         names
     }
 
@@ -84,11 +118,15 @@ impl DataNames {
 
     /// A quick test for a whole file.
     pub(super) fn may_be_in(&self, text: &str) -> bool {
-        words(text).any(|word| self.owners(word, true).is_some())
+        let likely = text.split_ascii_whitespace().filter(|part| self.beginnings.are_in(part));
+        likely.flat_map(words).any(|word| self.owners(word, true).is_some())
     }
 
     /// The nodes whose data this statement names.
     pub(super) fn named_in(&self, text: &str) -> Option<&Arc<Vec<NodeRef>>> {
+        if !self.may_be_in(text) {
+            return None;
+        }
         let removes = removes(text);
         let owners = words(text).find_map(|word| self.owners(word, removes || word.ends_with("*.log")))?;
         Some(&owners.nodes)
