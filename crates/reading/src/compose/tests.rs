@@ -312,9 +312,9 @@ fn a_thousand_includes_are_read() {
     let files: Vec<(&str, &str)> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     let p = one(&files);
     assert_eq!((p.services.len(), messages(&p).len()), (1000, 0));
-    // With two includes in each of forty files, this would be a billion.
-    let mut files = vec![("d/f39.yaml".to_owned(), "services: {k: {image: x}}\n".to_owned())];
-    for i in 0..39 {
+    // With two includes in each of thirty files, this would be a billion.
+    let mut files = vec![("d/f30.yaml".to_owned(), "services: {k: {image: x}}\n".to_owned())];
+    for i in 0..30 {
         files.push((format!("d/f{i}.yaml"), format!("include: [f{0}.yaml, f{0}.yaml]\n", i + 1)));
     }
     files.push(("d/compose.yaml".to_owned(), "include: [f0.yaml]\n".to_owned()));
