@@ -4,6 +4,7 @@ pub(crate) mod assign;
 pub(crate) mod grouping;
 mod members;
 mod migrations;
+mod misspelt;
 mod scopes;
 mod series;
 mod side_by_side;

@@ -18,7 +18,13 @@ pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'
     let mut by_name = Groups::default();
     for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
         if all.entries(node.at).iter().any(|entry| entry.outside.is_some()) {
-            by_name.add(by_name::series(&node.name), node);
+            // The name of a service may lack that of its file.
+            let own = node.name.rsplit(['/', ':']).next().unwrap_or_default();
+            let folder_and_file = (
+                by_name::series(path::parent(&node.name)),
+                by_name::series(all.sources.name(node.anchor.file)),
+            );
+            by_name.add((folder_and_file, by_name::series(own)), node);
         }
     }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::shared::likeness::{have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
 use model::quorum::{self, Address};
-use model::{Cluster, Naming};
+use model::{Cluster, Naming, Stack};
 
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
 const MAX_COMPARED: usize = 16;
@@ -76,7 +76,9 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
         |other: &Node| other.id().and_then(|id| ids.get(&id)).is_some_and(|own| !are_two(own, other));
     let rank = |(other, peer): (&usize, &&Node)| {
         let cluster = clusters.get(*other).filter(|c| *other != at && !c.nodes.is_empty())?;
-        let completes_it = !cluster.complete && are_all_voters(model, stray, cluster);
+        let completes_it = !cluster.complete && are_all_voters(model, stray, cluster)
+            || was_left_unedited(model, stray, cluster)
+            || was_left_unedited(model, cluster, stray);
         let likeness = likeness(node, peer).or(completes_it.then_some(Likeness::Near))?;
         let has_other_id =
             node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(a, b)| a != b);
@@ -109,6 +111,25 @@ fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     let mut ids = Vec::from_iter(controllers().filter_map(Node::id));
     ids.order();
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
+}
+
+/// Is `single` one node that still has the list of Kafka's sample file, but is meant for the cluster beside it?
+fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
+    let ([only], [first, _, ..]) = (single.nodes.as_slice(), home.nodes.as_slice()) else { return false };
+    let Some((node, peer)) = model.node(*only).zip(model.node(*first)) else { return false };
+    let has_sample = matches!(quorum::addresses(node).as_deref(), Some([entry]) if entry.host == "localhost");
+    if !has_sample || !quorum::spans_hosts(peer) || nodes(model, home).any(|other| other.id() == node.id()) {
+        return false;
+    }
+
+    let is_one_project = node.process.zip(peer.process).is_some_and(|(a, b)| a.deployment == b.deployment);
+    if !is_one_project && !Naming::of(&node.name).is_numbered() {
+        return false;
+    }
+    if node.is_controller() {
+        return !home.complete && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
+    }
+    home.complete && (node.stack == Stack::Container || node.says_where_it_is())
 }
 
 fn are_siblings(a: &Node, b: &Node) -> bool {

@@ -7,6 +7,7 @@
 use std::borrow::Cow;
 
 use super::migrations::{self, migrates};
+use super::misspelt;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
@@ -218,7 +219,11 @@ impl<'m> Viewer<'m> {
             view.incomplete |= setting.value.slice().has_hole();
             for server in voter::bootstrap_servers(setting.value.slice()) {
                 if let Some(a) = server.address {
-                    view.entries.push(self.entry(node, None, a.host.known(), a.port()));
+                    let host = a
+                        .host
+                        .known()
+                        .map(|host| misspelt::service_for(self.model, node, host).unwrap_or(host));
+                    view.entries.push(self.entry(node, None, host, a.port()));
                 }
             }
         }
@@ -247,8 +252,8 @@ impl<'m> Viewer<'m> {
         match self.model.resolve(node, host) {
             Resolved::Own => {
                 // Its own name or loopback: the node itself, if it opens that port for the quorum.
-                entry.own = may_be(node, id) && listens(node, port);
                 let loopback = address::is_loopback(host);
+                entry.own = may_be(node, id) && (listens(node, port) || id.is_none() && !loopback);
                 entry.own &= loopback || quorum::may_be_controller(node);
                 if let Some(machine) = self.machine(node)
                     && loopback

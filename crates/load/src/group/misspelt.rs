@@ -1,0 +1,26 @@
+//! A bootstrap server has no id, so with a misspelt host it would stand for a controller that is not in the files.
+
+use crate::shared::prelude::*;
+use knowledge::spelling::is_near;
+use model::{Resolved, quorum};
+
+/// The service that `host` is meant for: a controller with nearly that name, which a list of containers leaves out.
+pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
+    let at = node.process.filter(|at| model.is_unknown_to(*at, host))?;
+
+    let mut listed = Vec::new();
+    for other in quorum::addresses(node)?.iter().filter(|other| other.host != host) {
+        match model.resolve(node, &other.host) {
+            Resolved::Own => listed.push(node.at),
+            Resolved::Node(controller) => listed.push(controller.at),
+            _ => return None,
+        }
+    }
+    if listed.is_empty() {
+        return None;
+    }
+
+    let left_out =
+        model.nodes_of(at.deployment).filter(|other| other.is_controller() && !listed.contains(&other.at));
+    left_out.filter_map(|other| model.process_of(other)?.name.known()).find(|name| is_near(name, host))
+}
