@@ -103,7 +103,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             let width = if terminal { screen_width(terminal_size_of(io::stderr())) } else { WIDTH };
             let color = if terminal { args.color.wanted() } else { args.color == Color::Always };
             let options = Options { hints: with_hints(args, &input), width, color, ..Options::default() };
-            note(&output::closing(&report, &options, args.fix.then_some(fixed)));
+            let are_tried = fixed == 0 && fix::promise::keep_working_fixes(&mut report, &input, &files);
+            note(&output::closing_with(&report, &options, args.fix.then_some(fixed), are_tried));
         } else {
             if args.fix {
                 let skipped = fix::plan(&report, true).applied;

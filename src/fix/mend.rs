@@ -15,7 +15,7 @@ use engine::fixes::{self, Harm};
 use engine::report::Report;
 use engine::rules::Health;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Overlay, Sources, fs};
+use reading::source::{Files, Overlay, Sources, fs};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
@@ -63,7 +63,8 @@ impl Mended {
 
 /// Applies the fixes, safe ones first: then only what unsafe ones do is blamed on them.
 pub(crate) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
-    let mut mender = Mender::new(input);
+    let disk = input.disk();
+    let mut mender = Mender::new(input, &disk);
     mender.run(false);
     if allow_unsafe {
         mender.run(true);
@@ -74,22 +75,33 @@ pub(crate) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
 /// Only applies the fixes of `findings`, which have the same severity.
 #[cfg(target_family = "wasm")]
 pub(crate) fn mend_only(input: &Input, findings: &[&Diagnostic], allow_unsafe: bool) -> Mended {
-    let mut mender = Mender::new(input);
+    let disk = input.disk();
+    let mut mender = Mender::new(input, &disk);
     let severity = findings.first().map_or(Severity::Info, |first| first.severity);
     mender.accept(&Vec::from_iter(findings.iter().map(|d| d.fingerprint)), severity, allow_unsafe);
     mender.finish()
 }
 
+/// The findings whose fix `--fix --unsafe-fixes` would leave out. `None` if that takes more than `most_trials`.
+pub(super) fn left_out(input: &Input, files: &dyn Files, most_trials: usize) -> Option<HashSet<u64>> {
+    let mut mender = Mender { trials_left: most_trials, ..Mender::new(input, files) };
+    mender.run(false);
+    mender.run(true);
+    (mender.trials_left > 0).then(|| mender.refused.into_keys().collect())
+}
+
 struct Mender<'i> {
     input: &'i Input,
+    files: &'i dyn Files,
+    trials_left: usize,
     mended: Mended,
     /// The findings whose fix is left out, by fingerprint.
     refused: HashMap<u64, Harm>,
 }
 
-impl Mender<'_> {
-    fn new(input: &Input) -> Mender<'_> {
-        let (report, model, health) = input.lint_for_fixes(&input.disk());
+impl<'i> Mender<'i> {
+    fn new(input: &'i Input, files: &'i dyn Files) -> Mender<'i> {
+        let (report, model, health) = input.lint_for_fixes(files);
         let mended = Mended {
             report,
             model,
@@ -99,7 +111,7 @@ impl Mender<'_> {
             left_out: Vec::new(),
             texts: BTreeMap::new(),
         };
-        Mender { input, mended, refused: HashMap::default() }
+        Mender { input, files, trials_left: usize::MAX, mended, refused: HashMap::default() }
     }
 
     fn finish(self) -> Mended {
@@ -145,9 +157,10 @@ impl Mender<'_> {
         let wanted: HashSet<u64> = findings.iter().copied().collect();
         let is_wanted = |d: &Diagnostic| wanted.contains(&d.fingerprint) && self.may_change(d);
         let plan = fix::plan_for(&self.mended.report, allow_unsafe, is_wanted);
-        if plan.applied == 0 {
+        if plan.applied == 0 || self.trials_left == 0 {
             return;
         }
+        self.trials_left -= 1;
 
         let applied = self.applied(&plan, &wanted);
         let (now, next) = (&self.mended, self.after(&plan, &applied));
@@ -210,7 +223,7 @@ impl Mender<'_> {
         texts.retain(|_, (old, new)| old != new);
         let changed: HashMap<String, Vec<u8>> =
             texts.iter().map(|(name, (_, new))| (name.clone(), new.clone())).collect();
-        let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), changed));
+        let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(self.files, changed));
 
         let mut done = self.mended.done.clone();
         for (finding, fix) in applied {

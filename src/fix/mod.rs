@@ -5,6 +5,7 @@
 
 pub(crate) mod cure;
 pub(crate) mod mend;
+pub(crate) mod promise;
 pub(crate) mod review;
 
 pub use crate::output::diff::diff;

@@ -17,6 +17,16 @@ use lines::Lines;
 
 /// The end of [`super::Format::Full`], without its line end; `fixed` findings were fixed just now.
 pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> String {
+    closing_with(report, options, fixed, false)
+}
+
+/// The same. It only promises the unsafe fixes if they `are_tried`.
+pub(crate) fn closing_with(
+    report: &Report,
+    options: &Options,
+    fixed: Option<usize>,
+    are_tried: bool,
+) -> String {
     let all = sections(report, true);
     let faults: Vec<&Fault<'_>> = all.iter().flat_map(|s| &s.faults).collect();
     let shown: Vec<&Fault<'_>> =
@@ -36,7 +46,7 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
     let scope =
         if report.node_count() == 0 || !report.unread.is_empty() { " in what could be checked" } else { "" };
     lines.line(&format!("{}{}", found(&faults, scope), left_out(report)));
-    lines.rows(&next_steps(&faults, &shown, fixed.is_some()));
+    lines.rows(&next_steps(&faults, &shown, fixed.is_some(), are_tried));
     if let Some(how) = how_to_accept(shown.iter().map(|fault| fault.first)) {
         lines.line(&how);
     }
@@ -76,7 +86,12 @@ pub(super) fn found(faults: &[&Fault<'_>], scope: &str) -> String {
 }
 
 /// What to type next, and what for.
-fn next_steps(faults: &[&Fault<'_>], shown: &[&Fault<'_>], has_fixed: bool) -> Vec<(String, String)> {
+fn next_steps(
+    faults: &[&Fault<'_>],
+    shown: &[&Fault<'_>],
+    has_fixed: bool,
+    are_tried: bool,
+) -> Vec<(String, String)> {
     let mut rows = Vec::new();
     if let Some(Fault { first, .. }) = shown.first() {
         let which = if shown.len() > 1 { "first finding" } else { noun(first.severity) };
@@ -92,7 +107,8 @@ fn next_steps(faults: &[&Fault<'_>], shown: &[&Fault<'_>], has_fixed: bool) -> V
     }
     if others > 0 {
         let what = count(others, if safe > 0 { "more finding" } else { "finding" });
-        rows.push(("--fix --unsafe-fixes".to_owned(), format!("corrects {what}, but may change what runs")));
+        let verb = if are_tried { "corrects" } else { "tries to correct" };
+        rows.push(("--fix --unsafe-fixes".to_owned(), format!("{verb} {what}, but may change what runs")));
     }
 
     match faults.len() - shown.len() {
@@ -144,7 +160,8 @@ mod tests {
 Found 1 error, 1 warning, 3 hints
   kraftlint explain KL101  says more about the first finding
   --fix                    corrects 1 finding
-  --fix --unsafe-fixes     corrects 1 more finding, but may change what runs
+  --fix --unsafe-fixes     tries to correct 1 more finding, but may change
+                           what runs
   --hints                  shows the hints
 Checked 4 files, 1 cluster, 3 nodes, for Kafka 3.9.1
 Not everything could be checked:

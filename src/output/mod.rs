@@ -60,7 +60,7 @@ use text::is_control;
 pub use crate::diagnostic::mask;
 pub(crate) use changes::changes;
 pub use closing::closing;
-pub(crate) use closing::not_checked;
+pub(crate) use closing::{closing_with, not_checked};
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;
 pub use statistics::statistics;

@@ -1,0 +1,36 @@
+//! The summary only promises the fixes that `--fix` would apply, so it tries them first.
+
+use std::sync::atomic::Ordering;
+
+use super::mend;
+use crate::input::Input;
+use engine::diagnostic::Severity;
+use engine::report::Report;
+use reading::source::Files;
+
+/// Each trial checks everything again. All of them together may read this much.
+const MOST_FILES: usize = 400;
+const MOST_BYTES: usize = 1 << 20;
+
+/// With fewer, even one fix of each severity could not be tried.
+const FEWEST_TRIALS: usize = 4;
+
+/// Takes from `report` the fixes that would be left out. Returns false if they were not tried.
+pub(crate) fn keep_working_fixes(report: &mut Report, input: &Input, files: &dyn Files) -> bool {
+    if report.diagnostics.iter().all(|d| d.fixes.is_empty() || d.severity == Severity::Info) {
+        return false;
+    }
+
+    let sources = &report.sources;
+    let bytes: usize = sources.ids().map(|id| sources.file(id).bytes().len()).sum();
+    let trials = (MOST_FILES / input.reads.load(Ordering::Relaxed).max(1)).min(MOST_BYTES / bytes.max(1));
+    if trials < FEWEST_TRIALS || input.settings.renderer.is_some() {
+        return false;
+    }
+
+    let Some(left_out) = mend::left_out(input, files, trials) else { return false };
+    for finding in report.diagnostics.iter_mut().filter(|d| left_out.contains(&d.fingerprint)) {
+        finding.fixes.clear();
+    }
+    true
+}
