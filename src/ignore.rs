@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::fix;
 use crate::input::Input;
 use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit};
+use engine::diagnostic::{Code, Diagnostic, Edit, layout};
 use engine::report::Report;
 use reading::by_name;
 use reading::comment_signs::{is_hcl, lines_covered};
@@ -234,7 +234,8 @@ impl<'r> Writer<'r> {
     /// `None` if the file takes no comment there.
     fn edit(&self, group: &Group<'_>, spot: Spot) -> Option<Edit> {
         let file = self.report.sources.file(group.file);
-        let mut codes: Vec<&str> = group.findings.iter().map(|d| d.rule()).collect();
+        let mut codes: Vec<&str> =
+            group.findings.iter().flat_map(|d| layout::with_notes(d)).map(Diagnostic::rule).collect();
         codes.order();
         codes.dedup();
         let comment = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);

@@ -125,7 +125,7 @@ fn order_of_stages(complaints: &mut Complaints) {
 fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
     let homes = "rules/syntax/ base/advice/new_lines.rs base/advice/yaml_lines.rs base/diagnostic/ \
-        run/consequences.rs run/directives.rs run/filled_in.rs run/ignored.rs run/log/terms.rs run/report/ \
+        run/directives.rs run/filled_in.rs run/ignored.rs run/log/terms.rs run/report/ \
         run/suppression.rs run/unfilled.rs run/variants/";
     // These make an id from the files, or look at how one value is written.
     let rest = "rules/identity/missing_cluster_id.rs rules/files/partly_seen/mod.rs \

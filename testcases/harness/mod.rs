@@ -66,6 +66,7 @@ mod seeded_faults;
 mod servers;
 #[cfg(target_os = "linux")]
 mod shell;
+mod slips;
 mod snapshot;
 mod spares;
 mod starts;
@@ -111,6 +112,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(line_edits::trials());
     trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
+    trials.extend(slips::trials());
     trials.extend(answers::trials());
     trials.extend(firewalls::trials());
     trials.extend(servers::trials());

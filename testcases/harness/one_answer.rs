@@ -87,17 +87,17 @@ fn each_step(complaints: &mut Complaints) {
         (&[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")], "forms", "if all nodes were formatted with one id"),
         (&[("x", "ID: 4", "ID: ${ID:?}")], "unknown", "all settings of x"),
         // Which nodes start?
-        (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", "a stays out"),
+        (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", "without a, which does not start"),
         (&[("bc", "image:", WAITS)], "fails", "needs 2 of 3 voters"),
         (&[("a", "image:", "imgae: x\n    image:")], "fails", "all of its nodes fail"),
-        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "stays out"),
+        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "forms without"),
         // Is there one leader?
         (&[("a", ",2@b:9093,3@c:9093", "")], "fails", "two leaders"),
         (&[("abc", "://:9093", "://:9094")], "fails", "needs 2 of 3 voters"),
         (&[("b", "://:9093", "://:9094")], "at-risk", "if b is elected"),
         // Which brokers register?
         (&[("xy", "1@a:9093", "1@a:9094")], "at-risk", "if a is elected, no broker can join"),
-        (&[("y", ":9093", ":9094")], "partly", "y stays out"),
+        (&[("y", ":9093", ":9094")], "partly", "without y, which cannot join"),
         (&[("xy", "qYt2", "8vXq")], "fails", "no broker can join"),
         // Can clients use it?
         (&[("xy", "FACTOR: 2", "FACTOR: 3")], "unusable", "consumer groups"),
@@ -144,6 +144,7 @@ fn formats(complaints: &mut Complaints) {
     let report = lint(&[("y", ":9093", ":9094")]);
     let json: serde_json::Value = serde_json::from_str(&run::render(&report, Format::Json)).unwrap();
     complaints.equal("verdict", &Some("partly"), &json["clusters"][0]["verdict"].as_str());
-    complaints.has(&run::render(&report, Format::Markdown), &["**partly**: ", "y stays out"]);
+    complaints
+        .has(&run::render(&report, Format::Markdown), &["**partly**: ", "without y, which cannot join"]);
     complaints.has(&run::render(&lint(&[]), Format::Markdown), &["**forms**: "]);
 }

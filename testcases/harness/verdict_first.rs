@@ -71,7 +71,7 @@ fn whether_it_forms(c: &mut Complaints) {
         (vec![], Forms::Yes, ""),
         (vec![("b7", "CLUSTER_ID", OTHER_ID)], Forms::NotFully, "b7"),
         (vec![("b7", "CLUSTER_ID", OTHER_ID), ("b9", "CLUSTER_ID", OTHER_ID)], Forms::NotFully, "b7 b9"),
-        (vec![("c3", "KAFKA_NODE_ID", "102")], Forms::NotFully, "c2 c3"),
+        (vec![("c3", "KAFKA_NODE_ID", "102")], Forms::NotFully, "c3"),
         (vec![bad("c1")], Forms::NotFully, "c1"),
         (vec![bad("c1"), bad("c2")], Forms::No, "c1 c2"),
         (vec![bad("b*")], Forms::No, "b1 b10 b11 b12 b2 b3 b4 b5 b6 b7 b8 b9"),
@@ -89,7 +89,7 @@ fn broken(c: &mut Complaints) {
     let sound = lint(&compose(&[]));
     c.has(&shown(&sound), &["\n  This cluster forms", "If 1 of 3 controllers fails, the quorum still works"]);
     for (change, verdict) in [
-        (("c1", "CLUSTER_ID", OTHER_ID), "This cluster does not form"),
+        (("c1", "CLUSTER_ID", OTHER_ID), "This cluster forms without c1"),
         (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "This cluster starts, but cannot be used"),
     ] {
         let report = lint(&compose(&[change]));
@@ -105,7 +105,7 @@ fn broken(c: &mut Complaints) {
 fn ignored(c: &mut Complaints) {
     let report = lint(&compose(&[("b7", "CLUSTER_ID", &format!("{OTHER_ID} # kraftlint: ignore[KL130]"))]));
     c.equal("ignored", &1, &report.suppressed.by_comments);
-    c.has(&shown(&report), &["does not form", "error[KL130] cluster-id-mismatch: b7\n"]);
+    c.has(&shown(&report), &["forms without b7", "error[KL130] cluster-id-mismatch: b7\n"]);
 }
 
 fn odd_node(c: &mut Complaints) {

@@ -13,9 +13,10 @@ use super::sections::Fault;
 use super::snippet::{Mark, Pen};
 use crate::members::Members;
 use crate::names::Names;
-use engine::diagnostic::{Diagnostic, HelpPart, Label};
+use engine::diagnostic::{Diagnostic, HelpPart, Label, layout};
+use engine::mention::{Mention, renamed};
 use engine::report::Report;
-use reading::source::Span;
+use reading::hash::HashSet;
 
 /// The places with the same fault that are listed; those that only agree with another; and the rows of notes.
 const MOST_FAULTY: usize = 50;
@@ -93,8 +94,16 @@ impl<'v, 'r> Page<'v, 'r> {
     /// The labels that have no frame. Those that say the same share a row.
     fn notes(&self, finding: &Diagnostic, places: &Places<'_>, names: &Names<'_>) -> Vec<String> {
         let mut notes = Vec::new();
-        if !places.agreeing.is_empty() {
-            notes.push(format!("like the line above: {}", self.places(&places.agreeing)));
+        match places.agreeing.as_slice() {
+            [] => {}
+            [only] if starts_with_mention(layout::marked(finding, &only.message)) => {
+                notes.push(format!(
+                    "{} ({})",
+                    about(finding, &only.message, names),
+                    self.views.place(only.span)
+                ));
+            }
+            all => notes.push(format!("like the line above: {}", self.places(all))),
         }
         for (label, same) in places.notes.iter().take(MOST_NOTES) {
             let seen = self.seen(finding, label, names);
@@ -109,11 +118,16 @@ impl<'v, 'r> Page<'v, 'r> {
         if more > 0 {
             notes.push(format!("{}; `--format concise` lists all", count(more, "more place")));
         }
+
+        let mut rules = HashSet::from_iter([finding.code]);
+        for note in layout::notes(finding).iter().filter(|note| rules.insert(note.code)) {
+            notes.push(format!("this also causes {}: {}", note.code.id(), about(note, &note.message, names)));
+        }
         notes
     }
 
-    fn places(&self, places: &[Span]) -> String {
-        list(places.iter().map(|place| self.views.place(*place)), MOST_AGREEING)
+    fn places(&self, labels: &[&Label]) -> String {
+        list(labels.iter().map(|label| self.views.place(label.span)), MOST_AGREEING)
     }
 
     /// `path:line:column: what is to be seen there`
@@ -191,4 +205,9 @@ impl<'v, 'r> Page<'v, 'r> {
 /// The message or a label of `finding` as it is shown.
 fn about(finding: &Diagnostic, text: &str, names: &Names<'_>) -> String {
     plain(&names.in_finding(finding, text)).into_owned()
+}
+
+/// Such a label is a sentence about its node, and can stand by itself.
+fn starts_with_mention(marked: &str) -> bool {
+    renamed(marked, |_| Mention::default()).starts_with(' ')
 }

@@ -15,9 +15,9 @@ pub(super) struct Places<'d> {
     /// The line to fix, then the one to compare it with; each with whether its value is wrong.
     pub(super) drawn: Vec<(&'d Label, bool)>,
     /// The places that say the same as the second.
-    pub(super) agreeing: Vec<Span>,
+    pub(super) agreeing: Vec<&'d Label>,
     /// The others: each first label, with the places that say the same.
-    pub(super) notes: Vec<(&'d Label, Vec<Span>)>,
+    pub(super) notes: Vec<(&'d Label, Vec<&'d Label>)>,
 }
 
 impl<'d> Places<'d> {
@@ -26,7 +26,7 @@ impl<'d> Places<'d> {
         let others =
             finding.related.iter().filter(|label| evidence.is_none_or(|one| !std::ptr::eq(one, *label)));
 
-        let mut groups: Vec<(&Label, Vec<Span>)> = Vec::new();
+        let mut groups: Vec<(&Label, Vec<&Label>)> = Vec::new();
         let mut known: HashMap<_, usize> = HashMap::default();
         for label in evidence.into_iter().chain(others) {
             // Each may point at the name of its own node.
@@ -34,7 +34,7 @@ impl<'d> Places<'d> {
                 Some(value(label, sources)).filter(|value| !members.names.contains_key(value.as_str()));
             match known.entry((members.without_names(layout::marked(finding, &label.message)), value)) {
                 Entry::Occupied(group) => {
-                    groups.get_mut(*group.get()).into_iter().for_each(|(_, same)| same.push(label.span));
+                    groups.get_mut(*group.get()).into_iter().for_each(|(_, same)| same.push(label));
                 }
                 Entry::Vacant(group) => {
                     group.insert(groups.len());

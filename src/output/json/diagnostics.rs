@@ -6,8 +6,9 @@ use serde::Serialize;
 
 use super::urn;
 use crate::output::{Views, plain};
-use engine::diagnostic::{Diagnostic, Fix, Label};
+use engine::diagnostic::{Diagnostic, Fix, Label, layout};
 use engine::report::Report;
+use reading::sort::distinct;
 use reading::source::Span;
 
 #[derive(Serialize)]
@@ -26,6 +27,7 @@ pub(in crate::output) struct JsonDiagnostic<'a> {
     fingerprint: String,
     labels: Vec<JsonLabel<'a>>,
     fixes: Vec<JsonFix<'a>>,
+    folded: Vec<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -77,6 +79,7 @@ pub(in crate::output) fn diagnostic<'a>(
         fingerprint: format!("{:016x}", d.fingerprint),
         labels: d.labels().map(|(l, primary)| label(l, primary, report, views)).collect(),
         fixes: d.fixes.iter().filter(|f| views.may_tell(f, d)).map(|f| fix(f, report)).collect(),
+        folded: distinct(layout::notes(d).iter().map(|note| note.code.id()).filter(|code| *code != meta.id)),
     }
 }
 

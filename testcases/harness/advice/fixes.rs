@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Safety, Severity};
+use engine::diagnostic::{Safety, Severity, layout};
 use engine::effective;
 use engine::report::Report;
 use engine::settings::{Detail, Settings};
 use kraftlint::fix;
 use reading::source::MemoryFiles;
 
-use crate::harness::Complaints;
 use crate::harness::subject::Subject;
+use crate::harness::{Complaints, slips};
 
 /// The files after `plan`.
 pub(super) fn applied(files: &MemoryFiles, report: &Report, plan: &fix::Plan) -> MemoryFiles {
@@ -89,7 +89,9 @@ pub(super) fn promised(subjects: &[Subject]) -> impl FnOnce(&mut Complaints) + S
     let subjects = subjects.to_vec();
     move |complaints| {
         let mut offered = std::collections::BTreeSet::new();
-        for d in subjects.iter().flat_map(|s| &s.report().diagnostics) {
+        let generated = Vec::from_iter(slips::reports());
+        let reports = subjects.iter().map(Subject::report).chain(&generated);
+        for d in reports.flat_map(|report| &report.diagnostics).flat_map(layout::with_notes) {
             for mend in &d.fixes {
                 offered.insert((d.code, mend.safety));
             }

@@ -10,7 +10,7 @@ mod words;
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity};
+use engine::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity, layout};
 use engine::report::Report;
 use kraftlint::fix;
 use libtest_mimic::Trial;
@@ -124,6 +124,13 @@ fn is_cured(
     let own = Identity::of(before, finding);
     let [had, has] = [before, after].map(|report| count(report, Severity::Info).remove(&own).unwrap_or(0));
     complaints.check(has < had, || format!("{what}: the finding stays"));
+    for note in layout::notes(finding) {
+        let mut left = after.diagnostics.iter().flat_map(layout::with_notes);
+        let stays = left.any(|other| {
+            other.code == note.code && other.message == note.message && other.nodes == note.nodes
+        });
+        complaints.check(!stays, || format!("{what}: its note {} stays", note.code.id()));
+    }
     complaints.check(after.nodes().count() >= before.nodes().count(), || format!("{what}: a node is lost"));
 
     let least = finding.severity.min(Severity::Warning);

@@ -29,11 +29,23 @@ pub(super) struct Paste<'d> {
 
 impl<'d> Paste<'d> {
     pub(super) fn of(finding: &'d Diagnostic) -> Option<Paste<'d>> {
+        Paste::each(finding).into_iter().next()
+    }
+
+    fn each(finding: &'d Diagnostic) -> Vec<Paste<'d>> {
         let parts = finding.help_parts();
-        let at = parts.iter().position(|part| matches!(part, HelpPart::Lines(_)))?;
-        let HelpPart::Lines(lines) = parts[at].clone() else { return None };
-        let text = HelpPart::join(&parts[..at]);
-        Some(Paste { finding, lead: text.rsplit(". ").next()?.to_owned(), lines })
+        let mut all = Vec::new();
+        for (at, part) in parts.iter().enumerate() {
+            let HelpPart::Lines(lines) = part.clone() else { continue };
+            let text = HelpPart::join(&parts[..at]);
+            all.push(Paste { finding, lead: text.rsplit(". ").next().unwrap().to_owned(), lines });
+        }
+        all
+    }
+
+    /// The node of `so on k2, replace …`.
+    fn named_node(&self) -> Option<&'d str> {
+        self.finding.at_fault().find(|name| self.lead.contains(&format!(" on {name}, ")))
     }
 
     /// The line in one of several numbered steps.
@@ -52,7 +64,13 @@ impl<'d> Paste<'d> {
     ) -> Result<Option<MemoryFiles>, String> {
         let sources = &report.sources;
         let mut edits = BTreeSet::new();
-        for node in self.nodes(report, model) {
+        let further = Vec::from_iter(
+            Paste::each(self.finding).into_iter().skip(1).filter(|one| one.named_node().is_some()),
+        );
+        let pastes = [self].into_iter().chain(&further);
+        for (paste, node) in
+            pastes.flat_map(|one| one.nodes(report, model).into_iter().map(move |node| (one, node)))
+        {
             if sources.file(node.anchor.file).rendering().is_some()
                 || model.is_from_values(node)
                 || self.lead.contains("in its image")
@@ -61,7 +79,7 @@ impl<'d> Paste<'d> {
             }
 
             let mut new = Vec::new();
-            for line in &self.lines {
+            for line in &paste.lines {
                 let line =
                     ANSWERS.iter().fold(line.clone(), |line, (blank, answer)| line.replace(blank, answer));
                 let is_other_host = node.process.is_none() && self.finding.nodes[0] != node.name;
@@ -89,8 +107,11 @@ impl<'d> Paste<'d> {
 
     /// The nodes that the help speaks of.
     fn nodes<'m>(&self, report: &Report, model: &'m Model) -> Vec<&'m Node> {
-        let named = self.finding.nodes.iter().find(|name| self.lead.contains(&format!("for {name}, so")));
-        let Some(first) = named.or(self.finding.nodes.first()) else { return Vec::new() };
+        let has_reason =
+            [", so ", "these voters,", "To match them,"].iter().any(|words| self.lead.contains(words));
+        let blamed = self.finding.at_fault().next().filter(|_| has_reason);
+        let first = self.named_node().or(blamed).or(self.finding.nodes.first().map(String::as_str));
+        let Some(first) = &first.map(str::to_owned) else { return Vec::new() };
         let has = |cluster: &engine::report::Cluster, name: &String| {
             cluster.nodes.iter().any(|node| node.name == *name)
         };

@@ -50,7 +50,7 @@ fn ignored(c: &mut Complaints) {
     let folder = write("ignored", &form("compose"), "cluster", &[]);
     c.has(
         &said(&folder, &["--ignore", "KL130", "--format", "json"]),
-        &[r#""status":"broken","reason":"different cluster ids"#],
+        &[r#""status":"broken","reason":"b7 and c0 have different cluster ids"#],
     );
 }
 

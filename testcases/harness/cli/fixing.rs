@@ -164,7 +164,11 @@ fn identities(c: &mut Complaints) {
     for (nodes, has_disk, expected) in [
         ([(1, one, old), (2, all, old), (3, all, old)], false, ""),
         ([(1, one, old), (2, all, new), (3, all, new)], false, ""),
-        ([(1, &[1, 2], old), (2, &[1, 2], old), (4, one, old)], false, "Unsafe: use the voter list of k1"),
+        (
+            [(1, &[1, 2], old), (2, &[1, 2], old), (4, one, old)],
+            false,
+            "Unsafe: write 1@k1:9093,2@k2:9093 in controller.quorum.voters of k4",
+        ),
         ([(1, one, old), (4, one, new), (5, one, new)], false, "Unsafe: use the cluster id old everywhere"),
         ([(1, all, old), (2, all, new), (3, all, new)], true, "Unsafe: use the cluster id old everywhere"),
         ([(1, one, ""), (4, one, new), (5, one, new)], false, ""),

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Diagnostic, Fingerprints};
 pub use crate::base::settings::{Extended, Folder, Surroundings};
 use crate::base::settings::{Settings, SettingsFile};
@@ -133,10 +134,14 @@ impl<'r> Owners<'r> {
         for finding in findings {
             for folder in path::upwards(&self.settings(finding).path_base.folder) {
                 for (baseline, base, fingerprints) in by_folder.get_mut(folder).into_iter().flatten() {
-                    let path = Fingerprints::path(finding, self.sources, base);
-                    let fingerprint = fingerprints.next(finding, &path, &finding.keys);
-                    if baseline.knows(&Diagnostic { fingerprint, ..finding.clone() }) {
-                        known.push(finding.fingerprint);
+                    for one in with_notes(finding) {
+                        let path = Fingerprints::path(one, self.sources, base);
+                        let fingerprint = fingerprints.next(one, &path, &one.keys);
+                        if one.severity >= finding.severity
+                            && baseline.has(&Diagnostic { fingerprint, ..one.clone() })
+                        {
+                            known.push(finding.fingerprint);
+                        }
                     }
                 }
             }

@@ -6,16 +6,35 @@ use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
 use reading::source::Sources;
 
-/// Drops the findings that only follow from others.
-pub(crate) fn silence(found: &mut Sink, sources: &Sources) {
+/// Takes out the findings that only follow from others, and returns them.
+pub(crate) fn silence(found: &mut Sink, sources: &Sources) -> Sink {
     raise_split_clusters(found);
+    let mut hidden = Sink::new();
     // A finding never hides a more severe one: that would turn a failing check into a passing one.
     for severity in [Severity::Info, Severity::Warning, Severity::Error] {
-        hide(found, sources, severity);
+        hidden.extend(hide(found, sources, severity));
     }
-    hide_repeated_voters(found, sources);
-    hide_misplaced_limits(found, sources);
+    hidden.extend(hide_repeated_voters(found, sources));
+    hidden.extend(hide_misplaced_limits(found, sources));
     joined_lines::keep_causes(found, sources);
+    hidden
+}
+
+/// Those of the `hidden` findings that no selected rule hides.
+pub(crate) fn uncover(mut hidden: Sink, found: &[Finding], cx: &Context<'_>) -> Sink {
+    if found.iter().all(|finding| cx.is_selected(finding)) {
+        return Sink::new();
+    }
+    hidden.retain(|finding| cx.is_selected(finding));
+    if hidden.is_empty() {
+        return hidden;
+    }
+
+    let mut selected = Vec::from_iter(found.iter().filter(|finding| cx.is_selected(finding)).cloned());
+    selected.extend(hidden.into_iter().map(|finding| Finding { is_uncovered: true, ..finding }));
+    silence(&mut selected, cx.sources);
+    selected.retain(|finding| finding.is_uncovered);
+    selected
 }
 
 /// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.
@@ -32,77 +51,91 @@ fn raise_split_clusters(found: &mut Sink) {
 }
 
 /// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.
-fn hide_repeated_voters(found: &mut Sink, sources: &Sources) {
+fn hide_repeated_voters(found: &mut Sink, sources: &Sources) -> Sink {
     let start = |span: Span| sources.origin(Span { end: span.start + 1, ..span });
     let twice = found.iter().filter(|d| d.code == Code::KL101 && d.severity == Severity::Error);
     let ids: HashSet<Span> = twice.flat_map(Finding::labels).map(|(label, _)| start(label.span)).collect();
-    found.retain(|d| {
-        d.code != Code::KL112
-            || !trace::is_rendered(d.primary.span, sources)
-            || !ids.contains(&start(d.primary.span))
-    });
+    let is_repeated = |span: Span| trace::is_rendered(span, sources) && ids.contains(&start(span));
+    found.extract_if(.., |d| d.code == Code::KL112 && is_repeated(d.primary.span)).collect()
 }
 
 /// One KL401 points to the misplaced limits of all brokers.
-fn hide_misplaced_limits(found: &mut Sink, sources: &Sources) {
+fn hide_misplaced_limits(found: &mut Sink, sources: &Sources) -> Sink {
     let mismatches = found.iter().filter(|d| d.code == Code::KL401 && d.severity > Severity::Info);
     let lines: HashSet<_> =
         mismatches.flat_map(Finding::labels).map(|(label, _)| sources.line(label.span)).collect();
-    found.retain(|d| d.code != Code::KL506 || !lines.contains(&sources.line(d.primary.span)));
+    found.extract_if(.., |d| d.code == Code::KL506 && lines.contains(&sources.line(d.primary.span))).collect()
 }
 
-/// Drops the findings of this severity that follow from one that is at least as severe.
-fn hide(found: &mut Sink, sources: &Sources, severity: Severity) {
-    let mut clusters: HashSet<(Code, ClusterRef)> = HashSet::default();
-    let mut nodes: HashSet<(Code, NodeRef)> = HashSet::default();
-    let mut keys: HashSet<(Code, Owner, String)> = HashSet::default();
-    let mut lines: HashSet<(Code, FileId, usize)> = HashSet::default();
-    let line = |d: &Finding| {
-        let span = d.primary.span;
-        (span.file, sources.file(span.file).line_of(span.start))
-    };
+/// Takes out the findings of this severity that follow from one that is at least as severe.
+fn hide(found: &mut Sink, sources: &Sources, severity: Severity) -> Sink {
     // Only the findings that can hide another one matter.
-    let causes: HashSet<Code> = found
-        .iter()
-        .filter(|d| d.severity == severity)
-        .flat_map(|d| d.code.meta().hidden_by)
-        .map(|cause| cause.code)
-        .collect();
-    for d in found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity) {
-        let (file, line) = line(d);
-        lines.insert((d.code, file, line));
-        clusters.extend(d.cluster.map(|c| (d.code, c)));
-        nodes.extend(d.nodes.iter().map(|n| (d.code, *n)));
-        if let Some(key) = d.keys.first() {
-            keys.extend(owners(d).map(|owner| (d.code, owner, key.clone())));
+    let causes = found.iter().filter(|d| d.severity == severity).flat_map(|d| d.code.meta().hidden_by);
+    let causes = HashSet::from_iter(causes.map(|cause| cause.code));
+
+    // Each place of a rule, with the slips that its findings there are blamed on.
+    let mut known: HashMap<(Code, Place), HashSet<Option<Span>>> = HashMap::default();
+    for finding in found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity) {
+        for near in [Near::Line, Near::Cluster, Near::Key, Near::Node] {
+            for place in places(finding, near, sources) {
+                known.entry((finding.code, place)).or_default().insert(finding.causes().first().copied());
+            }
+        }
+        for slip in finding.causes() {
+            known.entry((finding.code, Place::Slip(*slip))).or_default();
         }
     }
-    found.retain(|d| {
-        d.severity != severity
-            || !d.code.meta().hidden_by.iter().any(|Cause { code, near, .. }| match near {
-                Near::Line => {
-                    let (file, line) = line(d);
-                    lines.contains(&(*code, file, line))
-                }
-                Near::Cluster => d.cluster.is_some_and(|c| clusters.contains(&(*code, c))),
-                Near::Key => d
-                    .keys
-                    .first()
-                    .is_some_and(|key| owners(d).any(|owner| keys.contains(&(*code, owner, key.clone())))),
-                Near::Node => d.nodes.iter().any(|n| nodes.contains(&(*code, *n))),
-            })
-    });
+
+    let follows = |finding: &Finding, &Cause { code, near, .. }: &Cause| {
+        let mut there =
+            places(finding, near, sources).into_iter().filter_map(|place| known.get(&(code, place)));
+        let is_far = matches!(near, Near::Cluster);
+        if finding.causes().is_empty() {
+            // If it followed from a known slip elsewhere, it would be blamed on that.
+            let needs_no_slip = is_far && !finding.code.meta().follows_from.is_empty();
+            return there.any(|slips| !needs_no_slip || slips.contains(&None));
+        }
+
+        // A second slip is a second finding.
+        let has_same_slips =
+            finding.causes().iter().all(|slip| known.contains_key(&(code, Place::Slip(*slip))));
+        has_same_slips || !is_far && there.any(|slips| slips.contains(&None))
+    };
+    let is_hidden = |d: &Finding| d.code.meta().hidden_by.iter().any(|cause| follows(d, cause));
+    found.extract_if(.., |d| d.severity == severity && is_hidden(d)).collect()
+}
+
+/// What two findings can have in common.
+#[derive(PartialEq, Eq, Hash)]
+enum Place {
+    Line((FileId, usize)),
+    Cluster(ClusterRef),
+    Key(Owner, String),
+    Node(NodeRef),
+    Slip(Span),
+}
+
+fn places(finding: &Finding, near: Near, sources: &Sources) -> Vec<Place> {
+    let nodes = finding.nodes.iter().copied().map(Place::Node);
+    match (near, finding.keys.first()) {
+        (Near::Line, _) => vec![Place::Line(sources.line(finding.primary.span))],
+        (Near::Cluster, _) => Vec::from_iter(finding.cluster.map(Place::Cluster)),
+        (Near::Key, Some(key)) => owners(finding).map(|owner| Place::Key(owner, key.clone())).collect(),
+        (Near::Key, None) => Vec::new(),
+        (Near::Node, _) => nodes.collect(),
+        (Near::Subject, _) => nodes.take(1).collect(),
+    }
 }
 
 /// Whose key it is.
-#[derive(PartialEq, Eq, Hash)]
-enum Owner {
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Owner {
     Node(NodeRef),
     File(FileId),
 }
 
 /// The nodes of a finding, or its file if it is about a client.
-fn owners(d: &Finding) -> impl Iterator<Item = Owner> {
+pub(super) fn owners(d: &Finding) -> impl Iterator<Item = Owner> {
     let file = d.nodes.is_empty().then_some(Owner::File(d.primary.span.file));
     d.nodes.iter().copied().map(Owner::Node).chain(file)
 }

@@ -2,16 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use super::blame::fold::{Accepted, fold};
+use super::blame::{self, typos};
 use super::deletions::{self, NewLines};
 use super::directives::Suppressions;
 use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
 use super::unparsed::Unparsed;
-use super::{consequences, filled_in, ignored, stakes, suppression, typos, unfilled, views, weigh};
+use super::{consequences, filled_in, ignored, stakes, suppression, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
+use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Sink, refusal};
 use crate::base::nested::{self, Owners};
@@ -64,13 +67,14 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     }
 
     let cx = Context::new(&loaded, settings);
+    blame::assign(&mut found, &cx, &loaded.clusters);
     weigh::parked::lower(&mut found, &cx);
     let suspected = Faults::among(&cx, &found);
     let unparsed = Unparsed::among(&found, cx.sources);
     unparsed.silence(&mut found, &cx, &loaded.clusters);
     weigh::findings(&mut found, &cx, &loaded.clusters);
     let refusals = Refusals::among(&found);
-    let mut health = keep_causes(&mut found, &loaded);
+    let (mut health, uncovered) = keep_causes(&mut found, &cx);
     health.unparsed = unparsed.names(&loaded.sources);
     let by_source = views::judge(&mut loaded, settings, &mut found);
 
@@ -89,7 +93,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     verdict::add(&mut clusters, &cx, &loaded.clusters, &wirings, &found, &refusals);
 
     // A fault that costs nothing here is still a fault, so the verdicts and answers have seen it in full.
-    typos::gather(&mut found);
+    found.extend(uncovered);
+    typos::gather(&mut found, &cx);
     stakes::lower(&mut found, &cx, &loaded.clusters);
     unfilled::gather(&mut found, &cx);
 
@@ -100,7 +105,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
         platform::kubernetes::changes::leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
         advise_earlier_id(&mut found, &of_change);
         health.add_change(&of_change, &loaded.model);
-        consequences::silence(&mut of_change, &loaded.sources);
+        let hidden = consequences::silence(&mut of_change, &loaded.sources);
+        found.extend(consequences::uncover(hidden, &of_change, &Context::new(&loaded, settings)));
         found.append(&mut of_change);
     }
 
@@ -110,7 +116,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
         .map(|finding| finding.code)
         .collect();
     let Chosen { shown, suppressed } = choose(found, before, &mut loaded, settings);
-    for heard in shown.iter().filter(|d| d.severity > Severity::Info).chain(&suppressed) {
+    for heard in shown.iter().filter(|d| d.severity > Severity::Info).chain(&suppressed).flat_map(with_notes)
+    {
         switched_off.remove(&heard.code);
     }
 
@@ -128,13 +135,17 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     Revision { report, model, clusters: groups, health, accepted, switched_off, comments }
 }
 
-/// Drops the findings that only follow from others.
-fn keep_causes(found: &mut Sink, loaded: &Loaded) -> Health {
-    let Loaded { sources, model, .. } = loaded;
+/// Drops the findings that only follow from others. Returns those of them that no selected rule hides.
+fn keep_causes(found: &mut Sink, cx: &Context<'_>) -> (Health, Sink) {
+    let Context { sources, model, .. } = cx;
     let health = Health::of(found, model, sources);
-    consequences::silence(found, sources);
+    let hidden = consequences::silence(found, sources);
+    let mut uncovered = consequences::uncover(hidden, found, cx);
+
     filled_in::silence(found, model, sources);
-    health.with_causes(found, sources)
+    filled_in::silence(&mut uncovered, model, sources);
+    odd_ones::find(&mut uncovered, model, sources);
+    (health.with_causes(found, sources), uncovered)
 }
 
 /// What the settings leave of the findings.
@@ -166,12 +177,13 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
 
     let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
 
-    // A rule of the user's own was switched off before.
-    found.retain(|finding| finding.policy.is_some() || cx.settings_for(finding).wants(finding.code));
-    let (suppressed, mut shown): (Vec<_>, Vec<_>) =
+    found.retain(|finding| cx.is_selected(finding));
+    let (mut suppressed, mut shown): (Vec<_>, Vec<_>) =
         not_ignored(&cx, &owners, found).into_iter().partition(|one| {
             suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
         });
+    let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
+    suppressed.extend(shown.extract_if(.., |one| accepted.has_slip_of(&one.diagnostic)));
 
     for one in &mut shown {
         suppressions.label_malformed(&mut one.diagnostic, cx.sources);
@@ -186,8 +198,13 @@ fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, setti
 }
 
 fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {
-    let mut printed = print::all(cx, merge::faults(cx, found));
-    printed.retain(|one| !ignored::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic)));
+    let is_ignored =
+        |one: &Printed<'_>| ignored::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic));
+    let (ignored, mut printed): (Vec<_>, Vec<_>) =
+        print::all(cx, merge::faults(cx, found)).into_iter().partition(is_ignored);
+
+    let accepted = Accepted::new(ignored.iter().map(|one| &one.diagnostic));
+    printed.retain(|one| !accepted.has_leader_of(&one.diagnostic));
     printed
 }
 
@@ -197,7 +214,7 @@ fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
     twins.share_fingerprints(&mut diagnostics);
     diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);
-    diagnostics
+    fold(diagnostics)
 }
 
 /// The severity from the settings, or else the finding's own.

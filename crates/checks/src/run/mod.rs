@@ -2,6 +2,7 @@
 //!
 //! Start with `examine`.
 
+mod blame;
 pub(crate) mod changes;
 pub(crate) mod consequences;
 mod deletions;
@@ -18,7 +19,6 @@ pub(crate) mod search;
 mod stakes;
 pub(crate) mod suppression;
 pub(crate) mod table;
-mod typos;
 mod unfilled;
 pub(crate) mod unparsed;
 pub(crate) mod variants;

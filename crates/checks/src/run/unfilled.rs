@@ -41,6 +41,7 @@ fn united(cx: &Context<'_>, place: Span, all: Vec<Finding>) -> Option<Finding> {
     finding.fingerprint_file = finding.fingerprint_file.or(Some(finding.primary.span.file));
     finding.primary.span = place;
     finding.fixes.clear();
+    finding.blame = None;
     for other in all {
         other.nodes.iter().for_each(|node| finding.add_node(*node));
     }

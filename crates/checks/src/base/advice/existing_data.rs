@@ -10,7 +10,7 @@ const COPY_DATA: &str = "If the node has data, first stop it and copy the data t
 const MAY_MOVE: &str =
     "If this moves the directory of a node that has data, first stop the node and copy the data there.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
-const KEEP_NODE_ID: &str = "A node that has data must keep the id in its meta.properties.";
+pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id in its meta.properties.";
 pub(crate) const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
 const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
 const SAVE_TOPICS: &str =

@@ -148,6 +148,22 @@ pub(crate) fn variable(cx: &Context<'_>, node: &Node, name: &str, value: &str) -
     Sample::of_container(cx, node)?.insert(&[(name.to_owned(), value)])
 }
 
+/// The line with `new` in place of `part`, if that is all that a variable has: `PORT=9093`.
+pub(crate) fn variable_line(cx: &Context<'_>, part: Slice<'_>, new: &str) -> Option<String> {
+    let span = cx.sources.origin(part.span());
+    let file = cx.sources.file(span.file);
+    let line = file.line_of(span.start);
+    let end = file.lines().get(line + 1).map_or(file.bytes().len(), |end| *end as usize);
+    let before = file.text(*file.lines().get(line)? as usize..span.range().start);
+    let after = file.text(span.range().end.min(end)..end);
+
+    let name = before.trim().trim_end_matches(['"', '\'', ' ']).strip_suffix(['=', ':'])?;
+    let is_alone = name.chars().all(|sign| sign.is_ascii_alphanumeric() || "_.".contains(sign))
+        && after.trim().trim_matches(['"', '\'']).is_empty()
+        && cx.sources.text(span) == part.as_str();
+    is_alone.then(|| format!("{}{new}{}", before.trim_start(), after.trim()))
+}
+
 /// The other nodes that get `setting` from the same line, through an anchor or an env file.
 pub(crate) fn sharing<'m>(
     cx: &Context<'m>,

@@ -80,6 +80,11 @@ impl<'m> Context<'m> {
         folder.map_or(self.settings, |folder| &folder.settings)
     }
 
+    /// A rule of the user's own only runs if it is selected.
+    pub(crate) fn is_selected(&self, finding: &Finding) -> bool {
+        finding.policy.is_some() || self.settings_for(finding).wants(finding.code)
+    }
+
     /// A cluster has one purpose, so it is enough that the settings of one node say so.
     pub(crate) fn is_production(&self, cluster: &'m Cluster) -> bool {
         if nested::folders(self.settings).values().is_empty() {

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::layout::with_notes;
 use super::mask::HIDDEN;
 use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
@@ -71,7 +72,7 @@ impl Known {
 fn nodes_of(finding: &Diagnostic) -> Vec<String> {
     let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
     let all = if keeps_out || finding.workloads.is_empty() {
-        Vec::from_iter(finding.at_fault())
+        Vec::from_iter(finding.not_compared())
     } else {
         distinct(finding.workloads.iter().map(String::as_str))
     };
@@ -126,15 +127,18 @@ impl Baseline {
             severity: Some(d.severity.name().to_owned()),
             fingerprint: format!("{:016x}", d.fingerprint),
         };
-        let former = findings.iter().filter_map(|d| Some((d.former_fingerprint?, d.fingerprint)));
-        Baseline {
-            known: findings.iter().map(|d| (d.fingerprint, known(d))).collect(),
-            former: former.collect(),
-        }
+        let all = || findings.iter().flat_map(with_notes);
+        let former = all().filter_map(|d| Some((d.former_fingerprint?, d.fingerprint)));
+        Baseline { known: all().map(|d| (d.fingerprint, known(d))).collect(), former: former.collect() }
     }
 
     /// True if the finding is known, and has not become worse.
     pub fn knows(&self, finding: &Diagnostic) -> bool {
+        // Its slip may be known under another rule.
+        with_notes(finding).any(|one| one.severity >= finding.severity && self.has(one))
+    }
+
+    pub(crate) fn has(&self, finding: &Diagnostic) -> bool {
         let known =
             self.known.get(&finding.fingerprint).or_else(|| self.known.get(&finding.former_fingerprint?));
         known.is_some_and(|known| known.covers(finding))

@@ -5,7 +5,8 @@ use super::grades::{Effect, RefusedBy, Safety, Severity};
 macro_rules! rules {
     ($(
         $code:ident $name:literal $summary:literal $severity:ident $effect:ident ($refused_by:expr) ($fix:expr) $since:literal
-        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*] $(about $about:ident)? $(fault $fault:literal)?;
+        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*]
+        $(follows_from [$($mistake:ident)*])? $(about $about:ident)? $(fault $fault:literal)?;
     )*) => {
         /// A rule. Codes are public and never change meaning.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -27,6 +28,7 @@ macro_rules! rules {
             since: $since,
             log: &$log,
             hidden_by: &[$(Cause { code: Code::$cause, near: Near::$near, why: $why }),*],
+            follows_from: &[$($(Mistake::$mistake),*)?],
             is_about_durability: !stringify!($($about)?).is_empty(),
         },)*];
     };
@@ -61,8 +63,27 @@ pub struct Meta {
     pub(crate) log: &'static [&'static str],
     /// The findings that explain this one, so that it is not reported.
     pub(crate) hidden_by: &'static [Cause],
+    /// The slips on one node that can lead to its findings.
+    pub(crate) follows_from: &'static [Mistake],
     /// It only matters if the cluster is to outlast the loss of a node, or to run for long.
     pub(crate) is_about_durability: bool,
+}
+
+/// What is wrong about an outlier.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mistake {
+    Id,
+    Voters,
+    BootstrapServers,
+    /// In `controller.listener.names`.
+    ControllerName,
+    InterBrokerName,
+    /// A wrong or missing name in the listeners, the advertised ones or the protocol map.
+    ListenerName,
+    ListenerHost,
+    ListenerPort,
+    AdvertisedHost,
+    AdvertisedPort,
 }
 
 /// A finding that hides another one.
@@ -78,6 +99,8 @@ pub(crate) struct Cause {
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Near {
     Node,
+    /// The first node of the hidden one; it only compares the others with that.
+    Subject,
     /// The same key of the same node.
     Key,
     Cluster,

@@ -63,6 +63,19 @@ pub struct HelpLayout {
     /// The labels that only show how a value comes about.
     pub(crate) trail: HashSet<Span>,
     pub(crate) remedy: Option<Remedy>,
+    pub(crate) blamed: Option<Box<Blamed>>,
+    /// The other findings of the same slip.
+    pub(crate) notes: Vec<super::Diagnostic>,
+}
+
+/// The slips that a finding follows from.
+#[derive(Debug, Clone)]
+pub(crate) struct Blamed {
+    pub(crate) causes: Vec<Span>,
+    /// The nodes to change.
+    pub(crate) nodes: Vec<String>,
+    /// It breaks one of the six checks.
+    pub(crate) is_founding: bool,
 }
 
 impl HelpLayout {

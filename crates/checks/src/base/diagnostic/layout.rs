@@ -16,6 +16,16 @@ pub fn advice(d: &Diagnostic) -> Vec<HelpPart> {
     d.help_layout.advice(&d.help)
 }
 
+/// The other findings that follow from the same slip as `d`.
+pub fn notes(d: &Diagnostic) -> &[Diagnostic] {
+    &d.help_layout.notes
+}
+
+/// `d`, and then its [`notes`].
+pub fn with_notes(d: &Diagnostic) -> impl Iterator<Item = &Diagnostic> {
+    std::iter::once(d).chain(notes(d))
+}
+
 /// What would close the gap `d`. Without one, all of its help says that.
 pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
     d.help_layout.remedy

@@ -19,6 +19,7 @@ pub use baseline::Baseline;
 pub use code::{Code, Meta};
 pub use deletion::Deletion;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
+pub(crate) use help::Blamed;
 pub use help::{HelpLayout, HelpPart, Remedy, paragraphs};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
@@ -372,8 +373,13 @@ impl Diagnostic {
         self.workloads.first().or(self.nodes.first()).map(|name| path::file_name(name))
     }
 
-    /// The nodes concerned, without those that are only [compared](Diagnostic::compared) with them.
+    /// The nodes to change: those concerned, without those that are only [compared](Diagnostic::compared) with them.
     pub fn at_fault(&self) -> impl Iterator<Item = &str> {
+        let blamed = self.help_layout.blamed.as_ref().map(|blamed| blamed.nodes.iter().map(String::as_str));
+        blamed.map_or_else(|| Vec::from_iter(self.not_compared()), Vec::from_iter).into_iter()
+    }
+
+    fn not_compared(&self) -> impl Iterator<Item = &str> {
         let compared: HashSet<&str> = self.compared.iter().map(|(name, _)| name.as_str()).collect();
         self.nodes.iter().map(String::as_str).filter(move |name| !compared.contains(name))
     }
@@ -424,10 +430,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     let secrets = Secrets::new(sources);
     let mut fingerprints = Fingerprints::default();
     for d in diagnostics {
-        let path = Fingerprints::path(d, sources, path_base);
-        let former = secrets::clean(d, &secrets);
-        d.former_fingerprint = former.map(|key| fingerprints.next(d, &path, &[key]));
-        d.fingerprint = fingerprints.next(d, &path, &d.keys);
+        fingerprints.give(d, &secrets, sources, path_base);
     }
 }
 
@@ -436,6 +439,17 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
 pub(crate) struct Fingerprints(reading::hash::HashMap<u64, u64>);
 
 impl Fingerprints {
+    /// Also hides the secrets, because a key may be part of one.
+    fn give(&mut self, d: &mut Diagnostic, secrets: &Secrets<'_>, sources: &Sources, path_base: &PathBase) {
+        let path = Fingerprints::path(d, sources, path_base);
+        let former = secrets::clean(d, secrets);
+        d.former_fingerprint = former.map(|key| self.next(d, &path, &[key]));
+        d.fingerprint = self.next(d, &path, &d.keys);
+        for note in &mut d.help_layout.notes {
+            self.give(note, secrets, sources, path_base);
+        }
+    }
+
     pub(crate) fn path<'s>(d: &Diagnostic, sources: &'s Sources, path_base: &PathBase) -> Cow<'s, str> {
         path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)))
     }

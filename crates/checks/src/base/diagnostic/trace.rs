@@ -1,7 +1,8 @@
 //! Moves findings from rendered manifests and templates to the files that the user can edit.
 
 use super::{Diagnostic, Fix, Label, Secrets, mask, secrets};
-use reading::source::{Sources, Span};
+use reading::hash::HashMap;
+use reading::source::{FileId, Sources, Span};
 use reading::text::HOLE;
 
 /// A label quotes this many characters of a rendered value.
@@ -113,4 +114,15 @@ pub(crate) fn used_through(variable: &str) -> String {
 /// A rendered file is not on the disk, so no fix can edit it.
 pub(crate) fn drop_rendered_fixes(fixes: &mut Vec<Fix>, sources: &Sources) {
     fixes.retain(|fix| fix.edits.iter().all(|edit| !is_rendered(edit.span, sources)));
+}
+
+/// For each value of a variable, the rendered files that have it.
+pub(crate) fn users_of_values(sources: &Sources) -> HashMap<Span, Vec<FileId>> {
+    let mut users: HashMap<_, Vec<_>> = HashMap::default();
+    for rendering in sources.ids().filter_map(|file| sources.file(file).rendering()) {
+        for origin in &rendering.origins {
+            users.entry(origin.source).or_default().push(origin.rendered.file);
+        }
+    }
+    users
 }

@@ -8,11 +8,16 @@ pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str)
         "{} cannot open {name} on {host}, because its container does not have this address",
         node.title()
     );
-    let mut finding = Finding::at(Code::KL246, listener.entry, message).label(label).help(format!(
-        "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`. \
-         Leave out the host in `listeners` ({name}://:{port}), and put the address for clients in \
-         advertised.listeners."
-    ));
+    let mut finding = Finding::at(Code::KL246, listener.entry, message)
+        .label(label)
+        .help(format!(
+            "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested \
+             address`."
+        ))
+        .advise(format!(
+            "Leave out the host in `listeners` ({name}://:{port}), and put the address for clients in \
+             advertised.listeners."
+        ));
     let advertised = node.advertised().and_then(|(_, all)| all.iter().find(|l| l.name == name));
     if let Some(advertised) = advertised {
         finding = finding.related_value(advertised.entry, "what clients connect to");

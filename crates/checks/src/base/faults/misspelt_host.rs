@@ -14,12 +14,11 @@ pub(crate) fn judge(
 ) -> Option<Finding> {
     let right = meant(cx, node, host, is_together)?;
     let message = format!("{} calls itself {host}; did you mean {right}?", node.title());
-    let help =
-        format!("Unless a name server knows it, nobody can connect (UnknownHostException). Write {right}.");
     let finding = Finding::at(code, host, message)
         .label("no file defines this name")
         .severity(Severity::Warning)
-        .help(help)
+        .help("Unless a name server knows it, nobody can connect (UnknownHostException).")
+        .advise(format!("Write {right}."))
         .replacing(host, right);
     Some(finding)
 }

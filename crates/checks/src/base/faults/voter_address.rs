@@ -2,12 +2,15 @@
 
 use std::borrow::Cow;
 
-use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 
+const WHY: &str = "The other nodes look for a controller only at its address in this list. If this node is elected \
+    leader, brokers cannot register.";
 const CORRECT_ENTRY: &str = "On every node, change the entry to an address where the others can reach the controller listener of this \
                              node.";
+const ID_OR_ADDRESS: &str = "Either the id of this node or an address is wrong. If it has data, keep the id in its \
+    meta.properties, and correct the addresses.";
 const PUBLISH: &str =
     "Publish the port of the controller listener, and use the published port in the entry on every node.";
 
@@ -22,7 +25,7 @@ pub(crate) struct Fault<'m> {
 
 impl<'m> Fault<'m> {
     /// `None` if the link has no barrier, or one that another rule reports.
-    pub(crate) fn of(cx: &OneCluster<'_>, link: &Link<'m>) -> Option<Fault<'m>> {
+    pub(crate) fn of(link: &Link<'m>) -> Option<Fault<'m>> {
         let (barrier, node, id) = (link.barrier()?, link.to?, link.asked.id?);
         let (host, port) = (link.asked.host()?, link.asked.port()?);
         let listeners = node.controller_listeners().filter(|all| !all.is_empty())?;
@@ -43,7 +46,7 @@ impl<'m> Fault<'m> {
             Barrier::AtOtherVoter(voter, own) => {
                 fault.show(own.entry, format!("node {id} is at {}", own.host));
                 fault.show(its_id()?, format!("this is node {id}"));
-                fault.advice = other_id(cx, node, &voter);
+                fault.advice = ID_OR_ADDRESS.into();
                 format!(
                     "at {host}, but {node}, which has that id, is at {}, the address of voter {}",
                     own.host, voter.id_text
@@ -122,34 +125,18 @@ fn unbind(listener: &Listener<'_>) -> Cow<'static, str> {
     format!("Bind the controller listener to all interfaces, as in {unbound}, or to an address that the others can reach.").into()
 }
 
-/// For a node at the address of another voter. If no node has that voter's id, the id is more likely wrong than every list.
-fn other_id(cx: &OneCluster<'_>, node: &Node, voter: &Voter<'_>) -> Cow<'static, str> {
-    if cx.members().any(|member| member.id() == voter.id) {
-        return CORRECT_ENTRY.into();
-    }
-    let (id, key) = (voter.id_text, spelled(node, "node.id"));
-    format!(
-        "This is probably node {id}, so set {key} to {id}. If it has data, keep the id in its meta.properties, and correct the \
-         addresses instead."
-    )
-    .into()
-}
-
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 
 /// For the entries that several lists have for one voter.
-pub(crate) fn finding(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
-    let fault = entries.iter().find_map(|link| Fault::of(cx, link))?;
+pub(crate) fn finding(entries: &[&Link<'_>]) -> Option<Finding> {
+    let fault = entries.iter().find_map(|link| Fault::of(link))?;
     let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
 
     let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)
         .severity(fault.severity)
         .label(format!("where other nodes look for node {}", shown.asked.id?))
-        .help(format!(
-            "The other nodes look for a controller only at its address in this list. If this node is elected leader, brokers cannot \
-             register. {}",
-            fault.advice
-        ))
+        .help(WHY)
+        .advise(fault.advice)
         .node(shown.to?)
         .keys([VOTERS, fault.key, "controller.listener.names"]);
     for (value, message) in fault.evidence {

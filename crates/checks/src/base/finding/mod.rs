@@ -2,6 +2,7 @@
 
 pub(crate) mod advice;
 pub(crate) mod alike;
+mod blame;
 mod correction;
 mod message;
 pub(crate) mod refusal;
@@ -13,6 +14,7 @@ use crate::base::diagnostic::{
     Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Remedy, Severity, add_label, trace,
 };
 pub(crate) use advice::Advice;
+pub(crate) use blame::Blame;
 pub(crate) use correction::{Correction, Meant};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::Setting;
@@ -49,8 +51,15 @@ pub(crate) struct Finding {
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
-    /// It takes the place of the other findings about its keys; see `run/typos.rs`.
+    /// It takes the place of the other findings about its keys; see `run/blame/typos.rs`.
     pub(crate) is_typo: bool,
+    /// It is never blamed on an outlier, although other findings of its rule are.
+    pub(crate) knows_cause: bool,
+    pub(crate) blame: Option<Box<Blame>>,
+    /// It follows from a finding whose rule is not selected. Verdicts and answers go by that one.
+    pub(crate) is_uncovered: bool,
+    /// The fault in a few words, for verdicts and answers.
+    pub(crate) summary: Option<String>,
     /// What correcting the line would do, if the rule knows that.
     pub(crate) correction: Option<Correction>,
     pub(crate) message: Message,
@@ -128,6 +137,10 @@ impl Finding {
             counts_brokers: false,
             quiet: false,
             is_typo: false,
+            knows_cause: false,
+            blame: None,
+            is_uncovered: false,
+            summary: None,
             correction: None,
             only_in: None,
             message: Message::new(message.into()),
@@ -285,6 +298,21 @@ impl Finding {
         Finding { is_typo: true, ..self }
     }
 
+    /// Keeps its label and its advice, whatever the peers of its node have.
+    pub(crate) fn knows_cause(self) -> Finding {
+        Finding { knows_cause: true, ..self }
+    }
+
+    /// Says in a few words what is wrong. It is not masked, so it may have names and numbers, but no other values.
+    pub(crate) fn summary(self, summary: String) -> Finding {
+        Finding { summary: Some(summary), ..self }
+    }
+
+    /// The places of the slips that it follows from.
+    pub(crate) fn causes(&self) -> &[Span] {
+        self.blame.as_ref().map_or(&[], |blame| &blame.causes)
+    }
+
     /// Says why nothing here depends on the line, if that is so.
     pub(crate) fn idle_if(self, is_idle: bool, reason: &'static str) -> Finding {
         if is_idle { Finding { correction: Some(Correction::Idle(reason)), ..self } } else { self }
@@ -358,6 +386,11 @@ impl Finding {
     pub(crate) fn at_fault(&self) -> impl Iterator<Item = NodeRef> {
         let compared: HashSet<NodeRef> = self.compared.iter().map(|(node, _)| *node).collect();
         self.nodes.iter().copied().filter(move |node| !compared.contains(node))
+    }
+
+    /// The nodes to change.
+    pub(crate) fn culprits(&self) -> Vec<NodeRef> {
+        self.blame.as_ref().map_or_else(|| self.at_fault().collect(), |blame| blame.nodes.clone())
     }
 
     /// Is all of its advice plain text?

@@ -3,6 +3,7 @@
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use knowledge::image::Formatting;
+use model::links::{Barrier, Link, Source, Way};
 
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 
@@ -31,4 +32,20 @@ pub(crate) fn image_needs_voters(node: &Node) -> bool {
     let mut rest = node.entry.iter().flat_map(|e| &e.rest);
     let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
     is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
+}
+
+/// Does the controller list itself with another port than this bootstrap server has, and is that port open?
+pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
+    let (Some(to), Source::BootstrapServer, true) = (link.to, link.asked.source, link.is_identified) else {
+        return false;
+    };
+    let mut own = cx
+        .links
+        .listed_on(to)
+        .iter()
+        .filter(|own| own.to == link.to && own.asked.host() == link.asked.host());
+    own.any(|own| {
+        own.asked.port() != link.asked.port()
+            && matches!(own.way, Way::Reaches(_) | Way::Blocked(Barrier::WrongPort { through: Some(_), .. }))
+    })
 }

@@ -23,6 +23,7 @@ pub(crate) mod minor_release;
 pub(crate) mod mounted_scripts;
 pub(crate) mod numbers;
 pub(crate) mod object_storage;
+pub(crate) mod outliers;
 pub(crate) mod program_replicas;
 pub(crate) mod program_values;
 pub(crate) mod projects;

@@ -12,6 +12,7 @@ use crate::base::wording::container::Wording;
 use model::connections::audience::Audience;
 use model::connections::{Route, default_host, on_port};
 use model::is_local;
+use model::links::Way;
 use model::links::{Barrier, is_forwarded};
 use model::port_variables::{may_forward, to_listeners};
 
@@ -22,6 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         callers: Callers::new(cx),
         deployments: Projects::new(cx, cluster, Node::serves_clients),
         in_one_project: in_one_project(cx, cluster),
+        has_no_forwarding: has_no_forwarding(cx),
     };
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
         for advertised in node.advertised_listeners() {
@@ -35,11 +37,24 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
+/// Brokers behind one address need a forwarded port each, of which one may stay as it is.
+fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
+    let all = &cx.links.to_brokers;
+    let direct = all
+        .iter()
+        .filter(|link| matches!(link.way, Way::Reaches(own) if own.port() == link.asked.port()))
+        .count();
+    let have_own_hosts = || distinct(all.iter().map(|link| link.asked.host())).len() == all.len();
+    direct < all.len() && 2 * direct >= all.len() && cx.cluster.nodes.len() > 2 && have_own_hosts()
+}
+
 struct Look<'c, 'm> {
     cx: &'c OneCluster<'m>,
     callers: Callers<'c, 'm>,
     deployments: Projects<'m>,
     in_one_project: bool,
+    /// Other brokers reach each other at the ports that they open.
+    has_no_forwarding: bool,
 }
 
 impl<'m> Look<'_, 'm> {
@@ -61,10 +76,13 @@ impl<'m> Look<'_, 'm> {
         // Reserved, so that no name server ever knows such a name (RFC 2606).
         if host.to_ascii_lowercase().ends_with(".invalid") {
             let message = format!("{} advertises the host {host}, which never resolves", node.title());
-            let finding = Finding::at(Code::KL227, advertised.listener.host, message).label("reserved for names that do not exist").help(
-                "Clients and other brokers are sent to a name that they cannot resolve (UnknownHostException). Advertise the name of the \
-                 machine.",
-            );
+            let finding = Finding::at(Code::KL227, advertised.listener.host, message)
+                .label("reserved for names that do not exist")
+                .help(
+                    "Clients and other brokers are sent to a name that they cannot resolve \
+             (UnknownHostException).",
+                )
+                .advise("Advertise the name of the machine.");
             return Some(finding);
         }
 
@@ -74,7 +92,7 @@ impl<'m> Look<'_, 'm> {
                 .or_else(|| self.callers.sent_astray(self.cx, node, advertised))
                 .or_else(|| self.machine(node, advertised, false, (port, own)));
             if found.is_none() && between {
-                return unopened_port(node, advertised, (port, own));
+                return unopened_port(node, advertised, (port, own), between && self.has_no_forwarding);
             }
             return found;
         }
@@ -82,7 +100,8 @@ impl<'m> Look<'_, 'm> {
         if let Some(finding) = self.callers.sent_astray(self.cx, node, advertised) {
             return Some(finding);
         }
-        if let Some(finding) = unopened_port(node, advertised, (port, own)) {
+        if let Some(finding) = unopened_port(node, advertised, (port, own), between && self.has_no_forwarding)
+        {
             return Some(finding);
         }
 
@@ -213,10 +232,15 @@ impl<'m> Look<'_, 'm> {
         }
 
         Some(
-            Finding::at(Code::KL221, entry, format!("each machine of {node} advertises {host} to the other brokers"))
-                .label("each broker reads this as itself")
-                .related_value(voters.place(), "several machines")
-                .help("Each follower fetches from itself, so nothing is replicated. Advertise the name of each machine, as in the voter list."),
+            Finding::at(
+                Code::KL221,
+                entry,
+                format!("each machine of {node} advertises {host} to the other brokers"),
+            )
+            .label("each broker reads this as itself")
+            .related_value(voters.place(), "several machines")
+            .help("Each follower fetches from itself, so nothing is replicated.")
+            .advise("Advertise the name of each machine, as in the voter list."),
         )
     }
 
@@ -396,13 +420,16 @@ impl<'m> Look<'_, 'm> {
         }
 
         Some(if peer.is_some() {
-            finding.help(format!(
-                "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated. {publish}"
-            ))
+            finding
+                .help(
+                    "Other brokers cannot fetch from this one, so the partitions that it leads are not \
+             replicated.",
+                )
+                .advise(publish)
         } else {
-            finding.help(format!(
-                "Clients are sent to this address, but it does not lead to the listener. {publish}"
-            ))
+            finding
+                .help("Clients are sent to this address, but it does not lead to the listener.")
+                .advise(publish)
         })
     }
 
@@ -447,7 +474,11 @@ impl<'m> Look<'_, 'm> {
         let finding = Finding::at(Code::KL226, outer.listener.entry, message)
             .label("not published")
             .related_text(&entry.text, "leads to the listener for containers")
-            .help(format!("Programs on the host can use neither listener, unless /etc/hosts has the name of the container. If they need Kafka, publish \"{port}:{port}\"."));
+            .help(
+                "Programs on the host can use neither listener, unless /etc/hosts has the name of the \
+             container.",
+            )
+            .advise(format!("If they need Kafka, publish \"{port}:{port}\"."));
         Some(finding.severity(Severity::Info))
     }
 
@@ -500,7 +531,8 @@ impl<'m> Look<'_, 'm> {
             .label("the name of the container")
             .severity(if is_only_service { Severity::Warning } else { Severity::Info })
             .related_text(&published.text, "published for the host")
-            .help(format!("Programs on the host cannot resolve it, unless it is in /etc/hosts. {advice}"));
+            .help("Programs on the host cannot resolve it, unless it is in /etc/hosts.")
+            .advise(advice);
         Some(finding)
     }
 
@@ -568,14 +600,20 @@ impl<'m> Look<'_, 'm> {
                 .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
-                .help(format!(
+                .help(
                     "Other brokers cannot fetch from this one, because the published port does not work \
-                     between containers. Advertise {host}:{own}."
+             between containers.",
+                )
+                .advise(format!("Advertise {host}:{own}.")),
+            None => finding
+                .label("nothing listens there")
+                .help(
+                    "A client that connects to this listener is then sent to this address, where nothing \
+             answers.",
+                )
+                .advise(format!(
+                    "Between containers, the listener's own port counts: advertise {host}:{own}."
                 )),
-            None => finding.label("nothing listens there").help(format!(
-                "A client that connects to this listener is then sent to this address, where nothing answers. Between containers, the \
-                 listener's own port counts: advertise {host}:{own}."
-            )),
         })
     }
 
@@ -616,16 +654,18 @@ impl<'m> Look<'_, 'm> {
                 .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
-                .help(format!(
+                .help(
                     "The brokers register, but no other broker can fetch from this one \
-                     (UnknownHostException), so the partitions that it leads are not replicated. Advertise \
-                     {own_name}."
-                )),
-            None => finding.label("no container can resolve this name").help(format!(
-                "Clients in other containers are sent to a name that they cannot resolve \
-                 (UnknownHostException). Let the broker advertise {own_name}, or give it this name with \
-                 {alias}."
-            )),
+             (UnknownHostException), so the partitions that it leads are not replicated.",
+                )
+                .advise(format!("Advertise {own_name}.")),
+            None => finding
+                .label("no container can resolve this name")
+                .help(
+                    "Clients in other containers are sent to a name that they cannot resolve \
+             (UnknownHostException).",
+                )
+                .advise(format!("Let the broker advertise {own_name}, or give it this name with {alias}.")),
         })
     }
 }
@@ -641,7 +681,8 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
         .severity(Severity::Warning)
         .label("only open at this address")
         .related_value(advertised.listener.entry, "the address that other brokers connect to")
-        .help("Other brokers cannot fetch from this one. Use the same address in both places.")
+        .help("Other brokers cannot fetch from this one.")
+        .advise("Use the same address in both places.")
         .key("ports")
 }
 
@@ -650,9 +691,10 @@ fn unopened_port(
     node: &Node,
     advertised: &AdvertisedListener<'_>,
     (port, own): (u16, u16),
+    is_direct: bool,
 ) -> Option<Finding> {
     let (bound, host) = (advertised.opened.host()?, advertised.listener.host()?);
-    let is_own = || address::is_loopback(host) || is_reached_directly(node, advertised);
+    let is_own = || is_direct || address::is_loopback(host) || is_reached_directly(node, advertised);
     let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
     if node.process.is_some() || !is_same_host || !matches!(on_port(node, port), Route::NoListener(_)) {
         return None;
@@ -662,10 +704,9 @@ fn unopened_port(
         format!("{} advertises {}, but listens on port {own}", node.title(), own_address(node, entry));
     let finding = Finding::at(Code::KL226, entry, message)
         .label("clients and other brokers are sent here")
-        .related_value(advertised.opened.entry, "the port that is open").help(
-        "Clients fail after their first connection, and other brokers copy nothing from this one. Advertise \
-         the port of the listener.",
-    );
+        .related_value(advertised.opened.entry, "the port that is open")
+        .help("Clients fail after their first connection, and other brokers copy nothing from this one.")
+        .advise("Advertise the port of the listener.");
     Some(finding)
 }
 

@@ -111,14 +111,14 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     }
     let message = format!("{} advertise the same address: {entry}", join_names(&titles));
     let mut finding = Finding::at(Code::KL225, entry, message)
-    .label(format!("also the address of {}", right.node.title()))
-    .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
-    .help(format!(
-        "{} reach only one of these brokers, so requests for the others fail. Advertise a different host or \
-         port on each broker, even behind a load balancer.",
-        if between.is_some() { "Clients and the other brokers" } else { "Clients" }
-    ))
-    .key(wrong.advertised.setting.key());
+        .label(format!("also the address of {}", right.node.title()))
+        .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
+        .help(format!(
+            "{} reach only one of these brokers, so requests for the others fail.",
+            if between.is_some() { "Clients and the other brokers" } else { "Clients" }
+        ))
+        .advise("Advertise a different host or port on each broker, even behind a load balancer.")
+        .key(wrong.advertised.setting.key());
     let mut shown = HashSet::from_iter([entry.span()]);
     for rival in rivals.iter().chain(shared.iter().flatten()) {
         finding = finding.node(rival.node);

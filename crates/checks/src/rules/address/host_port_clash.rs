@@ -235,19 +235,25 @@ fn clash(
     let sure = first.published == second.published
         && !(first.in_doubt || second.in_doubt)
         && together(first.who, second.who) == Some(true);
-    let help = if first.published {
-        "Only one container can publish a host port: the second fails with `port is already allocated`. Change one of the \
-         host ports, then update the clients and advertised listeners that name it."
+    let (why, advice) = if first.published {
+        (
+            "Only one container can publish a host port: the second fails with `port is already allocated`.",
+            "Change one of the host ports, then update the clients and advertised listeners that name it.",
+        )
     } else {
-        "The node that starts second stops: `Socket server failed to bind`, `Address already in use`. Give each node on the \
-         host its own ports, and update the voter lists and advertised listeners that name them."
+        (
+            "The node that starts second stops: `Socket server failed to bind`, `Address already in use`.",
+            "Give each node on the host its own ports, and update the voter lists and advertised listeners \
+             that name them.",
+        )
     };
     let mut finding = Finding::at(Code::KL242, second.value, message)
         .label(format!("port {port} again"))
         .related_value(first.value, format!("already used by {}", title(first)))
         .severity(if sure { Severity::Error } else { Severity::Warning })
         .effect(Effect::RefusesStart, Some(by))
-        .help(help)
+        .help(why)
+        .advise(advice)
         .key(if second.published { "ports" } else { "listeners" });
     for claim in [first, second] {
         if let Some(node) = claim.who.node {
@@ -272,14 +278,15 @@ fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Finding> {
     let node = claim.who.node?;
     let message = format!("all {count} containers of {node} publish host port {port}");
     let finding = Finding::at(Code::KL242, claim.value, message)
-    .label("the same host port for all of them")
-    .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
-    .severity(Severity::Warning)
-    .effect(Effect::RefusesStart, Some(RefusedBy::Compose))
-    .help(
-        "Only one container can publish a host port: Compose starts the first one and fails at the second. Write one service \
-         per node, each with its own host port.",
-    )
-    .key("ports");
+        .label("the same host port for all of them")
+        .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
+        .severity(Severity::Warning)
+        .effect(Effect::RefusesStart, Some(RefusedBy::Compose))
+        .help(
+            "Only one container can publish a host port: Compose starts the first one and fails at \
+             the second.",
+        )
+        .advise("Write one service per node, each with its own host port.")
+        .key("ports");
     Some(cx.about(node, finding))
 }

@@ -19,10 +19,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 .related(peer.anchor, "connects to it from elsewhere")
                 .severity(Severity::Error)
                 .effect(Effect::CannotJoin, None)
-                .help(
-                    "The controller starts, but no other node can reach a listener on loopback. Bind it to \
-                     all interfaces (CONTROLLER://:9093), or to an address that the other nodes can reach.",
-                );
+.help("The controller starts, but no other node can reach a listener on loopback.")
+.advise("Bind it to all interfaces (CONTROLLER://:9093), or to an address that the other nodes can \
+                     reach.");
             out.push(finding);
         }
 
@@ -34,10 +33,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let link = cx.links.to_broker(node).filter(|link| between && link.barrier().is_some());
             let peer = link.map(|link| link.from).filter(|peer| *peer != node);
             let unbound = format!("{}://:{}", listener.name, listener.port_text);
-            let help = format!(
-                "Only the same host or container can reach a listener that is bound to loopback. Bind it to all interfaces ({unbound}), and \
-                 put the address that clients and brokers connect to into advertised.listeners."
-            );
+            let why = "Only the same host or container can reach a listener that is bound to loopback.";
+            let help = Advice::from(why).then(format!(
+                "Bind it to all interfaces ({unbound}), and put the address that clients and brokers connect \
+                 to into advertised.listeners."
+            ));
             let found = if let Some(peer) = peer {
                 finding(node, listener, format!("but {} fetches from it", peer.title()))
                     .related(peer.anchor, "a broker elsewhere")
@@ -56,7 +56,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             } else if let Some(advertised) = for_other_machines(cx, node, listener) {
                 finding(node, listener, format!("but advertises {}", advertised.host))
                     .related_value(advertised.entry, "clients are sent here")
-                    .help(format!("Nothing answers at the advertised address. Leave out the host in `listeners`: {unbound}."))
+                    .help("Nothing answers at the advertised address.")
+                    .advise(format!("Leave out the host in `listeners`: {unbound}."))
             } else if let Some(link) = link.filter(|link| is_own_name(cx, link)) {
                 finding(node, listener, format!("but advertises {}", link.asked.address.host))
                     .related_value(link.asked.entry, "clients are sent here")

@@ -41,11 +41,17 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             Finding::at(Code::KL229, wrong.entry, message)
                 .label("each node reads this as itself")
                 .severity(if is_certain { Severity::Error } else { Severity::Warning })
-                .related(peer.anchor, if peer == node { "stands for several nodes" } else { "a node elsewhere" })
+                .related(
+                    peer.anchor,
+                    if peer == node { "stands for several nodes" } else { "a node elsewhere" },
+                )
                 .help(
-                    "From Kafka 3.9 on, the other nodes connect to the leader at the address that it advertises, so they end up at \
-                     themselves. Advertise the host that is in controller.quorum.voters, or remove this entry and give the listener that \
-                     host.",
+                    "From Kafka 3.9 on, the other nodes connect to the leader at the address that it \
+             advertises, so they end up at themselves.",
+                )
+                .advise(
+                    "Advertise the host that is in controller.quorum.voters, or remove this entry and give \
+             the listener that host.",
                 )
                 .node(node)
                 .key(setting.key()),

@@ -30,14 +30,13 @@ pub(super) fn other_listener(
     let finding = Finding::at(Code::KL226, entry, message)
         .label("clients are sent here")
         .related_value(other.entry, "the listener that answers")
-        .help(format!(
-            "After their first connection, clients end up at a listener that {why}. Advertise port {own}."
-        ))
+        .help(format!("After their first connection, clients end up at a listener that {why}."))
+        .advise(format!("Advertise port {own}."))
         .replacing(advertised.listener.port_text, own);
     Some(finding)
 }
 
-/// The name of another container, in which nothing has this port.
+/// The name of another container.
 pub(super) fn other_node(
     cx: &Context<'_>,
     node: &Node,
@@ -45,7 +44,19 @@ pub(super) fn other_node(
     other: &Node,
 ) -> Option<Finding> {
     let (port, own) = (advertised.listener.port()?, advertised.opened.port()?);
-    let Route::NoListener(_) = on_port(other, port) else { return None };
+    let is_same = |theirs: &AdvertisedListener<'_>| {
+        theirs.listener.entry.as_str() == advertised.listener.entry.as_str()
+    };
+    let label = match on_port(other, port) {
+        Route::NoListener(_) => "nothing listens there",
+        // If both advertise it, KL225 says so.
+        Route::Broker(_)
+            if other.advertised().is_some() && !other.advertised_listeners().iter().any(is_same) =>
+        {
+            "another broker answers there"
+        }
+        _ => return None,
+    };
     let (setting, _) = other.listeners()?;
     let is_apart = cx.model.same_stack(node, other) == Some(false) && cx.model.alone_in_stack(other);
     // Several services may have this name, and the host may have it, too.
@@ -56,12 +67,11 @@ pub(super) fn other_node(
     }
     let entry = advertised.listener.entry;
     let message = format!("{} advertises {entry}, but that is the name of {}", node.title(), other.title());
-    let help =
-        format!("Clients and other brokers are sent to the wrong container. Advertise {process}:{own}.");
     let finding = Finding::at(Code::KL226, entry, message)
-        .label("nothing listens there")
+        .label(label)
         .related_value(setting.place(), "the listeners there")
-        .help(help)
+        .help("Clients and other brokers are sent to the wrong container.")
+        .advise(format!("Advertise {process}:{own}."))
         .replacing(entry, format!("{}://{process}:{own}", advertised.listener.name));
     Some(finding)
 }

@@ -31,8 +31,10 @@ pub(super) fn judge<'m>(
     let finding = Finding::at(Code::KL226, listener.entry, message)
         .label("clients are sent here")
         .related_text(&published.text, "published for the host")
-        .help(format!(
-            "Only their first connection works. Add a second listener for them that advertises localhost:{port}, and publish that one instead."
+        .help("Only their first connection works.")
+        .advise(format!(
+            "Add a second listener for them that advertises localhost:{port}, and publish that one \
+             instead."
         ));
     Some(match callers.on_host(port) {
         Some(caller) => {

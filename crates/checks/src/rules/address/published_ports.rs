@@ -67,9 +67,10 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     let mut finding = Finding::at(Code::KL243, port.text.slice(), message)
         .label(format!("leads to port {target}"))
         .related_value(setting.value.slice().trim(), "the ports that it listens on")
-        .help(
-            "Connections to this port fail. Change the container port (the number after the last colon) to the port of a \
-             listener, or remove the entry.",
+        .help("Connections to this port fail.")
+        .advise(
+            "Change the container port (the number after the last colon) to the port of a listener, \
+             or remove the entry.",
         );
     // Clients do not connect to a node that is only a controller.
     if node.is_controller() && !node.is_broker() {

@@ -140,13 +140,15 @@ impl<'c, 'm> Callers<'c, 'm> {
             && onward == Onward::UnknownName
             && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
-            return Some(finding.help(format!(
-                "A short name only counts in its own namespace. Advertise {host}.{space} instead."
-            )));
+            return Some(
+                finding
+                    .help("A short name only counts in its own namespace.")
+                    .advise(format!("Advertise {host}.{space} instead.")),
+            );
         }
         if onward == Onward::OutOfReach {
-            return Some(finding.help(format!(
-                "{ONLY_FIRST} Put {} on a network on which {broker} has the name {host}.",
+            return Some(finding.help(ONLY_FIRST).advise(format!(
+                "Put {} on a network on which {broker} has the name {host}.",
                 runner.unwrap_or(name)
             )));
         }
@@ -159,8 +161,8 @@ impl<'c, 'm> Callers<'c, 'm> {
                 && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
             let can_fix = is_enough && !caller.asked.as_str().contains('/');
             let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
-            let help = format!("{ONLY_FIRST} Let {name} connect to {other} instead.");
-            return Some(finding.help(help).fix_if(fix));
+            let advice = format!("Let {name} connect to {other} instead.");
+            return Some(finding.help(ONLY_FIRST).advise(advice).fix_if(fix));
         }
 
         if let Place::Container(at) = caller.place
@@ -190,22 +192,25 @@ impl<'c, 'm> Callers<'c, 'm> {
             if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
         if is_shut && asks_it && onward == Onward::Itself {
             let listener = advertised.listener.name;
-            return Some(finding.help(format!(
-                "The listener is also bound to loopback, so even the first connection is refused. Write \
-                 {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
-                address::host_of(caller.asked.as_str())
-            )));
+            return Some(
+                finding
+                    .help("The listener is also bound to loopback, so even the first connection is refused.")
+                    .advise(format!(
+                        "Write {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
+                        address::host_of(caller.asked.as_str())
+                    )),
+            );
         }
 
-        Some(finding.help(match caller.place {
+        Some(finding.help(ONLY_FIRST).advise(match caller.place {
             Place::Container(_) => format!(
-                "{ONLY_FIRST} Give the broker a listener that advertises {} and the port that it opens, \
+                "Give the broker a listener that advertises {} and the port that it opens, \
                  and let {name} connect to it.",
                 cx.wording(broker.process).own_name
             ),
-            Place::Elsewhere => format!("{ONLY_FIRST} Advertise the name or IP address under which other machines reach this host."),
+            Place::Elsewhere => "Advertise the name or IP address under which other machines reach this host.".to_owned(),
             Place::Host | Place::Unknown => format!(
-                "{ONLY_FIRST} Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
+                "Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
                  containers."
             ),
         }))

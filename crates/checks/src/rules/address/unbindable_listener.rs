@@ -99,10 +99,8 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL246, listener.entry, message)
             .label(format!("by its voter list, this node is on {home}"))
             .related(other.anchor, "the node on that machine")
-            .help(format!(
-                "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
-                listener.port_text
-            ))
+            .help("Kafka stops with `Cannot assign requested address`.")
+            .advise(format!("Leave out the host: {name}://:{}.", listener.port_text))
             .replacing(listener.entry, format!("{name}://:{}", listener.port_text))
             .node(node)
             .key("listeners");

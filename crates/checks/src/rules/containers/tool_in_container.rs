@@ -171,10 +171,12 @@ fn in_new_container(node: &Node, command: &Command) -> Option<Finding> {
         "the tool looks for Kafka at {}:{}, but it runs in a new container, and not in that of {node}",
         asked.host, asked.port
     );
-    Some(Finding::at(Code::KL801, asked.place, message).label("the new container itself").help(
-        "`docker compose run` starts a second container of the service, in which no Kafka runs. Use `docker compose exec`, which runs the \
-         command in the first one.",
-    ))
+    Some(
+        Finding::at(Code::KL801, asked.place, message)
+            .label("the new container itself")
+            .help("`docker compose run` starts a second container of the service, in which no Kafka runs.")
+            .advise("Use `docker compose exec`, which runs the command in the first one."),
+    )
 }
 
 fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
@@ -184,9 +186,10 @@ fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
     let message =
         format!("the tool connects to port {} in the container of {node}, where no listener is", asked.port);
     let finding = Finding::at(Code::KL801, asked.place, message)
-            .label("no listener has this port")
-            .related_value(setting.place(), "its listeners")
-            .help("The command runs inside the container, where published ports do not exist. Use the port of one of the listeners.");
+        .label("no listener has this port")
+        .related_value(setting.place(), "its listeners")
+        .help("The command runs inside the container, where published ports do not exist.")
+        .advise("Use the port of one of the listeners.");
     Some(finding)
 }
 
@@ -216,7 +219,8 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
     let finding = Finding::at(Code::KL226, asked.place, message)
         .label("the listener for programs on the host")
         .related_value(advertised.entry, "nothing listens here in the container")
-        .help(format!("Only the first connection works, and the tool then times out. {advice}"));
+        .help("Only the first connection works, and the tool then times out.")
+        .advise(advice);
     Some(finding)
 }
 

@@ -44,8 +44,9 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
     }
 
     let start = Span { file: meta.file, start: 0, end: 0 };
-    let help = "The directory was formatted for another node or cluster. Point the node to its own directory, or correct the setting. \
-                Empty and reformat the directory only if it holds no data.";
+    let why = "The directory was formatted for another node or cluster.";
+    let advice = "Point the node to its own directory, or correct the setting. Empty and reformat the directory \
+                  only if it holds no data.";
     // A file without any of these keys may be something else.
     let says = [&meta.version, &meta.node_id, &meta.broker_id].into_iter().any(Option::is_some);
     if meta.cluster_id.is_none() && says {
@@ -55,7 +56,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
             VersionSet::all(),
             Finding::new(Code::KL134, start, "meta.properties has no cluster.id")
                 .label("cluster.id is missing")
-                .help("Kafka refuses a directory without a cluster id. Add the line cluster.id= with the id of the cluster.")
+                .help("Kafka refuses a directory without a cluster id.")
+                .advise("Add the line cluster.id= with the id of the cluster.")
                 .key("cluster.id"),
         );
     }
@@ -81,7 +83,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
             )
             .label("written when the directory was formatted")
             .related_value(setting.value.slice().trim(), "the configured id")
-            .help(help)
+            .help(why)
+            .advise(advice)
             .key("node.id"),
         );
         return;
@@ -128,7 +131,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
             )
             .label("written when the directory was formatted")
             .related_value(value.slice().trim(), source(id))
-            .help(help)
+            .help(why)
+            .advise(advice)
             .key("cluster.id");
             out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
         }
@@ -174,10 +178,8 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
             )
             .label("a different cluster id")
             .related_value(x.slice().trim(), "the other directory")
-            .help(
-                "Kafka refuses to start unless all log directories of a node have the same cluster id. \
-                 Remove the directory of the other cluster from log.dirs.",
-            )
+            .help("Kafka refuses to start unless all log directories of a node have the same cluster id.")
+            .advise("Remove the directory of the other cluster from log.dirs.")
             .key("cluster.id"),
         );
     }
@@ -195,10 +197,8 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
             )
             .label("the same id")
             .related_value(x.slice().trim(), "the other directory")
-            .help(
-                "Kafka refuses to start, because one directory is a copy of the other. Remove the copy from \
-                 log.dirs, or delete its directory.id line if it has no partitions.",
-            )
+            .help("Kafka refuses to start, because one directory is a copy of the other.")
+            .advise("Remove the copy from log.dirs, or delete its directory.id line if it has no partitions.")
             .key("directory.id"),
         );
     }

@@ -2,12 +2,15 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
+use crate::base::lookups::dynamic_quorum::has_other_port;
 use crate::base::prelude::*;
 use knowledge::kafka::voter;
 use model::links::{Barrier, Link};
 use model::quorum::has_static_voters;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
+const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of the controller listeners: the ones in listeners \
+    whose names are in controller.listener.names.";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.members().filter(|n| n.is_kraft()) {
@@ -74,6 +77,11 @@ fn wrong_end(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<String> {
         Barrier::WrongPort { .. } if !may_be_unseen_controller(cx, link) => {
             "a port where no controller listens"
         }
+        Barrier::Unpublished | Barrier::Firewall(_) | Barrier::PublishedElsewhere(_)
+            if has_other_port(cx, link) =>
+        {
+            "not the port of that controller"
+        }
         _ => return None,
     };
     Some(what.to_owned())
@@ -99,19 +107,17 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let mut finding = Finding::at(Code::KL124, first.asked.entry, message)
         .label("not a controller listener")
         .severity(if all { Severity::Error } else { Severity::Warning })
-        .help(if all {
-            "The node never finds the leader and shuts down. Use the host and port of the controller listeners: the ones in listeners \
-             whose names are in controller.listener.names."
-        } else {
-            "The node finds the leader only through the other entries. Use the host and port of the controller listeners: the ones in \
-             listeners whose names are in controller.listener.names."
+        .help(match all {
+            true => "The node never finds the leader and shuts down.",
+            false => "The node finds the leader only through the other entries.",
         })
+        .advise(USE_CONTROLLER_LISTENERS)
         .node(node)
         .keys([KEY, "listeners"]);
     if let Some(Barrier::WrongPort { listener: Some(listener), .. }) = first.barrier() {
         finding = finding.related_value(listener.entry, "for clients and brokers");
     }
-    let controllers = cx.members().filter(|n| n.is_controller());
+    let controllers = first.to.into_iter().chain(cx.members()).filter(|n| n.is_controller());
     let listener = controllers.filter_map(|n| Some((n, *n.controller_listeners()?.first()?))).next();
     Some(match listener {
         Some((n, l)) => finding.related_value(l.entry, format!("the controller listener of {}", n.title())),

@@ -50,7 +50,8 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
         .label("answered by a controller")
         .related_value(voter.entry, "the same address as a voter")
         .severity(Severity::Warning)
-        .help("The tool fails, because a controller does not answer clients. Write the address of a broker.")
+        .help("The tool fails, because a controller does not answer clients.")
+        .advise("Write the address of a broker.")
         .key("--bootstrap-server");
     Some(finding)
 }

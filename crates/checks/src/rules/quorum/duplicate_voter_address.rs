@@ -14,10 +14,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL136, second.address.host, message)
             .label("the same as before")
             .related_value(first.address.host, "also here")
-            .help(
-                "Both names lead to the same controller, or to any one of them, so no leader is elected. \
-                 Give each controller an address of its own, not a name that replicas share.",
-            )
+            .help("Both names lead to the same controller, or to any one of them, so no leader is elected.")
+            .advise("Give each controller an address of its own, not a name that replicas share.")
             .key("controller.quorum.voters");
         out.push(cx.about(list.node(), finding));
         return;
@@ -48,10 +46,8 @@ fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
             .severity(Severity::Warning)
             .label("the same as before")
             .related_value(first.entry, "also here")
-            .help(
-                "The other voters reach only one of the two. Give each its own address in --initial-controllers, \
-                 before you format the nodes.",
-            )
+            .help("The other voters reach only one of the two.")
+            .advise("Give each its own address in --initial-controllers, before you format the nodes.")
             .key("controller.quorum.bootstrap.servers");
         return Some(cx.about(node, finding));
     }

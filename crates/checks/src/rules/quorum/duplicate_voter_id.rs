@@ -16,15 +16,22 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     "voter {id} is listed twice with different addresses; Kafka silently uses the last one"
                 )
             };
+            let (why, advice) = match same {
+                true => (
+                    "Kafka counts it once.",
+                    "If another controller was meant, correct the entry; otherwise remove it.",
+                ),
+                false => (
+                    "The quorum has one voter fewer than the list suggests, because Kafka ignores the \
+                     first entry.",
+                    "Give each controller one entry, with its own node.id.",
+                ),
+            };
             let mut finding = Finding::at(Code::KL112, voter.entry, message)
                 .label(if same { "listed again" } else { "Kafka uses this one" })
                 .related_value(first.entry, if same { "the same entry" } else { "Kafka ignores this one" })
-                .help(if same {
-                    "Kafka counts it once. If another controller was meant, correct the entry; otherwise remove it."
-                } else {
-                    "The quorum has one voter fewer than the list suggests, because Kafka ignores the first entry. \
-                     Give each controller one entry, with its own node.id."
-                })
+                .help(why)
+                .advise(advice)
                 .node(listed.node)
                 .key("controller.quorum.voters");
             if same {

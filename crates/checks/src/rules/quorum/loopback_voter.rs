@@ -25,10 +25,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let name = cx.wording(if is_together { first.from.process } else { None }).own_name;
     let mut finding = Finding::at(Code::KL120, first.asked.entry, message)
         .label("to each node, this means itself")
-        .help(format!(
-            "Each node talks only to itself, so they never elect a common leader, and all of them shut down. \
-             List each controller by an address that every node can reach, such as {name}."
-        ))
+        .help(match hits.len() < cx.listed().len() {
+            true => "A node that looks for a voter at its own address never reaches that voter.",
+            false => "Each node talks only to itself, so they never elect a common leader, and all of them shut down.",
+        })
+        .advise(format!("List each controller by an address that every node can reach, such as {name}."))
         .key("controller.quorum.voters");
     for link in &hits {
         finding =

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::lookups::outliers;
 use crate::base::lookups::voter_lists::leads_to;
 use crate::base::prelude::*;
 use model::connections::is_missing_copy;
@@ -32,6 +33,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 .filter(|l| entries.first().is_some_and(|(_, v)| l.voters.get(v.id.unwrap_or(-1)).is_some()))
                 .count()
     });
+    // So does one whose node only has a wrong id.
+    if !missing.is_empty() && cluster.nodes.len() > 1 {
+        let meant = HashSet::from_iter(outliers::meant_ids(cx).into_values());
+        missing.retain(|id, _| !meant.contains(&id.to_string()));
+    }
     let Some(first) = missing.values().next().and_then(|e| e.first()) else { return };
     // With half of the voters missing, there is no majority.
     let majority = missing.len() * 2 >= all.len();
@@ -58,18 +64,24 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     } else {
         format!("no node in these files matches the voters {}", join_names(&names))
     };
+    let (why, advice) = match majority {
+        true => (
+            "Without a majority of the voters no leader is elected, and no broker can register.",
+            "If these controllers are configured elsewhere, check their files too; if not, add them or \
+             remove their entries on every node. If the cluster has data, first read `kraftlint explain \
+             KL116`: a change of voters can erase it.",
+        ),
+        false => (
+            "The quorum works without it, but tolerates fewer failures.",
+            "If this controller is configured elsewhere, check its files too; if not, add it or remove its \
+             entry on every node.",
+        ),
+    };
     let mut finding = Finding::at(Code::KL118, first.1.entry, message)
         .label("none of the files configures this controller")
         .severity(severity)
-        .help(if majority {
-            "Without a majority of the voters no leader is elected, and no broker can register. If these \
-             controllers are configured elsewhere, check their files too; if not, add them or remove their \
-             entries on every node. If the cluster has data, first read `kraftlint explain KL116`: a change \
-             of voters can erase it."
-        } else {
-            "The quorum works without it, but tolerates fewer failures. If this controller is configured \
-             elsewhere, check its files too; if not, add it or remove its entry on every node."
-        })
+        .help(why)
+        .advise(advice)
         .key("controller.quorum.voters");
     for (node, voter) in missing.values().flatten() {
         finding = finding.node(node).related_value(voter.entry, format!("listed on {node}"));

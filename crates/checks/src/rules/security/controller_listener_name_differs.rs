@@ -41,8 +41,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .related_value(theirs.place(), format!("on {}", leader.node.title()))
         .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .help(
-            "From Kafka 3.9 on, a node looks up the address of the leader by this name, and stops if the leader does not have it. Use \
-             the same name in controller.listener.names, listeners and listener.security.protocol.map on every node.",
+            "From Kafka 3.9 on, a node looks up the address of the leader by this name, and stops if \
+             the leader does not have it.",
+        )
+        .advise(
+            "Use the same name in controller.listener.names, listeners and \
+             listener.security.protocol.map on every node.",
         )
         .node(call.node)
         .node(leader.node)

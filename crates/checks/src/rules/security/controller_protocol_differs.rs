@@ -30,8 +30,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .label(format!("{} on this node", call.protocol))
         .related_value(controller.place, format!("{theirs} on {}", controller.node.title()))
         .help(
-            "The two cannot talk to each other: a broker never registers, and a controller takes no part in elections. Use the \
-             same protocol for the controller listener in listener.security.protocol.map on every node, brokers included.",
+            "The two cannot talk to each other: a broker never registers, and a controller takes no \
+             part in elections.",
+        )
+        .advise(
+            "Use the same protocol for the controller listener in listener.security.protocol.map on \
+             every node, brokers included.",
         )
         .node(call.node)
         .node(controller.node)
@@ -58,9 +62,10 @@ fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Finding>
     let finding = Finding::at(Code::KL233, own.place(), message)
         .label("the versions of TLS on this node")
         .related_value(theirs.place(), format!("on {}", controller.node.title()))
-        .help(
-            "The TLS handshake fails (protocol_version), so the node never registers. Allow the same versions on every node, or remove \
-             the setting: by default, Kafka accepts TLS 1.2 and 1.3.",
+        .help("The TLS handshake fails (protocol_version), so the node never registers.")
+        .advise(
+            "Allow the same versions on every node, or remove the setting: by default, Kafka accepts \
+             TLS 1.2 and 1.3.",
         );
     Some(finding.node(call.node).node(controller.node).key(own.key()))
 }

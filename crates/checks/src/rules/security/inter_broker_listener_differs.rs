@@ -48,14 +48,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         _ => (other.place, format!("on {}", other.node.title())),
     };
     let finding = Finding::at(Code::KL232, place, message)
-            .label("differs between the brokers")
-            .related_value(evidence.0, evidence.1)
-            .help(
-                "Both brokers register, but they cannot fetch from each other: partitions have no leader or are not replicated, and \
-                 clients time out. Give all brokers a listener with this name and protocol, and the same inter.broker.listener.name.",
-            )
-            .node(call.node)
-            .node(other.node)
-            .key(key);
+        .label("differs between the brokers")
+        .related_value(evidence.0, evidence.1)
+        .help(
+            "Both brokers register, but they cannot fetch from each other: partitions have no leader \
+             or are not replicated, and clients time out.",
+        )
+        .advise(
+            "Give all brokers a listener with this name and protocol, and the same \
+             inter.broker.listener.name.",
+        )
+        .node(call.node)
+        .node(other.node)
+        .key(key);
     out.push(finding);
 }

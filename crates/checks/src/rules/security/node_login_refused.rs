@@ -88,9 +88,10 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                     .label(format!("{mechanism} is the default"))
                     .key(call.key),
             };
-            finding.related_value(place, "the enabled mechanisms").help(format!(
-                "{result} Use the same mechanism on every node, and list it in sasl.enabled.mechanisms."
-            ))
+            finding
+                .related_value(place, "the enabled mechanisms")
+                .help(result)
+                .advise("Use the same mechanism on every node, and list it in sasl.enabled.mechanisms.")
         }
         Misfit::User | Misfit::Password => {
             let own = own.as_ref()?;

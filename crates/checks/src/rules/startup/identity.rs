@@ -137,9 +137,8 @@ fn is_kraft(node: &Node) -> bool {
 /// KL102.
 fn id(node: &Node) -> Option<Finding> {
     let finding = |d: Finding| {
-        d.help(format!(
-            "Kafka refuses to start without a valid id. Set {} to a whole number from 0 up that no other \
-             node of the cluster has.",
+        d.help("Kafka refuses to start without a valid id.").advise(format!(
+            "Set {} to a whole number from 0 up that no other node of the cluster has.",
             spelled(node, "node.id")
         ))
     };
@@ -195,13 +194,11 @@ fn two_ids(node: &Node) -> Option<Finding> {
     }
     let message = format!("{node} has node.id {a} and broker.id {b}");
     let finding = Finding::at(Code::KL103, broker_id.value.slice().trim(), message)
-    .label("a different id")
-    .related_value(node_id.value.slice().trim(), "node.id")
-    .help(
-        "Both are names for the same setting, and Kafka refuses to start if they differ. Remove broker.id, and set node.id to the id \
-         that this node should have.",
-    )
-    .keys(["broker.id", "node.id"]);
+        .label("a different id")
+        .related_value(node_id.value.slice().trim(), "node.id")
+        .help("Both are names for the same setting, and Kafka refuses to start if they differ.")
+        .advise("Remove broker.id, and set node.id to the id that this node should have.")
+        .keys(["broker.id", "node.id"]);
     refused(node, VersionSet::since((3, 1, 0)), finding)
 }
 
@@ -274,10 +271,8 @@ fn bootstrap(node: &Node) -> Vec<Finding> {
         let value = list::place_of(entry, setting.value.slice());
         let finding = Finding::at(Code::KL123, value, message)
             .label(label)
-            .help(
-                "Kafka 3.8 and later refuse to start with such an entry. List one or more controllers as \
-                 host:port, without ids and separated by commas.",
-            )
+            .help("Kafka 3.8 and later refuse to start with such an entry.")
+            .advise("List one or more controllers as host:port, without ids and separated by commas.")
             .key(KEY);
         out.extend(refused(node, refusing, finding));
         // One finding is enough, unless some releases accept the entry.

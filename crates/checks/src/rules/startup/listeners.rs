@@ -41,7 +41,8 @@ pub(super) fn no_port(key: &str, listener: &Listener<'_>, by: RefusedBy) -> Find
     let port = listener.port_text.as_str();
     let mut finding = Finding::at(Code::KL207, listener.port_text, format!("{port} is not a valid port"))
         .label(if port.starts_with('-') { "less than 0" } else { "above 65535" })
-        .help("Use a port from 1 to 65535. With 0, the system chooses a free one.")
+        .help("Kafka cannot use this port.")
+        .advise("Use a port from 1 to 65535. With 0, the system chooses a free one.")
         .key(key);
     finding.refused_by = Some(by);
     finding
@@ -79,7 +80,8 @@ pub(super) fn same_port(port: i32, listener: &Listener<'_>, first: &Listener<'_>
     Finding::at(Code::KL204, listener.entry, format!("two listeners use port {port}"))
         .label("the same port")
         .related_value(first.entry, "the first one")
-        .help("Kafka refuses to start if two listeners use the same port. Give each its own.")
+        .help("Kafka refuses to start if two listeners use the same port.")
+        .advise("Give each its own.")
         .key(LISTENERS)
 }
 
@@ -108,7 +110,8 @@ pub(super) fn unmapped_default(node: &Node) -> Finding {
     Finding::new(Code::KL205, place, message)
         .label("PLAINTEXT is missing")
         .related(node.anchor, "listeners is not set: Kafka opens PLAINTEXT://:9092")
-        .help(format!(
+        .help("Kafka refuses to start if it does not know the protocol of a listener.")
+        .advise(format!(
             "Set {}, or add PLAINTEXT:PLAINTEXT to {}.",
             spelled(node, LISTENERS),
             spelled(node, MAP)
@@ -138,7 +141,8 @@ fn empty_name(code: Code, node: &Node, setting: &Setting) -> Finding {
     let message = format!("controller.listener.names of {node} has an empty element");
     Finding::at(code, setting.place(), message)
         .label("has an extra comma")
-        .help("Kafka looks for a listener with an empty name, and refuses to start. Remove the extra comma.")
+        .help("Kafka looks for a listener with an empty name, and refuses to start.")
+        .advise("Remove the extra comma.")
         .key(CONTROLLERS)
 }
 
@@ -149,16 +153,23 @@ pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) 
     } else {
         format!("the inter-broker listener {name} of {node} has no security protocol")
     };
-    let help = if node.is_broker() {
-        "Kafka refuses to start. Set inter.broker.listener.name to the listener on which the brokers talk to each other, and add that \
-         listener to listener.security.protocol.map."
+    let (why, advice) = if node.is_broker() {
+        (
+            "Kafka refuses to start.",
+            "Set inter.broker.listener.name to the listener on which the brokers talk to each other, and add \
+             that listener to listener.security.protocol.map.",
+        )
     } else {
-        "Kafka checks this setting on controllers too, and refuses to start. Remove it, or, during a \
-         migration from ZooKeeper, add the listener to listener.security.protocol.map."
+        (
+            "Kafka checks this setting on controllers too, and refuses to start.",
+            "Remove it, or, during a migration from ZooKeeper, add the listener to \
+             listener.security.protocol.map.",
+        )
     };
     Finding::at(Code::KL230, setting.place(), message)
         .label(if name.is_empty() { "names no listener" } else { "not in listener.security.protocol.map" })
-        .help(help)
+        .help(why)
+        .advise(advice)
         .keys(["inter.broker.listener.name", MAP])
 }
 
@@ -174,14 +185,16 @@ pub(super) fn no_controller_names(cx: &Context<'_>, node: &Node) -> Finding {
             Finding::new(Code::KL210, node.anchor, message).label("controller.listener.names is not set")
         }
     };
+    let new = naming(cx, node);
     finding
         .help("Kafka refuses to start a node that does not know which listener the controllers use.")
-        .advise(naming(cx, node))
+        .advise(new.advice())
+        .fix_if(new.fix(cx))
         .keys([CONTROLLERS, ROLES])
 }
 
 /// How `node` names the controller listener, with what else it needs for that.
-fn naming(cx: &Context<'_>, node: &Node) -> Advice {
+fn naming<'m>(cx: &Context<'m>, node: &'m Node) -> Assignments<'m> {
     let name = meant_for_controllers(cx, node);
     let mut new = Assignments::one(node, CONTROLLERS, &name);
 
@@ -195,7 +208,7 @@ fn naming(cx: &Context<'_>, node: &Node) -> Advice {
     } else if node.protocols().is_some() || !node.is_plaintext() {
         protocols::assign(cx, node, &[&name], &mut new);
     }
-    new.advice()
+    new
 }
 
 /// Adds the listeners that the node opens as evidence.
@@ -308,9 +321,10 @@ pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Finding
     Finding::at(Code::KL212, listener.entry, message)
         .label("only for controllers")
         .related_if(node.settings.get(CONTROLLERS), "the controller listener")
-        .help(
-            "Kafka refuses to start a broker that opens a controller listener. Remove it from listeners, but keep \
-             controller.listener.names: the broker needs it to reach the controllers.",
+        .help("Kafka refuses to start a broker that opens a controller listener.")
+        .advise(
+            "Remove it from listeners, but keep controller.listener.names: the broker needs it to \
+             reach the controllers.",
         )
         .keys([LISTENERS, CONTROLLERS, ROLES])
         .fix_if(fix)
@@ -322,9 +336,10 @@ pub(super) fn foreign_listener(node: &Node, listener: &Listener<'_>) -> Finding 
     Finding::at(Code::KL213, listener.entry, message)
         .label("not in controller.listener.names")
         .related_if(node.settings.get(CONTROLLERS), "the controller listeners")
-        .help(
-            "Kafka refuses to start a controller that opens other listeners. Remove this one from listeners, or make the node a broker \
-             too (process.roles=broker,controller).",
+        .help("Kafka refuses to start a controller that opens other listeners.")
+        .advise(
+            "Remove this one from listeners, or make the node a broker too \
+             (process.roles=broker,controller).",
         )
         .keys([LISTENERS, CONTROLLERS, ROLES])
 }
@@ -335,8 +350,10 @@ pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Finding {
     let finding = Finding::at(Code::KL211, name.trim(), message)
         .label("listed more than once")
         .help(
-            "Kafka 3.9 to 4.1 counts repeated names separately, finds too few listeners, and refuses to start. List each name once.",
+            "Kafka 3.9 to 4.1 counts repeated names separately, finds too few listeners, and refuses \
+             to start.",
         )
+        .advise("List each name once.")
         .keys([CONTROLLERS, LISTENERS, ROLES]);
     with_opened(finding, node)
 }
@@ -346,7 +363,11 @@ pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Fi
     let message = format!("{node} advertises the controllers' listener {}", listener.name);
     Finding::at(Code::KL223, listener.entry, message)
         .label("not for clients")
-        .help("Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients must not use it. Remove the entry.")
+        .help(
+            "Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients \
+             must not use it.",
+        )
+        .advise("Remove the entry.")
         .keys([ADVERTISED, CONTROLLERS, ROLES])
         .fix_if(without(listener))
 }
@@ -356,7 +377,8 @@ pub(super) fn advertises_unopened(node: &Node, listener: &Listener<'_>) -> Findi
     let message = format!("{node} advertises the listener {}, which it does not open", listener.name);
     let finding = Finding::at(Code::KL224, listener.entry, message)
         .label("missing from listeners")
-        .help("Kafka refuses to start if it advertises a listener that it does not open. Add it to listeners, or remove it here.")
+        .help("Kafka refuses to start if it advertises a listener that it does not open.")
+        .advise("Add it to listeners, or remove it here.")
         .keys([ADVERTISED, LISTENERS]);
     with_opened(finding, node)
 }
@@ -388,9 +410,9 @@ pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'
 fn unroutable(node: &Node, listener: &Listener<'_>, message: String, key: &str) -> Finding {
     Finding::at(Code::KL220, listener.entry, message)
         .label("not an address that others can connect to")
-        .help(format!(
-            "0.0.0.0 means every interface, so Kafka refuses to start. Set {} to the address at which \
-             clients and other brokers reach this one.",
+        .help("0.0.0.0 means every interface, so Kafka refuses to start.")
+        .advise(format!(
+            "Set {} to the address at which clients and other brokers reach this one.",
             spelled(node, ADVERTISED)
         ))
         .key(key)
@@ -413,11 +435,13 @@ pub(super) fn no_broker_listener(node: &Node) -> Finding {
             .label("listeners is not set, and the default, PLAINTEXT, is the controller listener")
             .key(LISTENERS),
     };
-    finding.help(
-        "Kafka refuses to start a broker without a listener for clients and other brokers. Add one to listeners, as in \
-         PLAINTEXT://:9092, and set advertised.listeners to the address where they reach it.",
-    )
-    .keys([CONTROLLERS, "inter.broker.listener.name", ROLES])
+    finding
+        .help("Kafka refuses to start a broker without a listener for clients and other brokers.")
+        .advise(
+            "Add one to listeners, as in PLAINTEXT://:9092, and set advertised.listeners to the \
+             address where they reach it.",
+        )
+        .keys([CONTROLLERS, "inter.broker.listener.name", ROLES])
 }
 
 /// How to make one of the `offered` listeners that between brokers.

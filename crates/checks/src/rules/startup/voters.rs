@@ -2,6 +2,7 @@
 //!
 //! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
 
+use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
 use knowledge::kafka::voter::{Fault, Voters};
 
@@ -20,10 +21,8 @@ fn unroutable(node: &Node, voters: &Voters<'_>, out: &mut Sink) {
     let finding = || {
         Finding::at(Code::KL113, voter.entry, "a voter has the address 0.0.0.0, where no node can reach it")
             .label("means every interface, not an address")
-            .help(
-                "Kafka 3.8 and later refuse to start with this entry. Write the host name or IP address at \
-                 which the other nodes reach this controller.",
-            )
+            .help("Kafka 3.8 and later refuse to start with this entry.")
+            .advise("Write the host name or IP address at which the other nodes reach this controller.")
             .key("controller.quorum.voters")
     };
     let early = if by_configuration(node) { VersionSet::since((4, 2, 1)) } else { VersionSet::NONE };
@@ -79,9 +78,10 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
         let value = list::place_of(entry, setting.value.slice());
         let finding = Finding::at(Code::KL111, value, message)
             .label(label)
-            .help(
-                "Kafka refuses to start with this list. Write one id@host:port for each controller, separated by commas, as in \
-                 1@kafka-1:9093,2@kafka-2:9093.",
+            .help("Kafka refuses to start with this list.")
+            .advise(
+                "Write one id@host:port for each controller, separated by commas, as in \
+             1@kafka-1:9093,2@kafka-2:9093.",
             )
             .key("controller.quorum.voters");
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
@@ -99,10 +99,8 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
             );
             let finding = Finding::at(Code::KL111, voter.entry, message)
                 .label(format!("Kafka ignores `{skipped}`"))
-                .help(
-                    "Kafka looks for this voter on the wrong host, and other releases refuse to start. Write a host name that has only \
-                     letters, digits, `-`, `.` and `_`.",
-                )
+                .help("Kafka looks for this voter on the wrong host, and other releases refuse to start.")
+                .advise("Write a host name that has only letters, digits, `-`, `.` and `_`.")
                 .severity(Severity::Warning)
                 .effect(Effect::CannotJoin, None)
                 .key("controller.quorum.voters");
@@ -111,9 +109,8 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
         }
         let finding = Finding::at(Code::KL111, voter.entry, format!("`{all}` is not a valid host name"))
             .label(format!("releases that accept it use `{taken}` as the host"))
-            .help(
-                "Kafka refuses to start. Write a host name that has only letters, digits, `-`, `.` and `_`.",
-            )
+            .help("Kafka refuses to start.")
+            .advise("Write a host name that has only letters, digits, `-`, `.` and `_`.")
             .key("controller.quorum.voters");
         out.extend(refusal(node, VersionSet::all().without(lax), RefusedBy::Config, finding));
     }
@@ -130,15 +127,20 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
     if roles.controller && listed.is_none() {
         let mut ids: Vec<&str> = voters.iter().map(|v| v.id_text.as_str()).collect();
         ids.dedup();
+        let nodes = if ids.len() == 1 { "node" } else { "nodes" };
         let message =
-            format!("{node} is a controller with id {id}, but its voter list only has {}", ids.join(", "));
+            format!("{node} has the id {id}, but its voter list only names {nodes} {}", join_names(&ids));
+        let advice = match id_on_disk(node) == Some(id) {
+            true => {
+                "Its disk has this id too, so keep it, and find out which voters the cluster has run with."
+            }
+            false => "Correct node.id, or add this controller to controller.quorum.voters on every node.",
+        };
         let finding = Finding::at(Code::KL114, setting.place(), message)
-            .label(format!("{id} is missing"))
+            .label(format!("{id} is not in this list"))
             .related_value(id_setting.place(), "the id of this node")
-            .help(
-                "Kafka refuses to start a controller that is not in its own voter list. Correct node.id, or add this controller to \
-                 controller.quorum.voters on every node.",
-            )
+            .help("Kafka refuses to start a controller that is not in its own voter list.")
+            .advise(advice)
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
@@ -151,10 +153,8 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
         let finding = Finding::at(Code::KL115, voter.entry, message)
             .label(format!("{id} is the id of a voter"))
             .related_value(id_setting.place(), "the id of this node")
-            .help(
-                "Brokers and controllers share one set of ids, so Kafka refuses to start this broker. Give \
-                 it an unused id, or set process.roles=broker,controller if it is that controller.",
-            )
+            .help("Brokers and controllers share one set of ids, so Kafka refuses to start this broker.")
+            .advise("Give it an unused id, or set process.roles=broker,controller if it is that controller.")
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }

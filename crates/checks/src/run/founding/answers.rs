@@ -35,23 +35,31 @@ pub(crate) fn is_about_forming(finding: &Finding) -> bool {
 }
 
 /// The rules and places of the errors and warnings that break each check.
-pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<(Code, Span)>>);
+pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<Fault>>);
+
+struct Fault {
+    code: Code,
+    place: Span,
+    summary: Option<String>,
+}
 
 impl Faults {
     pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> Faults {
         let mut faults: HashMap<_, Vec<_>> = HashMap::default();
         for finding in found.iter().filter(|finding| finding.severity > Severity::Info) {
+            let place = finding.causes().first().copied().unwrap_or(finding.primary.span);
             for row in CHECKS.iter().filter(|row| (row.is_broken_by)(finding)) {
                 for cluster in clusters_of(cx, finding) {
-                    faults
-                        .entry((cluster, row.check))
-                        .or_default()
-                        .push((finding.code, finding.primary.span));
+                    faults.entry((cluster, row.check)).or_default().push(Fault {
+                        code: finding.code,
+                        place,
+                        summary: finding.summary.clone(),
+                    });
                 }
             }
         }
         for own in faults.values_mut() {
-            own.order_by_key(|(code, span)| (*code, cx.sources.name(span.file), span.start));
+            own.order_by_key(|fault| (fault.code, cx.sources.name(fault.place.file), fault.place.start));
         }
         Faults(faults)
     }
@@ -148,24 +156,25 @@ impl Judge<'_> {
 
     fn broken_rules(&self, at: ClusterRef) -> Vec<Code> {
         let faults = CHECKS.iter().filter_map(|row| self.faults.0.get(&(at, row.check))).flatten();
-        distinct(faults.map(|(code, _)| *code))
+        distinct(faults.map(|fault| fault.code))
     }
 
     fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {
         // The check of the voters finds out by itself whether one of them has no node.
         let mut suspected = self.suspected.0.get(&(at, check)).into_iter().flatten();
-        let Some((_, place)) = suspected.find(|(code, _)| *code != Code::KL118) else {
+        let Some(Fault { place, .. }) = suspected.find(|fault| fault.code != Code::KL118) else {
             return Ok(());
         };
         Err(Missing::undecided(ANOTHER_FAULT.to_owned(), *place))
     }
 
-    fn broken(&self, check: FoundingCheck, faults: &[(Code, Span)]) -> Answer {
-        let mut rules = Vec::from_iter(faults.iter().map(|(code, _)| *code));
+    fn broken(&self, check: FoundingCheck, faults: &[Fault]) -> Answer {
+        let mut rules = Vec::from_iter(faults.iter().map(|fault| fault.code));
         rules.dedup();
 
-        let fault = rules.first().map_or("", |code| code.meta().fault);
-        let span = faults.first().map(|(_, span)| self.cx.sources.origin(*span));
+        let fault =
+            faults.first().map_or("", |first| first.summary.as_deref().unwrap_or(first.code.meta().fault));
+        let span = faults.first().map(|first| self.cx.sources.origin(first.place));
         Answer { span, rules, ..Answer::new(check, Status::Broken, fault.to_owned()) }
     }
 

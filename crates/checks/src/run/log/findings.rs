@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use super::signs::{Kind, NO_CONTROLLER, NO_START};
 use super::terms::{self, Term};
 use crate::base::diagnostic::code::Near;
+use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
@@ -75,7 +76,7 @@ pub(super) struct Findings<'f> {
 impl<'f> Findings<'f> {
     pub(super) fn new(findings: &'f [Diagnostic], sources: Option<&Sources>) -> Findings<'f> {
         let mut index = Findings::default();
-        for finding in findings {
+        for finding in findings.iter().flat_map(with_notes) {
             keep_worst(&mut index.all, finding);
             for term in terms::of_finding(finding, sources) {
                 keep_worst(index.by_term.entry(term).or_default(), finding);
@@ -195,7 +196,7 @@ pub(super) fn of_rules<'f>(
 ) -> Vec<&'f Diagnostic> {
     let in_line = HashSet::from_iter(terms::of_line(line));
     let mut ranked = Vec::new();
-    for finding in findings {
+    for finding in findings.iter().flat_map(with_notes) {
         let Some(position) = rules.iter().position(|rule| *rule == finding.code) else { continue };
         let own = terms::of_finding(finding, Some(sources));
         let shared = own.iter().filter(|term| in_line.contains(*term)).map(Shared::of).max();

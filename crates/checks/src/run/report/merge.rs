@@ -77,6 +77,10 @@ impl Fault {
         let mut first = copies.remove(0);
 
         for copy in &copies {
+            if let Some(blame) = &mut first.blame {
+                let others = copy.culprits().into_iter().filter(|node| blame.nodes.first() != Some(node));
+                blame.nodes.extend(Vec::from_iter(others));
+            }
             copy.nodes.iter().for_each(|node| first.add_node(*node));
             first.compared.retain(|(node, _)| copy.at_fault().all(|other| other != *node));
         }

@@ -2,6 +2,7 @@
 //! another variant that does not have the fault.
 
 mod change;
+pub(crate) mod host_variables;
 mod overlay;
 pub(crate) mod sharing;
 mod variables;

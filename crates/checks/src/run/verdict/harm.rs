@@ -109,10 +109,11 @@ impl<'m> Fault<'m> {
 
     /// The reason in a verdict. The finding's own message may hold a secret.
     pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
-        let Finding { code, nodes, .. } = self.finding;
+        let Finding { code, nodes, summary, .. } = self.finding;
         let image = nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
         let what = match (&self.harm, image) {
             (Harm::Unusable(what), _) => (*what).to_owned(),
+            _ if summary.is_some() => summary.clone().unwrap_or_default(),
             _ if *code == Code::KL101 => "two of its nodes have the same id".to_owned(),
             _ if *code == Code::KL116 => "its voter lists differ".to_owned(),
             (_, Some(image)) if *code == Code::KL606 => format!("the image {image} cannot be pulled"),

@@ -116,12 +116,8 @@ fn who_joins(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Option<Said> {
     match (&best.ending, &worst.ending) {
         (_, Ending::AllJoin) => None,
         (Ending::Fails(why), _) => Some(Said(ClusterVerdict::Fails, format!("does not form: {why}"))),
-        (Ending::Without(_), Ending::Without(_)) => {
-            let mut why = best.ending.describe();
-            if harms.iter().any(|harm| harm.may_crash_voters()) {
-                why.push_str(", and may crash the others");
-            }
-            Some(Said(ClusterVerdict::Partly, format!("does not form with all of its nodes: {why}")))
+        (Ending::Without(out), Ending::Without(_)) => {
+            Some(Said(ClusterVerdict::Partly, without(out, faults)))
         }
         _ => {
             let when = match worst.leader {
@@ -133,6 +129,27 @@ fn who_joins(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Option<Said> {
     }
 }
 
+/// `forms without k3, which does not start`
+fn without(out: &[&Node], faults: &[Fault<'_>]) -> String {
+    let certain = || faults.iter().filter(|fault| fault.is_certain);
+    let mut refused = HashSet::default();
+    for fault in certain().filter(|fault| fault.finding.effect == Effect::RefusesStart) {
+        if let Harm::Stops(nodes) = &fault.harm {
+            refused.extend(nodes.iter().map(|node| node.at));
+        }
+    }
+
+    let fate = match out.iter().all(|node| refused.contains(&node.at)) {
+        true if out.len() == 1 => "does not start",
+        true => "do not start",
+        false if certain().any(|fault| fault.harm.may_crash_voters()) => {
+            "cannot join, and may crash the others"
+        }
+        false => "cannot join",
+    };
+    format!("forms without {}, which {fate}", join_nodes(out))
+}
+
 /// One for each rule and severity, errors first.
 fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<Obstacle> {
     let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
@@ -142,7 +159,7 @@ fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<Obstacle> {
         if finding.code == Code::KL118 || finding.stops_cluster {
             continue;
         }
-        let at_fault = finding.at_fault().chain(finding.stops.iter().copied());
+        let at_fault = finding.culprits().into_iter().chain(finding.stops.iter().copied());
         names.extend(at_fault.filter_map(|at| roster.get(at)).map(|node| node.name.as_str()));
     }
 

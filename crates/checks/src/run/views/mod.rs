@@ -8,7 +8,7 @@ mod transfer;
 use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
-use super::{consequences, filled_in, weigh};
+use super::{blame, consequences, filled_in, weigh};
 use crate::base::context::Context;
 use crate::base::finding::refusal;
 use crate::base::prelude::*;
@@ -83,6 +83,7 @@ fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
 fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Clusters) {
     refusal::settle(found, cx.model);
     found.retain(|finding| !finding.quiet);
+    blame::assign(found, cx, clusters);
     weigh::parked::lower(found, cx);
     weigh::findings(found, cx, clusters);
     consequences::silence(found, cx.sources);

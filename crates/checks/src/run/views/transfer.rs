@@ -1,7 +1,8 @@
 //! Moves a finding from another view into the model of the run. It is printed first, because its advice may be for a node that
 //! only that view has.
 
-use crate::base::diagnostic::{Diagnostic, HelpPart, layout};
+use crate::base::diagnostic::{Blamed, Diagnostic, HelpPart, layout};
+use crate::base::finding::Blame;
 use crate::base::prelude::*;
 use model::Loaded;
 use reading::source::{self, Sources};
@@ -47,6 +48,7 @@ impl<'m> Transfer<'m> {
                 None => program = program.or(Some(name)),
             }
         }
+        let blame = printed.help_layout.blamed.as_deref().map(|blamed| Box::new(self.blame(blamed)));
         let compared = printed
             .compared
             .iter()
@@ -57,6 +59,7 @@ impl<'m> Transfer<'m> {
             compared: compared.collect(),
             cluster: self.cluster(&printed),
             nodes,
+            blame,
             program: program.cloned(),
             advice: layout::advice(&printed).into_iter().map(advice).collect(),
             // The help already has it.
@@ -71,6 +74,14 @@ impl<'m> Transfer<'m> {
             related: printed.related,
             keys: printed.keys,
             ..plain
+        }
+    }
+
+    fn blame(&mut self, blamed: &Blamed) -> Blame {
+        Blame {
+            causes: blamed.causes.iter().map(|cause| self.place(*cause)).collect(),
+            nodes: blamed.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied()).collect(),
+            labels: Vec::new(),
         }
     }
 

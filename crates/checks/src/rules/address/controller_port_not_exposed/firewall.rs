@@ -50,10 +50,11 @@ pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
         .severity(Severity::Warning)
         .label(label)
         .related_if(controller_port(node).map(|(_, place)| place), "the controller listener")
-        .help(format!(
+        .help(
             "Nodes on other hosts cannot connect to this controller, and without a majority of \
-             controllers the cluster does not form. {advice}"
-        ))
+             controllers the cluster does not form.",
+        )
+        .advise(advice)
         .node(node)
         .key("firewall")
 }

@@ -9,6 +9,7 @@ mod unpublished;
 use std::collections::BTreeMap;
 
 use crate::base::finding::alike;
+use crate::base::lookups::dynamic_quorum;
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, OPEN_PORT, Outcome, Reliance, SERVERS, Subject,
     USES_ZOOKEEPER, VOTERS, does_not_apply,
@@ -72,6 +73,7 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
             && is_closed
             && is_meant_as_controller(to)
             && !differs_from_own_entry(link, to)
+            && !dynamic_quorum::has_other_port(cx, link)
         {
             by_controller.entry(to.at).or_insert(link);
         }

@@ -52,7 +52,12 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             .find(|entry| entry.protocol == "tcp" && entry.target.covers(container_port)),
     };
     let mut finding = match mapping {
-        Some(entry) => controller.wrongly_published(entry),
+        Some(entry) if entry.long.is_some() || entry.target.count() > 1 => {
+            controller.wrongly_published(entry)
+        }
+        Some(entry) => controller
+            .wrongly_published(entry)
+            .replacing(entry.text.slice(), format!("{host_port}:{container_port}")),
         None => controller.not_published(cx),
     };
 
@@ -86,7 +91,8 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             "This assumes that {name} is not {container_port}, because clients use that port."
         ));
     }
-    Some(finding.node(node).keys(KEYS))
+    let reach = if mapping.is_some_and(is_local) { " for other hosts" } else { "" };
+    Some(finding.node(node).keys(KEYS).summary(format!("{node} does not publish port {host_port}{reach}")))
 }
 
 /// The entry in its own voter list is nearest to the line to change.

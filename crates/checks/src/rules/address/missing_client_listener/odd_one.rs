@@ -2,9 +2,13 @@
 //!
 //! A client uses the same protocol and login for every broker, and has to reach each of them.
 
+use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use model::links::runs;
+
+const UNREACHABLE: &str =
+    "Clients that reach the other brokers cannot reach this one, nor the partitions that it leads.";
 
 /// A listener of one broker.
 type Offer<'m> = (&'m Node, AdvertisedListener<'m>);
@@ -41,40 +45,48 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> {
     const SAME: &str = "A client connects to every broker in the same way, so it cannot use the partitions that this one leads.";
-    if let Some(odd) = odd(offers, protocol) {
+    if let Some(odd) = lacking(offers, protocol) {
         let message = format!(
             "{name} of {} speaks {}, but on the other brokers it speaks {}",
             odd.node,
             odd.own.values.join(""),
             odd.lacking
         );
-        return Some(odd.finding(message).help(format!("{SAME} Use the same protocol on all brokers.")));
+        return Some(
+            odd.finding(message).help(format!("{SAME} Use the same protocol on all brokers.")).knows_cause(),
+        );
     }
-    if let Some(odd) = odd(offers, mechanisms) {
+    if let Some(odd) = lacking(offers, mechanisms) {
         let message =
             format!("{name} of {} does not accept {}, although the other brokers do", odd.node, odd.lacking);
-        return Some(odd.finding(message).help(format!("{SAME} Enable the same mechanisms on all brokers.")));
+        return Some(
+            odd.finding(message)
+                .help(format!("{SAME} Enable the same mechanisms on all brokers."))
+                .knows_cause(),
+        );
     }
-    if let Some(odd) = odd(offers, users) {
+    if let Some(odd) = lacking(offers, users) {
         let user = odd.lacking.split('\n').next()?;
         let message =
             format!("{name} of {} refuses the login of {user}, which the other brokers accept", odd.node);
         return Some(
-            odd.finding(message).help(format!("{SAME} Give all brokers the same users and passwords.")),
+            odd.finding(message)
+                .help(format!("{SAME} Give all brokers the same users and passwords."))
+                .knows_cause(),
         );
     }
     // An address of the machine works wherever one of the others does.
-    let odd = odd(offers, |offer| audience(cx, offer)).filter(|odd| odd.own.values != [MACHINES])?;
+    let odd = lacking(offers, |offer| audience(cx, offer)).filter(|odd| odd.own.values != [MACHINES])?;
     let message = format!(
         "{name} of {} is advertised for {}, but the other brokers advertise it for {}",
         odd.node,
         odd.own.values.join(""),
         odd.lacking
     );
-    Some(odd.finding(message).help("Clients that reach the other brokers cannot reach this one, nor the partitions that it leads. Advertise the same kind of address on all brokers."))
+    Some(odd.finding(message).help(UNREACHABLE).advise("Advertise the same kind of address on all brokers."))
 }
 
-/// The only broker that lacks something, while at least two others agree.
+/// The only broker that lacks something which all others offer.
 struct Odd<'m> {
     node: &'m Node,
     own: Aspect<'m>,
@@ -82,16 +94,17 @@ struct Odd<'m> {
     lacking: String,
 }
 
-fn odd<'m>(offers: &[Offer<'m>], aspect: impl Fn(&Offer<'m>) -> Option<Aspect<'m>>) -> Option<Odd<'m>> {
-    let mut all: Vec<(&Node, Aspect<'_>)> =
-        offers.iter().map(|offer| Some((offer.0, aspect(offer)?))).collect::<Option<_>>()?;
-    let [a, b, c, ..] = all.as_slice() else { return None };
-    let (other, usual) = if a.1.values == b.1.values { a } else { c };
-    let mut differing = all.iter().enumerate().filter(|(_, (_, own))| own.values != usual.values);
-    let ((at, (_, own)), None) = (differing.next()?, differing.next()) else { return None };
-    let lacking = usual.values.iter().find(|value| !own.values.contains(value))?.clone();
-    let other = (*other, usual.place);
-    let (node, own) = all.swap_remove(at);
+fn lacking<'m>(offers: &[Offer<'m>], aspect: impl Fn(&Offer<'m>) -> Option<Aspect<'m>>) -> Option<Odd<'m>> {
+    let all: Vec<_> = offers.iter().map(|offer| Some((offer.0, aspect(offer)?))).collect::<Option<_>>()?;
+    let usual = Majority::among(all.iter().map(|(node, own)| (*node, own.values.clone())))?;
+    if usual.nodes.len() + 1 != all.len() {
+        return None;
+    }
+
+    let position = all.iter().position(|(_, own)| own.values != usual.value)?;
+    let other = all.get(if position < 2 { 2 } else { 0 }).map(|(node, own)| (*node, own.place))?;
+    let (node, own) = all.into_iter().nth(position)?;
+    let lacking = usual.value.into_iter().find(|value| !own.values.contains(value))?;
     Some(Odd { node, own, other, lacking })
 }
 

@@ -89,13 +89,14 @@ fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
     let message =
         format!("{} connects to the controller listener of {}", caller_of(connection), node.title());
     let mut finding = Finding::at(Code::KL802, connection.asked, message)
-    .label("serves the quorum, not clients")
-    .help(
-        "Producers and consumers fail there at once (UnsupportedVersionException), and older admin clients time out. Use the \
-         address of a broker's listener instead.",
-    )
-    .key(connection.key)
-    .node(node);
+        .label("serves the quorum, not clients")
+        .help(
+            "Producers and consumers fail there at once (UnsupportedVersionException), and older \
+             admin clients time out.",
+        )
+        .advise("Use the address of a broker's listener instead.")
+        .key(connection.key)
+        .node(node);
     for listener in node.controller_listeners().unwrap_or_default() {
         finding = finding.related_value(listener.entry, "the controller listener");
     }
@@ -163,10 +164,10 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     };
     let finding = Finding::at(Code::KL801, first.asked, message).key(first.key);
 
-    let mut finding = finding.label("no broker here answers").help(
-        "The client keeps trying to connect. Use an address that a broker advertises, unless the client is \
-         meant for another cluster.",
-    );
+    let mut finding = finding
+        .label("no broker here answers")
+        .help("The client keeps trying to connect.")
+        .advise("Use an address that a broker advertises, unless the client is meant for another cluster.");
     for node in cx.members().filter(|n| n.is_broker()).take(4) {
         let setting = node.settings.get("advertised.listeners").or_else(|| node.settings.get("listeners"));
         if let Some(s) = setting {
@@ -309,9 +310,11 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
             cx.wording(cx.members().find_map(|node| node.process)).own_name
         ),
     };
-    Some(finding.help(format!(
-        "In a container, `localhost` is not the host, so the program keeps trying to connect. {advice}"
-    )))
+    Some(
+        finding
+            .help("In a container, `localhost` is not the host, so the program keeps trying to connect.")
+            .advise(advice),
+    )
 }
 
 /// The first listener of these brokers that the container `at` can use, and its address.

@@ -56,7 +56,8 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .label("not published on the host")
         .related_value(inner.opened.entry, "the listener")
-        .help(format!("On the host, the program gets no connection. {advice}"))
+        .help("On the host, the program gets no connection.")
+        .advise(advice)
         .node(node)
         .key(connection.key);
     // An application may be meant for a Kafka that is installed on the host.

@@ -42,16 +42,15 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Fi
         cx.model.process(at)?.name.as_str(),
         node.title()
     );
-    let help = match cx.process_of(node)?.instance.ports.is_empty() {
-        true => "It waits forever. Use the port of one of the listeners.",
-        false => {
-            "It waits forever. Between containers, published ports do not count: use the port of one of the listeners."
-        }
+    let advice = match cx.process_of(node)?.instance.ports.is_empty() {
+        true => "Use the port of one of the listeners.",
+        false => "Between containers, published ports do not count: use the port of one of the listeners.",
     };
     let finding = Finding::new(Code::KL801, command.span, message)
         .label("never succeeds")
         .related_value(setting.place(), "its listeners")
-        .help(help)
+        .help("It waits forever.")
+        .advise(advice)
         .key("command");
     Some(cx.about(node, finding))
 }

@@ -170,6 +170,7 @@ fn controller(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Op
     let message = format!("{checked} connects to the controller at port {port} as if it were a broker");
     let finding = Finding::at(Code::KL609, asked.place, message)
         .label("the listener for controllers")
+        .related_if(node.settings.get("controller.listener.names"), "makes it a controller listener")
         .help(checked.consequence_of(&format!("A controller does not answer {tool}")))
         .advise(advice);
     Some(finding)

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::given::Given;
-use crate::base::lookups::voter_lists::agreed_voters;
+use crate::base::lookups::formats;
+use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
+use crate::base::lookups::outliers::majority::have;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use model::quorum::may_be_controller;
 
 pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let by_id = occurrences_by_id(ids);
@@ -16,7 +17,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     }
 
     let mut groups: Vec<&[Occurrence<'_>]> = by_id.values().map(Vec::as_slice).collect();
-    let strongest = groups.iter().enumerate().max_by_key(|(_, group)| Support::of(group));
+    let strongest = groups.iter().enumerate().max_by_key(|(_, group)| support(group));
     let (position, _) = strongest?;
     let expected = groups.remove(position);
     let deviating = groups.concat();
@@ -30,7 +31,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     }
 
     Some(match id_of_quorum(cx, expected, &deviating) {
-        Some(id) => finding.advise(advice(id, &deviating)).fix_if(fix(id, &deviating)),
+        Some(id) => finding.advise(advice(id, expected, &deviating)).fix_if(fix(id, &deviating)),
         None => finding.advise("Give every node the same id."),
     })
 }
@@ -54,8 +55,10 @@ impl Occurrence<'_> {
         self.id.source == IdSource::Image && self.node.is_some_and(|node| !node.image_known)
     }
 
-    fn may_be_of_controller(&self) -> bool {
-        self.node.is_none_or(may_be_controller)
+    /// A dynamic quorum has the id of the controller that was formatted first, whatever the others say.
+    fn is_of_founder(&self, cx: &Context<'_>) -> bool {
+        let mut formats = self.node.into_iter().flat_map(|node| formats::likely(cx.model, node));
+        formats.any(|format| format.standalone.is_some())
     }
 
     fn label(&self) -> String {
@@ -79,29 +82,8 @@ fn occurrences_by_id<'m>(ids: &'m [Given<'m>]) -> ById<'m> {
     by_id
 }
 
-/// What speaks for an id, the strongest reason first.
-#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Support {
-    controller_disks: usize,
-    disks: usize,
-    controllers: usize,
-    total: usize,
-}
-
-impl Support {
-    fn of(occurrences: &[Occurrence<'_>]) -> Support {
-        let mut support = Support::default();
-        for occurrence in occurrences {
-            let is_on_disk = occurrence.is_on_disk();
-            let is_of_controller = occurrence.may_be_of_controller();
-
-            support.controller_disks += usize::from(is_on_disk && is_of_controller);
-            support.disks += usize::from(is_on_disk);
-            support.controllers += usize::from(is_of_controller);
-            support.total += 1;
-        }
-        support
-    }
+fn support(occurrences: &[Occurrence<'_>]) -> Support {
+    Support::count(occurrences.iter().map(|one| (one.node, one.id)))
 }
 
 fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> Option<Finding> {
@@ -126,6 +108,9 @@ fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrenc
         finding = finding.node(node);
     }
 
+    if let Some((node, other)) = first.node.zip(expected.iter().find_map(|one| one.node)) {
+        finding = finding.summary(format!("{node} and {other} have different cluster ids"));
+    }
     finding.fingerprint_file = fingerprint_file(by_id);
     Some(finding)
 }
@@ -143,8 +128,7 @@ fn id_of_quorum<'m>(
     expected: &[Occurrence<'m>],
     deviating: &[Occurrence<'_>],
 ) -> Option<&'m str> {
-    let support = Support::of(expected);
-    let dissent = Support::of(deviating);
+    let (support, dissent) = (support(expected), support(deviating));
     if dissent.disks > 0 {
         return None;
     }
@@ -153,7 +137,8 @@ fn id_of_quorum<'m>(
     let only_brokers_deviate = dissent.controllers == 0 && support.disks + support.controllers > 0;
     // If the voters differ too, one controller may be the old cluster, and the majority may be new.
     let has_majority = support.controllers > dissent.controllers
-        && agreed_voters(cx.members()).is_some_and(|voters| 2 * support.controllers > voters.len());
+        && quorum_size(cx).is_some_and(|voters| 2 * support.controllers > voters)
+        && !deviating.iter().any(|one| one.is_of_founder(cx));
     if !(is_formatted || only_brokers_deviate || has_majority) {
         return None;
     }
@@ -163,13 +148,19 @@ fn id_of_quorum<'m>(
 }
 
 /// The cluster id is not a setting of Kafka, so there is no line to paste into its configuration.
-fn advice(id: &str, deviating: &[Occurrence<'_>]) -> String {
+fn advice(id: &str, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> String {
     let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
     if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
         let variable = image_facts(node).cluster_id_variable(node.versions);
         return format!("Give every node the id {id}; the image reads it from the variable {variable}.");
     }
-    format!("Give every node the id {id}.")
+
+    let [right, wrong] =
+        [expected, deviating].map(|all| Vec::from_iter(all.iter().filter_map(|one| one.node)));
+    if right.is_empty() || wrong.len() < deviating.len() {
+        return format!("Give every node the id {id}.");
+    }
+    format!("{}, so give it to {} too.", have(&right, format!("the id {id}")), join_nodes(wrong))
 }
 
 fn fix(id: &str, deviating: &[Occurrence<'_>]) -> Option<Fix> {

@@ -33,7 +33,7 @@ fn wrong_port(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulS
     let prefix = format!("{}-", set.name.as_str());
     let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == Resolved::Own;
     let mut own = cx.links.listed_on(node).iter().filter(|link| link.asked.host().is_some_and(is_own));
-    own.find_map(|link| voter_address::finding(cx, &[link]))
+    own.find_map(|link| voter_address::finding(&[link]))
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.

@@ -8,6 +8,7 @@ pub(super) mod template;
 
 use std::collections::BTreeMap;
 
+use crate::base::lookups::outliers;
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
     does_not_apply,
@@ -34,9 +35,10 @@ fn is_broken_by(finding: &Finding) -> bool {
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let by_id = nodes_by_id(cx);
 
+    let meant_ids = std::cell::LazyCell::new(|| outliers::meant_ids(cx));
     let mut found = Vec::new();
     for (id, nodes) in by_id.iter().filter(|(_, nodes)| nodes.len() > 1) {
-        found.extend(finding::of(cx, *id, &running_together(cx, nodes)));
+        found.extend(finding::report_duplicates(cx, *id, &running_together(cx, nodes), &meant_ids));
     }
     if !found.is_empty() {
         out.extend(found);

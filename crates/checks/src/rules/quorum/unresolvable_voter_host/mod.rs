@@ -61,15 +61,21 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
     }
     let name = process.name.as_str();
     Some(
-        Finding::at(Code::KL119, voter.address.host, format!("{address} is only by chance the address of {owner}"))
-            .label("no network has fixed addresses")
-            .help(format!(
-                "Docker gives out addresses in the order in which containers start, so the voter is gone after a restart. Write {name} instead."
-            ))
-            .replacing(voter.address.host, name)
-            .severity(Severity::Warning)
-            .key("controller.quorum.voters")
-            .node(list.node),
+        Finding::at(
+            Code::KL119,
+            voter.address.host,
+            format!("{address} is only by chance the address of {owner}"),
+        )
+        .label("no network has fixed addresses")
+        .help(
+            "Docker gives out addresses in the order in which containers start, so the voter is gone \
+             after a restart.",
+        )
+        .advise(format!("Write {name} instead."))
+        .replacing(voter.address.host, name)
+        .severity(Severity::Warning)
+        .key("controller.quorum.voters")
+        .node(list.node),
     )
 }
 
@@ -151,7 +157,8 @@ fn finding(
         .label("containers cannot resolve this host")
         .related(process.name.span(), format!("node {} is here", voter.id_text))
         .severity(if (stopped || may_lead) && is_certain { Severity::Error } else { Severity::Warning })
-        .help(format!("The name cannot be resolved (UnknownHostException), so {outcome} {advice}"))
+        .help(format!("The name cannot be resolved (UnknownHostException), so {outcome}"))
+        .advise(advice)
         .key("controller.quorum.voters");
     if !is_apart {
         let hosts = entries.iter().map(|(_, voter)| (voter.address.host, process));

@@ -77,9 +77,8 @@ fn wrong_port(node: &Node, own: &InitialController<'_>) -> Option<Finding> {
         Finding::at(Code::KL117, own.entry, message)
             .label("where the other controllers look for it")
             .related_value(listener.entry, "the controller listener")
-            .help(format!(
-                "The other controllers cannot reach this one. Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"
-            ))
+            .help("The other controllers cannot reach this one.")
+            .advise(format!("Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"))
     })
 }
 
@@ -91,11 +90,10 @@ fn wrong_id(node: &Node, id: i32, here: &[&InitialController<'_>]) -> Option<Fin
     let message =
         format!("the initial controllers have node {listed} at {host}:{port}, but that is {}", node.title());
     let finding = Finding::at(Code::KL117, entry.entry, message)
-            .label(format!("where the other controllers look for node {listed}"))
-            .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
-            .help(format!(
-                "With a wrong id, the quorum lacks this voter or may not work at all. Change the id to {id} in the list of every controller. {ONLY_AT_FIRST}"
-            ))
-            .key("node.id");
+        .label(format!("where the other controllers look for node {listed}"))
+        .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
+        .help("With a wrong id, the quorum lacks this voter or may not work at all.")
+        .advise(format!("Change the id to {id} in the list of every controller. {ONLY_AT_FIRST}"))
+        .key("node.id");
     Some(finding)
 }

@@ -1,11 +1,13 @@
 //! KL117: the address of voter N is not a controller listener of node N.
 //!
-//! Only if all nodes agree on the entry; otherwise KL116 reports it.
+//! If some list has an entry that works, KL116 reports the others.
 
 pub(crate) mod initial_controllers;
 mod unopened_port;
 
 use crate::base::faults::voter_address::{VOTERS, finding};
+use crate::base::lookups::outliers;
+use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 use model::quorum::is_meant_as_controller;
@@ -21,7 +23,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(cx.members().filter_map(|node| of_template(cx.links.listed_on(node))));
 
     let mut nodes_with_id: HashMap<Option<i32>, usize> = HashMap::default();
-    for node in cx.members() {
+    let misnumbered = outliers::meant_ids(cx);
+    for node in cx.members().filter(|node| !misnumbered.contains_key(&node.at)) {
         *nodes_with_id.entry(node.id()).or_default() += 1;
     }
     let mut by_id = Groups::default();
@@ -29,8 +32,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         by_id.add(link.asked.id, link);
     }
     for (id, entries) in by_id {
-        if nodes_with_id.get(&id) == Some(&1) && agree(&entries) {
-            out.extend(of_voter(cx, &entries));
+        if nodes_with_id.get(&id) <= Some(&1) {
+            out.extend(of_voter(&agreed(entries)));
         }
     }
 }
@@ -41,6 +44,19 @@ fn is_in_effect(link: &Link<'_>) -> bool {
     last.is_some_and(|last| last.entry.bounds() == link.asked.entry.bounds())
 }
 
+/// The entries to judge. One that is wrong in another way does not make the usual one right.
+fn agreed<'l, 'm>(mut entries: Vec<&'l Link<'m>>) -> Vec<&'l Link<'m>> {
+    if agree(&entries) {
+        return entries;
+    }
+    let usual = Majority::among(entries.iter().map(|link| (link.from, link.asked.entry.as_str())));
+    let are_all_wrong = entries.iter().all(|link| link.barrier().is_some());
+    entries.retain(|link| {
+        are_all_wrong && usual.as_ref().is_some_and(|most| most.value == link.asked.entry.as_str())
+    });
+    entries
+}
+
 /// Do all lists have the same address for a voter?
 fn agree(entries: &[&Link<'_>]) -> bool {
     let Some(first) = entries.first().map(|link| link.asked.address) else { return false };
@@ -48,7 +64,7 @@ fn agree(entries: &[&Link<'_>]) -> bool {
     all.all(|one| one.port.same(first.port, false) != Same::No && one.host.same(first.host, true) != Same::No)
 }
 
-fn of_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
+fn of_voter(entries: &[&Link<'_>]) -> Option<Finding> {
     let first = entries.first()?;
     let owner = first.to.filter(|node| node.id() == first.asked.id && is_meant_as_controller(node))?;
 
@@ -57,7 +73,7 @@ fn of_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>]) -> Option<Finding> {
     if has_list && entries.iter().all(|link| link.from != owner) {
         return None;
     }
-    finding(cx, entries)
+    finding(entries)
 }
 
 /// One text configures all voters, so each of them has its listeners, whatever id it gets.
@@ -118,9 +134,10 @@ fn advertised(link: &Link<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL117, link.asked.entry, message)
         .label("the brokers will use this address")
         .related_value(own.entry, "the controller listener")
-        .help(format!(
-            "In a dynamic quorum the other nodes reach a controller at the address that it advertises. At this one nothing answers, \
-             so no broker ever registers. {advice}"
-        ));
+        .help(
+            "In a dynamic quorum the other nodes reach a controller at the address that it \
+             advertises. At this one nothing answers, so no broker ever registers.",
+        )
+        .advise(advice);
     Some(finding.node(node).keys(["advertised.listeners", "listeners"]))
 }

@@ -1,9 +1,8 @@
 //! What it means for a node that its voter list differs from the reference.
 
-use super::difference::{Difference, differences};
+use crate::base::lookups::outliers::difference::{Difference, differences};
 use crate::base::lookups::voter_lists::{Listed, is_on_loopback, leads_to};
 use crate::base::prelude::*;
-use model::quorum::is_meant_as_controller;
 
 pub(super) struct Mismatch<'m> {
     pub(super) list: &'m Listed<'m>,
@@ -87,28 +86,6 @@ impl<'m> Mismatch<'m> {
 
     pub(super) fn changes_voters(&self) -> bool {
         self.differences.iter().any(Difference::adds_or_removes_voter)
-    }
-
-    /// The text of the reference, if it would be right on this node, too.
-    pub(super) fn list_to_copy(&self, cx: &Context<'_>) -> Option<&'m str> {
-        let Mismatch { list, reference, differences } = self;
-
-        // Kafka refuses a controller that is not in its list, and a broker that is.
-        let is_voter = list.node.id().is_some_and(|id| reference.voters.get(id).is_some());
-        if is_voter != is_meant_as_controller(list.node) {
-            return None;
-        }
-
-        // Each host may know the others by names of its own, and has its own localhost.
-        if differences.iter().any(|difference| matches!(difference, Difference::Host { .. })) {
-            return None;
-        }
-        let has_localhost = reference.voters().any(|voter| is_on_loopback(&voter));
-        if has_localhost && !cx.model.may_share_host(list.node, reference.node) {
-            return None;
-        }
-
-        Some(reference.setting.value.known()?.trim())
     }
 }
 

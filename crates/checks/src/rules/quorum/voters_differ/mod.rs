@@ -4,19 +4,17 @@
 //! cluster may work until the wrong controller wins an election.
 
 mod agreed;
-mod difference;
 mod mismatch;
 pub(super) mod other_cluster;
-mod reference;
 
-use crate::base::advice::assignments::Assignments;
 use crate::base::advice::existing_data::KEEP_VOTERS;
+use crate::base::lookups::outliers::difference::{Difference, agree, describe};
+use crate::base::lookups::outliers::reference;
 use crate::base::lookups::voter_lists::{Listed, agreed_voters};
 use crate::base::outcome::{
     self, Founding, FoundingCheck, Judgement, Members, ROLES, Reliance, SERVERS, Subject, VOTERS,
 };
 use crate::base::prelude::*;
-use difference::{Difference, agree, describe};
 use mismatch::{Mismatch, Outcome};
 
 const SAME_LIST: &str = "Use the same voter list on every node, brokers included.";
@@ -124,13 +122,13 @@ fn with_help(
             let finding = finding.effect(Effect::DataAtRisk, None).help(
                 "This node lists only itself, so it can lead beside the others' leader, and data is lost unnoticed.",
             );
-            advise_same_list(cx, finding, mismatch, controllers_agree)
+            advise_same_list(finding, mismatch, controllers_agree)
         }
         Outcome::MissesLeader => {
             let finding = finding.help(
                 "A node that does not find the leader in its own list shuts down or never registers.",
             );
-            advise_same_list(cx, finding, mismatch, controllers_agree)
+            advise_same_list(finding, mismatch, controllers_agree)
         }
         Outcome::AsksOtherCluster(other) => finding
             .help(format!("This list leads to {other}, a controller of another cluster, so the node never joins its own."))
@@ -150,35 +148,8 @@ fn with_help(
     }
 }
 
-fn advise_same_list(
-    cx: &Context<'_>,
-    finding: Finding,
-    mismatch: &Mismatch<'_>,
-    controllers_agree: bool,
-) -> Finding {
-    // Only the user knows which controllers have the data, so nothing adds or removes a voter for them.
-    if mismatch.changes_voters() && !controllers_agree {
-        return finding.advise(SAME_LIST).precaution(KEEP_VOTERS);
-    }
-    let Some(voters) = mismatch.list_to_copy(cx) else { return finding.advise(SAME_LIST) };
-
-    finding.advise(advice(cx, mismatch.list.node, voters)).fix_if(fix(mismatch, voters))
-}
-
-fn advice(cx: &Context<'_>, node: &Node, voters: &str) -> Advice {
-    let mut assignments = Assignments::of(node);
-    assignments.set(VOTERS, voters);
-
-    // A pasted line would replace the variables or the loop that make the list.
-    if assignments.edits(cx).is_none() {
-        return format!("Change the list to {voters}.").into();
-    }
-    assignments.advice()
-}
-
-/// Changes the list where it is written, which may be in an env file or an inventory.
-fn fix(mismatch: &Mismatch<'_>, voters: &str) -> Option<Fix> {
-    let setting = mismatch.list.setting;
-    let edit = setting.value.edit_at_source(setting.place().bounds(), voters)?;
-    Fix::of(format!("use the voter list of {}", mismatch.reference.node), [edit])
+fn advise_same_list(finding: Finding, mismatch: &Mismatch<'_>, controllers_agree: bool) -> Finding {
+    let finding = finding.advise(SAME_LIST);
+    // Only the user knows which controllers have the data.
+    if mismatch.changes_voters() && !controllers_agree { finding.precaution(KEEP_VOTERS) } else { finding }
 }

@@ -2,7 +2,6 @@
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
-use crate::base::advice::listener_plan::own_voter_port;
 use crate::base::advice::new_lines::removal;
 use crate::base::prelude::*;
 use model::InterBroker;
@@ -33,7 +32,16 @@ pub(super) fn on_broker(
     };
 
     let why = "Kafka refuses to start if brokers talk to each other on the controller listener.";
-    finding.help(why).advise(advice(cx, node, inter_broker))
+    let fix = match (inter_broker, listeners_for_brokers(node).as_slice()) {
+        (InterBroker::ByProtocol(..), _) => None,
+        (InterBroker::Named(setting, _), [only]) => {
+            let edit = setting.value.edit_at_source(setting.value.slice().trim().bounds(), only);
+            Fix::of(format!("make {only} the inter-broker listener"), edit)
+        }
+        (InterBroker::Default, [only]) => Assignments::one(node, INTER_BROKER_NAME, only).fix(cx),
+        _ => None,
+    };
+    finding.help(why).advise(advice(cx, node, inter_broker)).fix_if(fix)
 }
 
 /// For a node that is only a controller.
@@ -58,11 +66,6 @@ fn at_setting(setting: &Setting, controller_name: Slice<'_>, message: String) ->
 
 /// Either the controllers or the brokers have to move to another listener.
 fn advice(cx: &Context<'_>, node: &Node, inter_broker: &InterBroker<'_>) -> Advice {
-    if let Some(listener) = other_listener_at_voter_port(cx, node) {
-        let lead = format!("The voter list has the port of the listener {}, so", listener.name);
-        return assignment(node, CONTROLLER_NAMES, listener.name).advice_after(lead);
-    }
-
     // A node that is only a broker opens no listener for controllers, so this one is meant for brokers.
     let is_opened = node.controller_listeners().is_some_and(|listeners| !listeners.is_empty());
     if is_opened && node.is_broker() && !node.is_controller() && node.advertised_listeners().is_empty() {
@@ -84,19 +87,6 @@ fn advice(cx: &Context<'_>, node: &Node, inter_broker: &InterBroker<'_>) -> Advi
     move_brokers(cx, node, inter_broker)
 }
 
-/// A listener that is meant for the quorum, but is missing from `controller.listener.names`.
-fn other_listener_at_voter_port<'m>(cx: &Context<'_>, node: &'m Node) -> Option<Listener<'m>> {
-    if !node.is_controller() {
-        return None;
-    }
-
-    let port = own_voter_port(cx, node)?;
-    let listener = node.broker_listeners()?.into_iter().find(|listener| listener.port() == Some(port))?;
-
-    let is_for_clients = node.advertised().is_some_and(|(_, all)| all.named(listener.name).is_some());
-    (!is_for_clients).then_some(listener)
-}
-
 fn move_brokers(cx: &Context<'_>, node: &Node, inter_broker: &InterBroker<'_>) -> Advice {
     let candidates = listeners_for_brokers(node);
     let choice = if candidates.is_empty() {
@@ -115,7 +105,7 @@ fn move_brokers(cx: &Context<'_>, node: &Node, inter_broker: &InterBroker<'_>) -
         (InterBroker::Named(setting, _), _) if is_filled_in(cx, setting) => {
             format!("Change the value to {choice}.").into()
         }
-        (_, [only]) => assignment(node, INTER_BROKER_NAME, only).advice(),
+        (_, [only]) => Assignments::one(node, INTER_BROKER_NAME, only).advice(),
         _ => format!("Set {key} to {choice}.").into(),
     }
 }
@@ -140,10 +130,4 @@ fn listeners_for_brokers(node: &Node) -> Vec<&str> {
         }
     }
     names
-}
-
-fn assignment<'m>(node: &'m Node, key: &str, listener: &str) -> Assignments<'m> {
-    let mut assignments = Assignments::of(node);
-    assignments.set(key, listener);
-    assignments
 }

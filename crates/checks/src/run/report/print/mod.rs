@@ -1,5 +1,6 @@
 //! Puts faults into words. Apart from masking, only this folder reads a message or a help.
 
+mod blamed;
 mod help;
 mod names;
 pub(crate) mod repeats;
@@ -7,7 +8,9 @@ pub(crate) mod repeats;
 use super::merge::{Fault, numbered_node};
 use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
+use crate::run::founding::answers::is_founding;
 use crate::run::variants;
+use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
 use knowledge::script::unit_of_drop_in;
 use model::Variant;
@@ -22,7 +25,8 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
 
     let mut same_faults = SameFaults::default();
     let mut known = Vec::with_capacity(faults.len());
-    for fault in faults {
+    for mut fault in faults {
+        blamed::move_label(cx, &mut fault.first);
         let variants = variants_of(cx, &users, &fault.first);
         let gist = Gist::of(cx, &fault.first, !variants.is_empty());
         for variant in &variants {
@@ -31,12 +35,16 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         known.push((fault, gist, variants));
     }
 
+    let host_variables = HostVariables::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
         let has_same_help = help::is_same_for_all(cx, &fault);
         help::complete(cx, &mut fault, has_same_help);
 
         let finding = &mut fault.first;
+        if finding.blame.is_some() || is_founding(finding) {
+            host_variables.take_fixes(cx, finding);
+        }
         match variants.first() {
             Some(own) if !finding.code.is_about_change() && finding.code != Code::KL903 => {
                 let with_fault = &same_faults.variants(finding, &gist);
@@ -100,6 +108,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     let finding = fault.first;
     let (help, parts) = help::print(cx, &finding);
 
+    let blamed = blamed::print(cx, &finding);
     let has_no_owner = is_about_copied_unit(cx, &finding);
     let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| cx.model.node(*at)));
     let mut workloads = Vec::new();
@@ -124,6 +133,8 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             marked: HashMap::default(),
             trail: finding.trail,
             remedy: finding.remedy,
+            blamed,
+            notes: Vec::new(),
         },
         primary: finding.primary,
         related: finding.related,

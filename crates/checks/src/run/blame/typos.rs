@@ -2,17 +2,12 @@
 //! takes their place, because only its advice ends the matter.
 
 use crate::base::prelude::*;
-
-/// Whose setting it is.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Owner {
-    Node(NodeRef),
-    File(FileId),
-}
+use crate::run::consequences::{Owner, owners};
 
 /// Drops the other findings about the keys of each typo, and makes it as severe as the worst of them.
-pub(super) fn gather(found: &mut Sink) {
-    let mut typos = Vec::from_iter(found.extract_if(.., |finding| finding.is_typo));
+pub(crate) fn gather(found: &mut Sink, cx: &Context<'_>) {
+    let mut typos =
+        Vec::from_iter(found.extract_if(.., |finding| finding.is_typo && cx.is_selected(finding)));
     if typos.is_empty() {
         return;
     }
@@ -20,7 +15,7 @@ pub(super) fn gather(found: &mut Sink) {
     let mut by_key = HashMap::default();
     for (number, typo) in typos.iter().enumerate() {
         for key in &typo.keys {
-            by_key.extend(owners(typo).into_iter().map(|owner| ((owner, key.clone()), number)));
+            by_key.extend(owners(typo).map(|owner| ((owner, key.clone()), number)));
         }
     }
 
@@ -43,14 +38,10 @@ fn settings_of(finding: &Finding) -> Vec<(Owner, String)> {
         return Vec::new();
     }
     let with_keys = |owner| finding.keys.iter().map(move |key| (owner, key.clone()));
-    owners(finding).into_iter().flat_map(with_keys).collect()
-}
-
-fn owners(finding: &Finding) -> Vec<Owner> {
-    if finding.nodes.is_empty() {
-        return vec![Owner::File(finding.primary.span.file)];
+    if let Some(blame) = &finding.blame {
+        return blame.nodes.iter().copied().map(Owner::Node).flat_map(with_keys).collect();
     }
-    finding.nodes.iter().copied().map(Owner::Node).collect()
+    owners(finding).flat_map(with_keys).collect()
 }
 
 fn raise(typo: &mut Finding, consequence: &Finding) {

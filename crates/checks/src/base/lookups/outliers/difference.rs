@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use reading::text::Same;
 
 #[derive(Clone, Copy)]
-pub(super) enum Difference<'m> {
+pub(crate) enum Difference<'m> {
     /// An entry that is not in the reference.
     Extra(Voter<'m>),
     /// An entry that is only in the reference.
@@ -18,7 +18,7 @@ pub(super) enum Difference<'m> {
 
 impl<'m> Difference<'m> {
     /// The entry in the list that differs.
-    pub(super) fn actual(&self) -> Option<Voter<'m>> {
+    pub(crate) fn actual(&self) -> Option<Voter<'m>> {
         match *self {
             Self::Extra(actual) | Self::Port { actual, .. } | Self::Host { actual, .. } => Some(actual),
             Self::Missing(_) => None,
@@ -26,7 +26,7 @@ impl<'m> Difference<'m> {
     }
 
     /// The entry in the reference.
-    pub(super) fn expected(&self) -> Option<Voter<'m>> {
+    pub(crate) fn expected(&self) -> Option<Voter<'m>> {
         match *self {
             Self::Port { expected, .. } | Self::Host { expected, .. } => Some(expected),
             Self::Missing(expected) => Some(expected),
@@ -34,13 +34,13 @@ impl<'m> Difference<'m> {
         }
     }
 
-    pub(super) fn adds_or_removes_voter(&self) -> bool {
+    pub(crate) fn adds_or_removes_voter(&self) -> bool {
         matches!(self, Self::Extra(_) | Self::Missing(_))
     }
 }
 
 /// In the order of `list`, and then what it lacks.
-pub(super) fn differences<'m>(list: &Listed<'m>, reference: &Listed<'m>) -> Vec<Difference<'m>> {
+pub(crate) fn differences<'m>(list: &Listed<'m>, reference: &Listed<'m>) -> Vec<Difference<'m>> {
     // An unknown id may be any id.
     if list.voters().chain(reference.voters()).any(|voter| voter.id.is_none()) {
         return Vec::new();
@@ -69,12 +69,12 @@ pub(super) fn differences<'m>(list: &Listed<'m>, reference: &Listed<'m>) -> Vec<
     differences
 }
 
-pub(super) fn agree(a: &Listed<'_>, b: &Listed<'_>) -> bool {
+pub(crate) fn agree(a: &Listed<'_>, b: &Listed<'_>) -> bool {
     a.text() == b.text() || differences(a, b).is_empty()
 }
 
 /// All differences in one phrase: "it lacks A and B; voter 2 is on port 1 here and on 2 there".
-pub(super) fn describe(differences: &[Difference<'_>]) -> String {
+pub(crate) fn describe(differences: &[Difference<'_>]) -> String {
     let mut extra = Vec::new();
     let mut missing = Vec::new();
     let mut addresses = Vec::new();
@@ -104,6 +104,6 @@ pub(super) fn describe(differences: &[Difference<'_>]) -> String {
     phrases.join("; ")
 }
 
-fn printable(voter: &Voter<'_>) -> String {
+pub(super) fn printable(voter: &Voter<'_>) -> String {
     voter.entry.as_str().replace(HOLE, "${…}")
 }

@@ -1,0 +1,71 @@
+//! The bootstrap servers that a node was meant to have. These lists need not be equal, so only wrong entries count.
+
+use super::majority::have;
+use super::outlier::{Change, Outlier, Peers};
+use super::quorum_list::{Entry, QuorumList};
+use crate::base::diagnostic::code::Mistake;
+use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
+use crate::base::prelude::*;
+use knowledge::kafka::voter::{self, Server};
+use model::links::{Link, Links};
+
+pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
+    let usual = QuorumList::bootstrap_servers(peers).entries;
+    let (agreeing, others): (Vec<&Node>, Vec<&Node>) = peers
+        .iter()
+        .filter(|node| bootstrap_servers(node).is_some())
+        .partition(|node| distinct(servers(node).iter().map(entry)) == usual);
+    let (Some(witness), false) = (agreeing.first(), others.is_empty()) else { return Vec::new() };
+
+    let links = Links::of(peers.cx.model, peers.cluster);
+    let mut found = Vec::new();
+    for node in others {
+        let Some(changes) = changes(node, links.listed_on(witness)) else { continue };
+        let meant = Vec::from_iter(changes.iter().map(|change| change.meant.as_str()));
+        let reason = have(&agreeing, join_names(&meant));
+        found.push(Outlier::new(node, changes, reason));
+    }
+    found
+}
+
+fn servers(node: &Node) -> Vec<Server<'_>> {
+    bootstrap_servers(node).map(|setting| voter::bootstrap_servers(setting.value.slice())).unwrap_or_default()
+}
+
+fn entry<'m>(server: &Server<'m>) -> Entry<'m> {
+    let address = server.address.filter(|address| address.skipped.is_none());
+    Entry {
+        id: None,
+        host: address.and_then(|own| own.host.known()),
+        port: address.and_then(|own| own.port()),
+    }
+}
+
+/// Replaces the entries that the `usual` list lacks with those that only it has.
+fn changes<'m>(node: &'m Node, usual: &[Link<'_>]) -> Option<Vec<Change<'m>>> {
+    let own = servers(node);
+    let is_same = |server: &Server<'_>, link: &Link<'_>| server.entry.as_str() == link.asked.entry.as_str();
+    let extra = Vec::from_iter(own.iter().filter(|server| !usual.iter().any(|link| is_same(server, link))));
+    let missing = Vec::from_iter(usual.iter().filter(|link| !own.iter().any(|server| is_same(server, link))));
+
+    let whole = bootstrap_servers(node)?.value.slice().trim();
+    let meant = usual.first()?.asked.setting.value.known()?.trim();
+    // One port that does not work may be the slip of that controller.
+    let is_no_witness = usual.iter().all(|link| link.barrier().is_some())
+        || missing.iter().all(|link| link.barrier().is_some_and(|barrier| barrier.is_about_host()));
+    if extra.is_empty() || whole.has_hole() || is_no_witness {
+        return None;
+    }
+
+    let change = |written, meant| Change::new(Mistake::BootstrapServers, SERVERS, written, meant);
+    if extra.len() != missing.len() {
+        return (extra.len() == own.len()).then(|| vec![change(whole, meant)]);
+    }
+    Some(
+        extra
+            .iter()
+            .zip(missing)
+            .map(|(server, link)| change(server.entry, link.asked.entry.as_str()))
+            .collect(),
+    )
+}

@@ -1,0 +1,136 @@
+//! Which voter list is most likely the right one. The others are compared with this *reference*.
+
+use std::cmp::Reverse;
+
+use super::difference::agree;
+use crate::base::lookups::voter_lists::{Listed, leads_to};
+use crate::base::prelude::*;
+
+/// How many spellings are compared with all others. One without unknown parts is enough to find a difference.
+const MOST_SPELLINGS: usize = 64;
+
+/// One text of the voter list. Nearly always, all nodes have the same.
+struct Spelling<'m> {
+    list: &'m Listed<'m>,
+    nodes: usize,
+}
+
+/// What speaks for a list, the strongest reason first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Support {
+    confirmations: usize,
+    agreeing_nodes: usize,
+    /// For each of its entries, the lists that have it, less those that do not.
+    agreeing_entries: isize,
+    is_of_controller: bool,
+}
+
+/// The first list with the most support. `None` if all lists agree.
+pub(crate) fn choose<'l, 'm>(cx: &Context<'_>, lists: &[&'l Listed<'m>]) -> Option<&'l Listed<'m>> {
+    let spellings = spellings(lists);
+    if all_agree(&spellings) {
+        return None;
+    }
+
+    let witnesses = Witnesses::new(lists);
+    let agreeing_nodes = agreeing_nodes_by_text(&spellings);
+    let lead = |voter: Voter<'m>| {
+        (2 * witnesses.nodes_with_entry(&voter).len()).cast_signed() - lists.len().cast_signed()
+    };
+    let support = |list: &Listed<'m>| Support {
+        confirmations: witnesses.confirmations(cx, list),
+        agreeing_entries: list.voters().map(lead).sum(),
+        agreeing_nodes: agreeing_nodes.get(list.text()).copied().unwrap_or(0),
+        is_of_controller: list.node.is_controller(),
+    };
+
+    lists.iter().copied().min_by_key(|list| Reverse(support(list)))
+}
+
+fn spellings<'m>(lists: &[&'m Listed<'m>]) -> Vec<Spelling<'m>> {
+    let mut spellings: Vec<Spelling<'_>> = Vec::new();
+    let mut positions: HashMap<&str, usize> = HashMap::default();
+    for list in lists {
+        let position = *positions.entry(list.text()).or_insert(spellings.len());
+        match spellings.get_mut(position) {
+            Some(spelling) => spelling.nodes += 1,
+            None => spellings.push(Spelling { list, nodes: 1 }),
+        }
+    }
+    spellings
+}
+
+/// A list with unknown parts can agree with two that differ, so the first list alone does not decide.
+fn all_agree(spellings: &[Spelling<'_>]) -> bool {
+    spellings.iter().take(MOST_SPELLINGS).all(|one| spellings.iter().all(|other| agree(one.list, other.list)))
+}
+
+fn agreeing_nodes_by_text<'m>(spellings: &[Spelling<'m>]) -> HashMap<&'m str, usize> {
+    if spellings.len() > MOST_SPELLINGS {
+        return spellings.iter().map(|spelling| (spelling.list.text(), spelling.nodes)).collect();
+    }
+
+    let mut by_text = HashMap::default();
+    for spelling in spellings {
+        let agreeing = spellings.iter().filter(|other| agree(other.list, spelling.list));
+        by_text.insert(spelling.list.text(), agreeing.map(|other| other.nodes).sum());
+    }
+    by_text
+}
+
+/// What the nodes say about each entry: with their own settings, and with their lists.
+#[derive(Default)]
+pub(super) struct Witnesses<'m> {
+    /// The nodes with each id, and the ports of their controller listeners.
+    owners: HashMap<Option<i32>, (&'m Node, Vec<Option<u16>>)>,
+    by_entry: HashMap<&'m str, Vec<&'m Node>>,
+    by_id: HashMap<Option<i32>, usize>,
+}
+
+impl<'m> Witnesses<'m> {
+    pub(super) fn new(lists: &[&Listed<'m>]) -> Witnesses<'m> {
+        let mut all = Witnesses::default();
+        for list in lists {
+            let ports = list.node.controller_listeners().iter().flatten().map(Listener::port).collect();
+            all.owners.entry(list.node.id()).or_insert((list.node, ports));
+            for voter in list.voters() {
+                all.by_entry.entry(voter.entry.as_str()).or_default().push(list.node);
+                *all.by_id.entry(voter.id).or_default() += 1;
+            }
+        }
+        all
+    }
+
+    pub(super) fn owner(&self, voter: &Voter<'_>) -> Option<&'m Node> {
+        self.owners.get(&voter.id).map(|(node, _)| *node)
+    }
+
+    pub(super) fn nodes_with_entry(&self, voter: &Voter<'_>) -> &[&'m Node] {
+        self.by_entry.get(voter.entry.as_str()).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn lists_with_id(&self, voter: &Voter<'_>) -> usize {
+        self.by_id.get(&voter.id).copied().unwrap_or(0)
+    }
+
+    pub(super) fn has_port(&self, voter: &Voter<'_>) -> bool {
+        self.owners.get(&voter.id).is_some_and(|(_, ports)| ports.contains(&voter.port()))
+    }
+
+    /// Does the host lead `from` there to the node with that id?
+    pub(super) fn is_on_host(&self, cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
+        let Some(owner) = self.owner(voter) else { return false };
+        match leads_to(cx.model, from, voter) {
+            Resolved::Own => from == owner,
+            Resolved::Node(node) => node == owner,
+            Resolved::Outside(host) => cx.model.claims(owner, &host),
+            Resolved::OtherService | Resolved::Unknown => false,
+        }
+    }
+
+    /// One point for each entry whose node listens on that port, and one more if it is also on that host.
+    fn confirmations(&self, cx: &Context<'_>, list: &Listed<'_>) -> usize {
+        let open = list.voters().filter(|voter| self.has_port(voter));
+        open.map(|voter| 1 + usize::from(self.is_on_host(cx, list.node, &voter))).sum()
+    }
+}

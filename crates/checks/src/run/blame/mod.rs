@@ -1,0 +1,102 @@
+//! One slip, one finding, one fix.
+//!
+//! A finding that follows from an outlier is *blamed* on it. The rule keeps its message, its reason and its
+//! precaution; the outlier gives the line to change, the advice and the fix. At the end of the run, `fold` makes
+//! notes of all but one of the findings of each outlier.
+
+pub(crate) mod fold;
+mod matching;
+mod repair;
+pub(crate) mod typos;
+
+use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS};
+use crate::base::diagnostic::code::Mistake;
+use crate::base::finding::Blame;
+use crate::base::lookups::outliers::{self, outlier::Outlier};
+use crate::base::prelude::*;
+use model::Clusters;
+use repair::{Repair, SharedLines};
+
+/// How many nodes one help has advice for.
+const MOST_ADVISED: usize = 8;
+
+/// Blames the findings that follow from an outlier. A cluster without such an error or warning costs nothing.
+pub(super) fn assign(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
+    let mut by_cluster = Groups::default();
+    for finding in found
+        .iter_mut()
+        .filter(|one| !one.code.meta().follows_from.is_empty() && !one.is_typo && !one.knows_cause)
+    {
+        let of_node = finding.nodes.first().and_then(|at| cx.cluster_of(cx.model.node(*at)?));
+        if let Some(at) = finding.cluster.or(of_node) {
+            by_cluster.add(at, finding);
+        }
+    }
+
+    for (at, mut own) in by_cluster {
+        if let Some(cluster) = clusters.get(at)
+            && own.iter().any(|finding| finding.severity > Severity::Info)
+        {
+            assign_in(cluster, &mut own, cx);
+        }
+    }
+}
+
+fn assign_in<'m>(cluster: &'m Cluster, found: &mut [&mut Finding], cx: &Context<'m>) {
+    let outliers = outliers::find(cx, cluster);
+    if outliers.is_empty() {
+        return;
+    }
+
+    let shared = SharedLines::new(cx, cluster, &outliers);
+    let repairs = Vec::from_iter(outliers.iter().map(|outlier| Repair::new(cx, outlier, &shared)));
+    let causes = matching::causes(found, &outliers, cx.sources);
+    for (finding, causes) in found.iter_mut().zip(causes) {
+        blame(finding, &Vec::from_iter(causes.iter().filter_map(|at| repairs.get(*at))));
+    }
+}
+
+fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
+    let Some(first) = repairs.first() else { return };
+
+    finding.advice.truncate(1);
+    for repair in repairs.iter().take(MOST_ADVISED) {
+        finding.advice.push(repair.advice(repairs.len() > 1));
+    }
+    if repairs.len() > MOST_ADVISED {
+        finding
+            .advice
+            .push(format!("The same goes for {}.", count(repairs.len() - MOST_ADVISED, "more node")).into());
+    }
+
+    finding.fixes = Vec::from_iter(repair::fix(repairs));
+    finding.precaution = precaution(first.outlier).or(finding.precaution);
+    finding.summary.get_or_insert_with(|| summary(first.outlier));
+    finding.blame = Some(Box::new(Blame {
+        causes: repairs.iter().map(|repair| repair.cause()).collect(),
+        nodes: repairs.iter().map(|repair| repair.outlier.node.at).collect(),
+        labels: repairs.iter().flat_map(|repair| repair.labels.iter().cloned()).collect(),
+    }));
+}
+
+fn precaution(outlier: &Outlier<'_>) -> Option<&'static str> {
+    if outlier.changes_voters {
+        return Some(KEEP_VOTERS);
+    }
+    outlier.is(Mistake::Id).then_some(KEEP_NODE_ID)
+}
+
+fn summary(outlier: &Outlier<'_>) -> String {
+    let (node, key) = (outlier.node, outlier.key());
+    let Some(change) = outlier.changes.first().filter(|change| change.written.is_some()) else {
+        return format!("{node} has no {key}");
+    };
+    let part = match change.mistake {
+        Mistake::Id => return format!("{node} should have the id {}", change.meant),
+        Mistake::Voters | Mistake::BootstrapServers => "list",
+        Mistake::ControllerName | Mistake::InterBrokerName | Mistake::ListenerName => "listener",
+        Mistake::ListenerHost | Mistake::AdvertisedHost => "host",
+        Mistake::ListenerPort | Mistake::AdvertisedPort => "port",
+    };
+    format!("{node} has the wrong {part} in {key}")
+}

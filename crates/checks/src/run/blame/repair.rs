@@ -1,0 +1,220 @@
+//! The labels, the advice and the edits that correct one outlier.
+
+use crate::base::advice::assignments::Assignments;
+use crate::base::advice::key_spelling::spelled;
+use crate::base::advice::new_lines::{variable_line, written};
+use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::{Label, trace};
+use crate::base::lookups::outliers::outlier::{Change, Outlier};
+use crate::base::prelude::*;
+
+/// A label quotes no longer value; the help has it.
+const LONGEST_IN_LABEL: usize = 30;
+
+pub(super) struct Repair<'m> {
+    pub(super) outlier: &'m Outlier<'m>,
+    /// On the text to change.
+    pub(super) labels: Vec<Label>,
+    edits: Option<Vec<Edit>>,
+    action: Action<'m>,
+    /// Other nodes need the text as it is.
+    is_shared: bool,
+}
+
+enum Action<'m> {
+    Paste(Assignments<'m>),
+    /// A pasted line would replace variables, or change other nodes too. This says what to do instead.
+    Say(String),
+}
+
+impl<'m> Repair<'m> {
+    pub(super) fn new(cx: &Context<'_>, outlier: &'m Outlier<'m>, shared: &SharedLines) -> Repair<'m> {
+        let node = outlier.node;
+        let is_shared = outlier.changes.iter().any(|change| shared.has(change));
+        let parts: Option<Vec<Slice<'_>>> =
+            outlier.changes.iter().map(|change| own_part(node, change)).collect();
+        let assignments = assignments(outlier);
+        let whole_lines = assignments.as_ref().and_then(|all| all.edits(cx));
+
+        let is_template = cx.model.is_numbered(node) || trace::is_rendered(node.anchor, cx.sources);
+        // An image may make a setting of a variable with another name.
+        let has_lines = outlier.changes.iter().all(|change| written(node, change.key).is_some());
+        let is_missing = outlier.changes.iter().all(|change| change.written.is_none());
+        let can_paste = is_missing || has_lines && whole_lines.is_some();
+        let action = match assignments {
+            Some(all) if !is_shared && !is_template && can_paste => Action::Paste(all),
+            _ if is_shared => Action::Say(for_one_node(outlier)),
+            _ => Action::Say(in_words(cx, outlier)),
+        };
+
+        let edits = match parts {
+            _ if is_shared || outlier.changes_voters => None,
+            Some(parts) => {
+                parts.iter().zip(&outlier.changes).map(|(part, change)| edit(*part, change)).collect()
+            }
+            None => whole_lines.filter(|_| is_missing),
+        };
+        let labels = outlier.changes.iter().filter_map(|change| label(node, change, is_shared)).collect();
+        Repair { outlier, labels, edits, action, is_shared }
+    }
+
+    /// The findings with the same cause are one slip.
+    pub(super) fn cause(&self) -> Span {
+        self.labels.first().map_or(self.outlier.node.anchor, |label| label.span)
+    }
+
+    /// In a help for several nodes, each piece of advice `names_node`.
+    pub(super) fn advice(&self, names_node: bool) -> Advice {
+        let Outlier { node, reasons, changes_voters, .. } = self.outlier;
+        let reason = reasons.join(". ");
+        let on_node = if names_node && !self.is_shared { format!(" on {node},") } else { String::new() };
+        let lead = match (changes_voters, reason.contains(", and so ")) {
+            (true, _) => format!("{reason}. If the cluster is new, or runs with these voters,{on_node}"),
+            (false, true) => format!("{reason}. To match them,{on_node}"),
+            (false, false) => format!("{reason}, so{on_node}"),
+        };
+
+        match &self.action {
+            Action::Paste(assignments) => assignments.advice_after(lead),
+            Action::Say(action) => format!("{lead} {action}.").into(),
+        }
+    }
+}
+
+/// One fix for all `repairs`, because the finding stays without any one of them.
+pub(super) fn fix(repairs: &[&Repair<'_>]) -> Option<Fix> {
+    let edits: Vec<Vec<Edit>> = repairs.iter().map(|repair| repair.edits.clone()).collect::<Option<_>>()?;
+    let changes = Vec::from_iter(repairs.iter().flat_map(|repair| &repair.outlier.changes));
+    let nodes = join_nodes(repairs.iter().map(|repair| repair.outlier.node));
+
+    let message = match changes.as_slice() {
+        [only] if only.key == "node.id" => format!("give {nodes} the id {}", only.meant),
+        [only] if is_short(only) => format!("write {} in {} of {nodes}", only.meant, only.key),
+        _ => format!("correct {} of {nodes}", join_names(&distinct(changes.iter().map(|change| change.key)))),
+    };
+    Fix::of(message, edits.into_iter().flatten())
+}
+
+fn is_short(change: &Change<'_>) -> bool {
+    (1..=LONGEST_IN_LABEL).contains(&change.meant.len())
+}
+
+/// `None` if the line is missing, or only the image has it.
+fn own_part<'m>(node: &Node, change: &Change<'m>) -> Option<Slice<'m>> {
+    change.written.filter(|part| written(node, change.key).is_some() || edit(*part, change).is_some())
+}
+
+/// Changes the value where it is written, which may be in an env file or an inventory.
+fn edit(part: Slice<'_>, change: &Change<'_>) -> Option<Edit> {
+    part.text().edit_at_source(part.bounds(), &change.meant)
+}
+
+fn label(node: &Node, change: &Change<'_>, is_shared: bool) -> Option<Label> {
+    let part = own_part(node, change)?;
+    // The variable is right for other nodes, so the slip is to use it here.
+    let usage = part.uses().next().filter(|_| is_shared);
+    let meant = &change.meant;
+    let message = match change.mistake {
+        _ if !is_short(change) => format!("{node} differs from its peers here"),
+        Mistake::Id => format!("{node} should have the id {meant}"),
+        Mistake::ListenerHost | Mistake::AdvertisedHost => format!("{node} should have the host {meant}"),
+        _ => format!("{node} should have {meant}"),
+    };
+    Some(Label { span: usage.map_or(part.span(), |usage| usage.span), message: message.into() })
+}
+
+/// The whole new value of each setting. `None` if a part of one is unknown.
+fn assignments<'m>(outlier: &Outlier<'m>) -> Option<Assignments<'m>> {
+    let mut all = Assignments::of(outlier.node);
+    for change in &outlier.changes {
+        all.set(change.key, new_value(outlier, change)?);
+    }
+    Some(all)
+}
+
+fn new_value(outlier: &Outlier<'_>, change: &Change<'_>) -> Option<String> {
+    let Some(part) = change.written else { return Some(change.meant.clone()) };
+    let same_key = outlier.changes.iter().filter(|other| other.key == change.key);
+    let mut pieces =
+        Vec::from_iter(same_key.filter_map(|other| Some((other.written?.bounds(), &other.meant))));
+    pieces.order_by_key(|(range, _)| range.start);
+
+    let old = part.text().known()?;
+    let (mut new, mut position) = (String::new(), 0);
+    for (range, meant) in pieces {
+        new.extend([old.get(position..range.start)?, meant]);
+        position = range.end;
+    }
+    new.push_str(old.get(position..)?);
+    Some(new.trim().to_owned())
+}
+
+fn for_one_node(outlier: &Outlier<'_>) -> String {
+    let mut settings = Vec::new();
+    for change in &outlier.changes {
+        let name = spelled(outlier.node, change.key);
+        settings.push(match new_value(outlier, change) {
+            Some(value) => format!("{name} to {value}"),
+            None => format!("{name} to a value with {}", change.meant),
+        });
+    }
+    settings.dedup();
+    format!("set {} for {} alone", settings.join(" and "), outlier.node)
+}
+
+fn in_words(cx: &Context<'_>, outlier: &Outlier<'_>) -> String {
+    let mut steps = Vec::new();
+    for change in &outlier.changes {
+        let meant = &change.meant;
+        let step = match own_part(outlier.node, change).filter(|part| !part.is_empty()) {
+            None if change.mistake == Mistake::Id => "give it that id".to_owned(),
+            None => format!("set {} to {meant}", spelled(outlier.node, change.key)),
+            Some(part) if meant.is_empty() => format!("remove {part}"),
+            Some(part) => match variable_line(cx, part, meant) {
+                Some(line) => format!("write `{line}`"),
+                None if change.mistake == Mistake::Id => "give it that id".to_owned(),
+                None if part.as_str().contains([',', HOLE]) => format!("change the list to {meant}"),
+                None => format!("change {part} to {meant}"),
+            },
+        };
+        if !steps.contains(&step) {
+            steps.push(step);
+        }
+    }
+    steps.join(", and ")
+}
+
+/// The lines that are wrong for some nodes, but that other nodes need as they are, or with yet another value.
+pub(super) struct SharedLines(HashSet<(&'static str, Span)>);
+
+impl SharedLines {
+    pub(super) fn new<'m>(cx: &Context<'m>, cluster: &'m Cluster, outliers: &[Outlier<'m>]) -> SharedLines {
+        let mut wishes: HashMap<_, HashMap<Span, HashMap<NodeRef, &str>>> = HashMap::default();
+        for outlier in outliers {
+            for change in &outlier.changes {
+                let Some(span) = change.written.map(Slice::span) else { continue };
+                let on_line = wishes.entry((change.key, cx.sources.line(span))).or_default();
+                on_line.entry(span).or_default().insert(outlier.node.at, &change.meant);
+            }
+        }
+
+        let mut shared = HashSet::default();
+        for key in distinct(wishes.keys().map(|(key, _)| *key)) {
+            for (node, setting) in cx.nodes(cluster).filter_map(|node| Some((node, written(node, key)?))) {
+                for used in setting.value.slice().spans() {
+                    for (span, wanted) in wishes.get(&(key, cx.sources.line(used))).into_iter().flatten() {
+                        let is_used = used.start < span.end && span.start < used.end;
+                        if is_used && wanted.get(&node.at) != wanted.values().next() {
+                            shared.insert((key, *span));
+                        }
+                    }
+                }
+            }
+        }
+        SharedLines(shared)
+    }
+
+    fn has(&self, change: &Change<'_>) -> bool {
+        change.written.map(Slice::span).is_some_and(|span| self.0.contains(&(change.key, span)))
+    }
+}
