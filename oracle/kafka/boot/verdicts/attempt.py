@@ -1,20 +1,25 @@
 """Formats and starts the nodes of a drawn cluster, and sees how far they and a client get."""
 
+import pathlib
+import re
 import shutil
 import time
 
 from logs import last_line, shorten, telling
 from machines import SERVER, SMALL, Machines
 from plans import leader, witness
-from plans.design import BROKER, CONTROLLER
+from plans.design import BROKER, CONFIG, CONTROLLER
 from plans.follow import CLIENT, format_arguments, retry, settings_in
 from rollout import machine_of, servers
 
 from verdicts import delay
+from verdicts.draft import JOIN_SCRIPT
+from verdicts.quorum_slips import AUTO_JOIN
 from verdicts.recording import NOT_TRIED, WORKS, Drawn, Fate
 
 # The seconds after which a step has failed, in each attempt. On an idle machine, none takes more than a few.
 PATIENCE = [30, 60, 120]
+JOIN_TRIES = 2
 
 
 class TooBusy(Exception):
@@ -33,7 +38,7 @@ def boot(cluster: Drawn, network: int) -> Fate:
 
 class Attempt(Machines):
     def __init__(self, cluster: Drawn, network: int, patience: int) -> None:
-        super().__init__(f"verdict-{cluster.seed}", cluster.release, network)
+        super().__init__(f"verdict-{network}-{cluster.seed}", cluster.release, network)
         self.files = cluster.files
         self.patience = patience
         self.small = SMALL | {
@@ -80,12 +85,14 @@ class Attempt(Machines):
         # A broker that cannot register exits, and takes its controller with it.
         self.wait_for(list(self.running), 2 * self.patience)
         leaders, followers = self.quorum(set(self.alive(CONTROLLER)))
+        observers = {machine_of(path): error for path in followers if (error := self.make_voter(path))}
 
         write = group_read = NOT_TRIED
         if leaders and self.brokers():
             write, group_read = self.write_and_read()
             leaders, followers = self.quorum({*leaders, *followers})
 
+        reasons = {machine_of(path): self.reason(path) for path in self.settings if self.state(path) != "runs"}
         return Fate(
             nodes={machine_of(path): self.state(path) for path in self.settings},
             leaders=list(map(machine_of, leaders)),
@@ -93,7 +100,7 @@ class Attempt(Machines):
             brokers=list(map(machine_of, self.brokers())),
             write=shorten(write, self.root),
             group_read=shorten(group_read, self.root),
-            logs={machine_of(path): self.reason(path) for path in self.settings if self.state(path) != "runs"},
+            logs=observers | reasons,
         )
 
     def alive(self, role: str) -> list[str]:
@@ -123,6 +130,27 @@ class Attempt(Machines):
             if now.size > earlier[path].size and now.leader == earlier[path].leader:
                 led_by[path] = now.leader
         return led_by
+
+    def make_voter(self, path: str) -> str:
+        """Waits for auto join, or runs `add-controller`, if the files say so. Returns why the follower has no vote."""
+        if self.settings[path].get(AUTO_JOIN) == "true":
+            return retry(lambda: "" if self.is_voter(path) else "observer: auto join did not add it", self.patience)
+
+        name = f"{machine_of(path)}/{JOIN_SCRIPT}"
+        if name not in self.files:
+            return ""
+        script = self.write(name, self.files[name].replace(CONFIG, str(self.root / path)))
+        for _ in range(JOIN_TRIES):
+            status, output = self.execute(script, self.patience)
+            if status == 0 or self.is_voter(path):
+                return ""
+        error = "no answer" if status is None else last_line(output).removeprefix("Caused by: ")
+        return shorten(f"observer: add-controller failed: {error}", self.root)
+
+    def is_voter(self, path: str) -> bool:
+        meta = settings_in(pathlib.Path(self.settings[path]["log.dirs"]) / "meta.properties")
+        voter_sets = re.findall(r"Latest set of voters is .*", self.log(path))
+        return bool(voter_sets) and meta["directory.id"] in voter_sets[-1]
 
     def write_and_read(self) -> tuple[str, str]:
         addresses = ",".join(f"{machine_of(path)}:9092" for path in self.brokers())

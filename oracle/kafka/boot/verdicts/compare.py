@@ -9,7 +9,6 @@ import tempfile
 from verdicts.recording import Drawn
 
 CAUTIOUS = ("at-risk", "unknown")
-MOST_CAUTIOUS = 6
 
 
 def verdicts(kraftlint: pathlib.Path, folder: str, *options: str) -> list[str]:
@@ -28,7 +27,7 @@ def ask(kraftlint: pathlib.Path, cluster: Drawn) -> str:
     return ", ".join(said)
 
 
-def compare(kraftlint: pathlib.Path, clusters: list[Drawn]) -> bool:
+def compare(kraftlint: pathlib.Path, clusters: list[Drawn], most_cautious: int) -> bool:
     """Prints each mismatch and the figures. True if the build passes."""
     decided = collections.Counter[str]()
     undecided = collections.Counter[str]()
@@ -44,4 +43,4 @@ def compare(kraftlint: pathlib.Path, clusters: list[Drawn]) -> bool:
     for title, counts in ("The files decide", decided), ("They do not decide", undecided):
         figures = f"{counts['same']} the same, {counts['different']} different, {counts['cautious']} at-risk or unknown"
         print(f"{title} {counts.total()} clusters: {figures}")
-    return not decided["different"] and decided["cautious"] <= MOST_CAUTIOUS
+    return not decided["different"] and decided["cautious"] <= most_cautious

@@ -7,6 +7,8 @@ from case import properties
 from change import Files
 from plans.design import BROKER, CONFIG, CONTROLLER, UNIT, Design
 
+JOIN_SCRIPT = "add-controller.sh"
+
 
 class DoesNotFit(Exception):
     """The slip cannot be made in this cluster."""
@@ -25,6 +27,8 @@ class Host:
     roles: str
     settings: dict[str, object]
     format_options: str
+    # What its owner runs to make it a voter.
+    join_script: str = ""
 
     def replace(self, key: str, old: str, new: str) -> None:
         if self.settings.get(key) is not None:
@@ -52,6 +56,9 @@ class Draft:
         self.controllers = [host for host in self.hosts if CONTROLLER in host.roles]
         self.brokers = [host for host in self.hosts if BROKER in host.roles]
         self.pure_brokers = [host for host in self.hosts if host.roles == BROKER]
+        # The controllers that are meant to be the first voters of a dynamic quorum, and the other ones.
+        self.founders = [host for host, node in zip(self.hosts, design.nodes) if node in design.founders]
+        self.joiners = [host for host in self.controllers if host not in self.founders]
         # Why the files do not decide what becomes of the cluster.
         self.undecided: list[str] = []
 
@@ -76,4 +83,6 @@ class Draft:
             unit = UNIT.format(release=self.release, options=host.format_options, config=CONFIG)
             files[f"{host.name}/kafka.service"] = unit
             files[f"{host.name}/server.properties"] = properties(host.settings)
+            if host.join_script:
+                files[f"{host.name}/{JOIN_SCRIPT}"] = host.join_script
         return files

@@ -1,4 +1,4 @@
-"""The lines of verdicts.jsonl: a drawn cluster, and what became of it."""
+"""The lines of verdicts.jsonl and quorums.jsonl: a drawn cluster, and what became of it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pathlib
 from change import Files
 from installation import HERE, TARGET
 
-RECORDING = HERE.parents[2] / "testcases" / "oracle" / "kafka" / "verdicts.jsonl"
+FOLDER = HERE.parents[2] / "testcases" / "oracle" / "kafka"
 WORKS = "works"
 NOT_TRIED = "not tried"
 
@@ -28,7 +28,7 @@ class Fate:
     brokers: list[str]
     write: str
     group_read: str
-    # For each node that does not run, the line that says most.
+    # For each node that does not run, the line that says most. For a follower that failed to become a voter, why.
     logs: dict[str, str]
 
     def verdict(self) -> str:
@@ -52,7 +52,7 @@ class Drawn:
     fate: Fate | None = None
 
     def __str__(self) -> str:
-        return f"{self.seed} on {self.release}, {' and '.join(self.slips)}"
+        return f"{self.seed} on {self.release}, {' and '.join(self.slips) or 'no slip'}"
 
     def write_files(self, folder: pathlib.Path) -> None:
         for path, text in self.files.items():
@@ -60,18 +60,18 @@ class Drawn:
             (folder / path).write_text(text)
 
 
-def read() -> dict[int, Drawn]:
-    lines = RECORDING.read_text().splitlines() if RECORDING.exists() else []
+def read(file: pathlib.Path) -> dict[int, Drawn]:
+    lines = file.read_text().splitlines() if file.exists() else []
     return {record["seed"]: Drawn(**record | {"fate": Fate(**record["fate"])}) for record in map(json.loads, lines)}
 
 
-def save(cluster: Drawn) -> None:
+def save(file: pathlib.Path, cluster: Drawn) -> None:
     """A recorder in another network may be saving, too."""
     TARGET.mkdir(exist_ok=True)
     with open(TARGET / "verdicts.lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        clusters = read() | {cluster.seed: cluster}
+        clusters = read(file) | {cluster.seed: cluster}
         records = [dataclasses.asdict(clusters[seed]) for seed in sorted(clusters)]
-        new = RECORDING.with_suffix(".new")
+        new = file.with_suffix(".new")
         new.write_text("".join(json.dumps(record, separators=(",", ":")) + "\n" for record in records))
-        new.replace(RECORDING)
+        new.replace(file)
