@@ -7,6 +7,7 @@
 use reading::hash::{HashMap, HashSet};
 
 use engine::cluster::{self, IdSource, IdValue, Lookup, Model};
+use engine::diagnostic::layout::{About, is_about};
 use engine::diagnostic::{self, Code, Diagnostic, Effect, Severity};
 use engine::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
 use engine::kafka::cluster_id;
@@ -215,25 +216,17 @@ fn findings(before: &Report, after: &Report, nodes: &[Node]) -> Vec<(Kind, Diagn
 }
 
 fn kind(d: &Diagnostic) -> Kind {
-    match d.code {
-        _ if is_refusal(d) => Kind::Refused,
-        // A check only warns, since the files may not name the operator that runs.
-        Code::KL676 => Kind::Refused,
-        Code::KL503 => Kind::Deprecated,
-        // These rules report settings without effect.
-        Code::KL501
-        | Code::KL502
-        | Code::KL506
-        | Code::KL507
-        | Code::KL510
-        | Code::KL601
-        | Code::KL602
-        | Code::KL604
-            if d.severity >= Severity::Warning =>
-        {
-            Kind::Lost
-        }
-        _ => Kind::Found,
+    // A check only warns of an unsupported release, since the files may not name the operator that runs.
+    if is_refusal(d) || is_about(d.code, About::UnsupportedRelease) {
+        return Kind::Refused;
+    }
+    if is_about(d.code, About::Deprecation) {
+        return Kind::Deprecated;
+    }
+    if is_about(d.code, About::IgnoredSetting) && d.severity >= Severity::Warning {
+        Kind::Lost
+    } else {
+        Kind::Found
     }
 }
 
@@ -258,7 +251,7 @@ fn mended(
     // A finding that was only possible is not fixed just because the release is known.
     let was_sure = |d: &Diagnostic| d.severity == Severity::Error || d.refused_in.is_empty();
     let gone = |d: &&Diagnostic| {
-        d.code != Code::KL503
+        !is_about(d.code, About::Deprecation)
             && was_sure(d)
             && !still.contains(&identity(d, before))
             && !is_lost(d)

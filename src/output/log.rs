@@ -5,9 +5,10 @@ use std::io;
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
-use engine::diagnostic::{Code, Severity};
+use engine::diagnostic::{Code, Diagnostic, Severity, layout};
 use engine::report::Report;
 use engine::rules::log::{KnownLine, LogMask, findings_behind, without_colours};
+use reading::hash::HashSet;
 use reading::source::Content;
 
 /// A long log has more lines than anybody wants to read about.
@@ -15,6 +16,8 @@ const MOST_LINES: usize = 3;
 const MOST_FINDINGS: usize = 3;
 /// Of a longer line, only the start and the end are shown; in characters.
 const LONGEST_LINE: usize = 400;
+
+const STOPS_NODE: &str = "No finding fits this line, but this may keep a node out of its cluster:";
 
 /// Writes about the first of the `known` lines of `log`.
 ///
@@ -111,22 +114,18 @@ fn about(
     }
 
     let found = findings_behind(log, line, report);
-    let views = Views::new(&report.sources);
-    for (i, finding) in found.iter().take(MOST_FINDINGS).enumerate() {
-        write!(out, "{}  ", if i == 0 { "\n  In your files:\n\n" } else { "" })?;
-        concise::line(finding, &views, options, out)?;
-    }
-    if found.len() > MOST_FINDINGS {
-        writeln!(out, "  and {} more", found.len() - MOST_FINDINGS)?;
-    }
+    list("In your files:", &found, report, options, out)?;
+    let stopping = if found.is_empty() { stopping(report) } else { Vec::new() };
+    list(STOPS_NODE, &stopping, report, options, out)?;
+
     let others: Vec<Code> =
         line.rules.iter().filter(|rule| !line.confirmed.contains(rule)).copied().collect();
     let only_hints = found.iter().all(|finding| finding.severity == Severity::Info);
     let heading = match (found.is_empty(), line.is_symptom) {
-        (true, true) => Some(
+        (true, true) if stopping.is_empty() => Some(
             "The cause is not known: neither this line nor your files show it. It is often one of these:",
         ),
-        (true, false) => Some("Usual causes:"),
+        (true, _) => Some("Usual causes:"),
         (false, is_symptom) if !others.is_empty() && (!is_symptom || only_hints) => {
             Some("Other usual causes:")
         }
@@ -145,4 +144,37 @@ fn about(
     };
     let or = if found.is_empty() && others.len() > 1 { ", or another of these" } else { "" };
     writeln!(out, "\n  {dim}What to do: kraftlint explain {}{or}{off}", rule.id())
+}
+
+/// The findings behind the verdicts that a node does not start or join, or may not.
+fn stopping(report: &Report) -> Vec<&Diagnostic> {
+    let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
+    let obstacles = formations.flat_map(|formation| &formation.obstacles);
+    let rules = HashSet::from_iter(
+        obstacles.map(|obstacle| obstacle.code).filter(|code| !layout::lets_nodes_run(*code)),
+    );
+    report.diagnostics.iter().filter(|d| d.severity > Severity::Info && rules.contains(&d.code)).collect()
+}
+
+fn list(
+    heading: &str,
+    findings: &[&Diagnostic],
+    report: &Report,
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
+    if findings.is_empty() {
+        return Ok(());
+    }
+
+    writeln!(out, "\n  {heading}\n")?;
+    let views = Views::new(&report.sources);
+    for finding in findings.iter().take(MOST_FINDINGS) {
+        write!(out, "  ")?;
+        concise::line(finding, &views, options, out)?;
+    }
+    match findings.len().saturating_sub(MOST_FINDINGS) {
+        0 => Ok(()),
+        more => writeln!(out, "  and {more} more"),
+    }
 }

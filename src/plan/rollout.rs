@@ -7,6 +7,7 @@ use super::follow_ups;
 use super::nodes::Nodes;
 use super::notes;
 use engine::cluster::{Cluster, Node, NodeRef};
+use engine::diagnostic::layout::{About, is_about};
 use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
 use engine::rules::rollout::{self, Action, Instructions, Outage, Transition, is_harmless_repair};
 use engine::rules::{Revision, join_names};
@@ -220,17 +221,12 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
         // The steps stay the same, and say what stops.
         _ if finding.code == Code::KL973 => false,
         _ if follow_ups::can_wait(finding) => false,
-        _ if finding.nodes.is_empty() && is_about_neighbour(finding.code) => false,
+        _ if finding.nodes.is_empty() && is_about(finding.code, About::Neighbour) => false,
         Effect::RefusesStart | Effect::CannotJoin => true,
         _ if finding.code.is_about_change() => true,
         _ if finding.nodes.is_empty() => !running.is_empty() && finding.client.is_none(),
         _ => finding.nodes.iter().any(|name| running.contains(name.as_str())),
     }
-}
-
-/// The rules for clients and the programs beside Kafka, without those for the migration and JAAS files.
-fn is_about_neighbour(code: Code) -> bool {
-    (Code::KL801..Code::KL850).contains(&code) || (Code::KL863..Code::KL901).contains(&code)
 }
 
 fn manual_steps(mut notes: Vec<String>) -> Rollout {

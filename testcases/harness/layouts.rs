@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Diagnostic, Severity};
+use engine::diagnostic::{Diagnostic, Severity, layout};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
@@ -24,12 +24,12 @@ const COMPARED: [(&str, &[&str]); 6] = [
     ("KL401", &["bytes", "size"]),
 ];
 
+const TWO_SERIES: &str = "only its name says to which of two clusters a file belongs";
+
 /// The cases that need their names, and why.
 const NEED_NAMES: &[(&str, &str)] = &[
-    (
-        "KL116-voters-differ/list-of-other-series",
-        "only its name says to which of two clusters a file belongs",
-    ),
+    ("KL116-voters-differ/list-of-other-series", TWO_SERIES),
+    ("KL116-voters-differ/list-of-other-compose-series", TWO_SERIES),
     (
         "KL130-cluster-id-mismatch/only-cluster-ids",
         "many programs have a cluster.id, so only the name says Kafka",
@@ -46,6 +46,7 @@ const NO_ADDRESS: &str = "the address of the program or command no longer leads 
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    ("KL116-voters-differ/list-of-other-compose-series", "without roles, neither series has a controller"),
     (
         "KL240-controller-port-not-exposed/variable-on-both-sides",
         "only the advertised address says what the variable is for",
@@ -115,7 +116,8 @@ fn rule(subject: &Subject) -> Option<(&'static str, &'static [&'static str])> {
 }
 
 fn faults<'r>(report: &'r Report, code: &str) -> Vec<&'r Diagnostic> {
-    report.diagnostics.iter().filter(|d| d.code.id() == code && d.severity > Severity::Info).collect()
+    let all = report.diagnostics.iter().flat_map(layout::with_notes);
+    all.filter(|d| d.code.id() == code && d.severity > Severity::Info).collect()
 }
 
 /// The nodes that somebody has written by hand, in a property file or a compose file.

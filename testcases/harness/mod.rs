@@ -15,6 +15,7 @@ mod clusters;
 mod compose;
 mod corpus;
 mod docs;
+mod elections;
 mod fingerprints;
 mod firewalls;
 mod followed_plans;
@@ -101,6 +102,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(clients::trials());
     trials.extend(sample::of(clusters::trials()));
     trials.extend(verdicts::trials());
+    trials.extend(elections::trials());
     trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());

@@ -2,8 +2,10 @@
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::{Effect, Severity};
-use engine::report::{ClusterVerdict, FoundingCheck, Report, Status};
+use engine::diagnostic::code::META;
+use engine::diagnostic::layout::with_notes;
+use engine::diagnostic::{Diagnostic, Effect, Severity};
+use engine::report::{ClusterVerdict, Formation, FoundingCheck, Report, Status};
 use engine::settings::Settings;
 use kraftlint::output::Format;
 use libtest_mimic::Trial;
@@ -15,6 +17,7 @@ use super::{Complaints, run, trial};
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let mut trials = invariant("one_answer", forms_only_without_faults, subjects);
+    trials.extend(invariant("bad_verdicts", has_a_finding, subjects));
     trials.push(trial("one_answer::each step", each_step));
     trials.push(trial("one_answer::formats", formats));
     trials.push(trial("one_answer::an operator connects its nodes", operator));
@@ -40,6 +43,30 @@ fn forms_only_without_faults(subject: &Subject, complaints: &mut Complaints) {
             let is_own = cluster.nodes.iter().any(|node| error.nodes.contains(&node.name));
             complaints.check(!stops || !is_own, || format!("{} forms, but {}", cluster.name, error.message));
         }
+    }
+}
+
+/// Unless the user hides it.
+fn has_a_finding(subject: &Subject, complaints: &mut Complaints) {
+    let is_bad = |formation: &&Formation| ClusterVerdict::of(formation) <= ClusterVerdict::Unusable;
+    let formations = subject.report().clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
+    if subject.report().suppressed.total() > 0 || !META.iter().all(|meta| subject.settings.wants(meta.code)) {
+        return;
+    }
+
+    let found = &subject.report().diagnostics;
+    for formation in formations.filter(is_bad) {
+        let mut obstacles = formation.obstacles.iter();
+        // A typo is reported in place of the errors that it causes.
+        let is_shown = obstacles.any(|obstacle| {
+            let is_it = |one: &Diagnostic| {
+                one.code == obstacle.code
+                    || one.severity == Severity::Error
+                        && one.nodes.iter().any(|node| obstacle.nodes.contains(node))
+            };
+            found.iter().flat_map(with_notes).any(is_it)
+        });
+        complaints.check(is_shown, || format!("no finding is behind {formation:?}"));
     }
 }
 

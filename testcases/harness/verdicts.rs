@@ -12,8 +12,6 @@ use super::view::text;
 use super::{Complaints, cli, recorded, run, trial};
 
 const CAUTIOUS: [&str; 2] = ["at-risk", "unknown"];
-const MOST_CAUTIOUS: usize = 6;
-const FEWEST_DECIDED: usize = 50;
 
 /// A line of the recording.
 #[derive(Deserialize)]
@@ -55,18 +53,21 @@ impl Fate {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    vec![trial("verdicts::booted clusters", replay)]
+    vec![
+        trial("verdicts::booted clusters", |complaints| replay("verdicts", 50, 6, complaints)),
+        trial("verdicts::booted dynamic quorums", |complaints| replay("quorums", 30, 4, complaints)),
+    ]
 }
 
 /// One test, because the cautious verdicts are counted over all clusters.
-fn replay(complaints: &mut Complaints) {
-    let clusters = decided();
-    complaints.check(clusters.len() >= FEWEST_DECIDED, || format!("only {} clusters count", clusters.len()));
+fn replay(recording: &str, fewest_decided: usize, most_cautious: usize, complaints: &mut Complaints) {
+    let clusters = decided(recording);
+    complaints.check(clusters.len() >= fewest_decided, || format!("only {} clusters count", clusters.len()));
 
     let mut cautious = Vec::new();
     for cluster in &clusters {
         let Drawn { seed, slips, fate, .. } = cluster;
-        let (said, truth) = (ask(cluster), fate.verdict());
+        let (said, truth) = (ask(recording, cluster), fate.verdict());
         let mismatch = format!("seed {seed}, {}: `{said}` instead of `{truth}`", slips.join(" and "));
         if CAUTIOUS.contains(&said.as_str()) {
             cautious.push(mismatch);
@@ -75,21 +76,21 @@ fn replay(complaints: &mut Complaints) {
         }
     }
 
-    complaints.check(cautious.len() <= MOST_CAUTIOUS, || {
-        format!("more than {MOST_CAUTIOUS} verdicts are cautious:\n{}", cautious.join("\n"))
+    complaints.check(cautious.len() <= most_cautious, || {
+        format!("more than {most_cautious} verdicts are cautious:\n{}", cautious.join("\n"))
     });
 }
 
-fn decided() -> Vec<Drawn> {
-    recorded::cases("verdicts")
+fn decided(recording: &str) -> Vec<Drawn> {
+    recorded::cases(recording)
         .into_iter()
         .map(|line| serde_json::from_value::<Drawn>(line).unwrap())
         .filter(|cluster| cluster.undecided.is_empty())
         .collect()
 }
 
-fn ask(cluster: &Drawn) -> String {
-    let folder = cli::empty(&format!("booted-{}", cluster.seed));
+fn ask(recording: &str, cluster: &Drawn) -> String {
+    let folder = cli::empty(&format!("booted-{recording}-{}", cluster.seed));
     for (path, content) in &cluster.files {
         run::write(&folder, path, content);
     }

@@ -22,6 +22,7 @@ pub(super) struct JsonCluster<'a> {
     nodes: Vec<JsonNode<'a>>,
     clients: Vec<JsonClient<'a>>,
     verdict: Option<&'static str>,
+    reason: Option<&'a str>,
     answers: Vec<JsonAnswer<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     tools: Option<Vec<JsonTool<'a>>>,
@@ -175,6 +176,7 @@ pub(super) fn cluster<'a>(
         nodes: cluster.nodes.iter().map(|n| node(n, report, settings)).collect(),
         clients: cluster.clients.iter().map(|c| client(c, report, settings.is_some())).collect(),
         verdict: cluster.formation.as_ref().map(|formation| ClusterVerdict::of(formation).name()),
+        reason: cluster.formation.as_ref().map(|formation| formation.summary.as_str()),
         answers: cluster.answers.iter().map(|answer| answers::json(answer, report)).collect(),
         tools: None,
         formation: None,

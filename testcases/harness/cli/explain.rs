@@ -18,6 +18,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain the messages of tools and of Kubernetes", other_programs),
     ("explain follows the address in a line", by_address),
     ("explain follows the variable or the path in a line", by_variable_or_path),
+    ("explain starts from the verdict", from_verdict),
     ("explain an error code alone", error_code),
     ("explain a size that is another protocol", other_protocol),
 ];
@@ -333,4 +334,28 @@ fn other_protocol(c: &mut Complaints) {
         }
     }
     c.has(&piped(&folder, &["explain", "-"], &line(b"\0\x20\0\0")).out, &["KL403"]);
+}
+
+fn from_verdict(c: &mut Complaints) {
+    const NODE: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@oak:9093\n\
+        controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
+        log.dirs=/srv/kafka\noffsets.topic.replication.factor=1\n";
+
+    for (slip, line, rule) in [
+        (
+            "num.io.threads=many",
+            "Shutting down because we were unable to register with the controller quorum",
+            "KL505",
+        ),
+        (
+            "authorizer.clas.name=a.B",
+            "SecurityDisabledException: No Authorizer is configured on the broker",
+            "KL501",
+        ),
+        ("advertised.listeners=PLAINTEXT://oak:9093", "The node does not support METADATA", "KL226"),
+    ] {
+        let folder = empty(&format!("explain-from-verdict-{rule}"));
+        run::write(&folder, "server.properties", format!("{NODE}{slip}\n"));
+        c.has(&first_finding(&folder, line), &[rule]);
+    }
 }

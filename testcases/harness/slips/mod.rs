@@ -8,7 +8,7 @@ pub(super) mod kinds;
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use engine::report::{ClusterVerdict, Report};
 use engine::settings::Settings;
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
@@ -28,6 +28,7 @@ pub(super) fn trials() -> Vec<Trial> {
     let two = [("marked", 98), ("alone", 85)];
     let mut trials = sample::of([
         trial("slips::one", move |complaints| measure(1, &one, complaints)),
+        trial("slips::a second one softens no verdict", softens_nothing),
         trial("slips::two", move |complaints| measure(2, &two, complaints)),
     ]);
     trials.extend(by_hand::trials());
@@ -66,6 +67,29 @@ fn measure(slips: usize, goals: &[(&str, usize)], complaints: &mut Complaints) {
             println!("{slips} {text}");
         }
         complaints.check(100 * right >= goal * all.len(), || text);
+    }
+}
+
+/// The same seed gives the same first slip.
+fn softens_nothing(complaints: &mut Complaints) {
+    let verdict = |case: &Case| {
+        lint(&case.broken)
+            .clusters
+            .iter()
+            .filter_map(|cluster| cluster.formation.as_ref())
+            .map(ClusterVerdict::of)
+            .min()
+            .unwrap()
+    };
+    for seed in 0..6 * CLUSTERS {
+        let (one, two) = (Case::draw(seed, 1), Case::draw(seed, 2));
+        let (before, after) = (verdict(&one), verdict(&two));
+        // If a node takes the id or the address of another, that one can make room.
+        let may_cancel = two.kinds.contains("of a peer");
+        if before <= ClusterVerdict::Unusable && after > before && !may_cancel {
+            two.write(&run::temporary().join("slips").join(&two.name));
+            complaints.add(format!("{} {}: {before:?} becomes {after:?}", two.name, two.kinds));
+        }
     }
 }
 

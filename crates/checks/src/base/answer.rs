@@ -1,45 +1,9 @@
 //! What each of the six founding checks says about a cluster.
 
 use crate::base::diagnostic::Code;
+pub use crate::base::diagnostic::traits::FoundingCheck;
 use model::mention::unmarked;
 use reading::source::Span;
-
-/// One of the checks that every cluster gets an answer to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
-pub enum FoundingCheck {
-    /// No two nodes share an id.
-    NodeIds,
-    /// All nodes list the same voters.
-    Voters,
-    /// All nodes have the same cluster id.
-    ClusterId,
-    /// The port at which nodes look for a controller leads to one.
-    ControllerPort,
-    /// Brokers and topics accept what producers may send.
-    MessageSizes,
-    /// The controller listener is not the inter-broker listener.
-    ControllerListener,
-}
-
-impl FoundingCheck {
-    /// The name used in JSON.
-    pub fn name(self) -> &'static str {
-        match self {
-            FoundingCheck::NodeIds => "node-ids",
-            FoundingCheck::Voters => "voters",
-            FoundingCheck::ClusterId => "cluster-id",
-            FoundingCheck::ControllerPort => "controller-port",
-            FoundingCheck::MessageSizes => "message-sizes",
-            FoundingCheck::ControllerListener => "controller-listener",
-        }
-    }
-
-    /// What people call it.
-    pub fn title(self) -> String {
-        self.name().replace('-', " ")
-    }
-}
 
 /// The short form of an answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

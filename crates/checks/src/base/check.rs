@@ -5,7 +5,7 @@
 use crate::base::changes::view::OneChange;
 use crate::base::changes::whole::WholeChange;
 use crate::base::context::state::OneState;
-use crate::base::context::{OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
+use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::base::diagnostic::code::Code;
 pub(crate) use crate::base::diagnostic::code::Code::*;
 use crate::base::finding::{Finding, Sink};
@@ -34,6 +34,8 @@ pub(crate) enum Sees {
     Change(fn(&OneChange<'_>, &mut Sink)),
     Revisions(fn(&WholeChange<'_>, &mut Sink)),
     State(fn(&OneState<'_>, &mut Sink)),
+    /// The findings of all checks, once they are weighed.
+    Findings(fn(&Context<'_>, &mut [Finding])),
 }
 
 /// Sees everything at once, for example to compare clusters.
@@ -105,6 +107,10 @@ pub(crate) const fn revisions(check: fn(&WholeChange<'_>, &mut Sink), rules: &'s
 /// Sees one cluster and its saved state, if it has one.
 pub(crate) const fn state(check: fn(&OneState<'_>, &mut Sink), rules: &'static [Code]) -> Check {
     Check { sees: Sees::State(check), rules }
+}
+
+pub(crate) const fn review(check: fn(&Context<'_>, &mut [Finding])) -> Check {
+    Check { sees: Sees::Findings(check), rules: &[] }
 }
 
 impl Check {

@@ -13,8 +13,6 @@ pub(crate) struct Founding {
     pub(crate) check: FoundingCheck,
     /// Compares the values, and reports those that contradict each other.
     pub(crate) judge: fn(&Subject<'_>, &mut Sink) -> Judgement,
-    /// Its own findings, and those of other rules about the same values, such as an id that is not a number.
-    pub(crate) is_broken_by: fn(&Finding) -> bool,
     pub(crate) relies_on: Reliance,
 }
 

@@ -2,20 +2,17 @@
 
 use super::joined_lines;
 use crate::base::diagnostic::code::{Cause, Code, Near};
-use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
 use reading::source::Sources;
 
 /// Takes out the findings that only follow from others, and returns them.
 pub(crate) fn silence(found: &mut Sink, sources: &Sources) -> Sink {
-    raise_split_clusters(found);
     let mut hidden = Sink::new();
     // A finding never hides a more severe one: that would turn a failing check into a passing one.
     for severity in [Severity::Info, Severity::Warning, Severity::Error] {
         hidden.extend(hide(found, sources, severity));
     }
-    hidden.extend(hide_repeated_voters(found, sources));
-    hidden.extend(hide_misplaced_limits(found, sources));
+    hidden.extend(found.extract_if(.., |finding| finding.hidden_by.is_some()));
     joined_lines::keep_causes(found, sources);
     hidden
 }
@@ -25,46 +22,22 @@ pub(crate) fn uncover(mut hidden: Sink, found: &[Finding], cx: &Context<'_>) -> 
     if found.iter().all(|finding| cx.is_selected(finding)) {
         return Sink::new();
     }
-    hidden.retain(|finding| cx.is_selected(finding));
+    hidden.retain(|one| {
+        cx.is_selected(one) && one.hidden_by.is_some_and(|cause| !cx.settings_for(one).wants(cause))
+    });
     if hidden.is_empty() {
         return hidden;
     }
 
     let mut selected = Vec::from_iter(found.iter().filter(|finding| cx.is_selected(finding)).cloned());
-    selected.extend(hidden.into_iter().map(|finding| Finding { is_uncovered: true, ..finding }));
+    selected.extend(hidden.into_iter().map(|finding| Finding {
+        is_uncovered: true,
+        hidden_by: None,
+        ..finding
+    }));
     silence(&mut selected, cx.sources);
     selected.retain(|finding| finding.is_uncovered);
     selected
-}
-
-/// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.
-fn raise_split_clusters(found: &mut Sink) {
-    let follows_split = |d: &&Finding| d.code.meta().hidden_by.iter().any(|cause| cause.code == Code::KL140);
-    let errors = found.iter().filter(|d| d.severity == Severity::Error).filter(follows_split);
-    let failing: HashSet<NodeRef> = errors.flat_map(|d| d.nodes.iter().copied()).collect();
-
-    for split in found.iter_mut().filter(|d| d.code == Code::KL140 && d.severity == Severity::Warning) {
-        if split.nodes.iter().any(|node| failing.contains(node)) {
-            split.severity = Severity::Error;
-        }
-    }
-}
-
-/// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.
-fn hide_repeated_voters(found: &mut Sink, sources: &Sources) -> Sink {
-    let start = |span: Span| sources.origin(Span { end: span.start + 1, ..span });
-    let twice = found.iter().filter(|d| d.code == Code::KL101 && d.severity == Severity::Error);
-    let ids: HashSet<Span> = twice.flat_map(Finding::labels).map(|(label, _)| start(label.span)).collect();
-    let is_repeated = |span: Span| trace::is_rendered(span, sources) && ids.contains(&start(span));
-    found.extract_if(.., |d| d.code == Code::KL112 && is_repeated(d.primary.span)).collect()
-}
-
-/// One KL401 points to the misplaced limits of all brokers.
-fn hide_misplaced_limits(found: &mut Sink, sources: &Sources) -> Sink {
-    let mismatches = found.iter().filter(|d| d.code == Code::KL401 && d.severity > Severity::Info);
-    let lines: HashSet<_> =
-        mismatches.flat_map(Finding::labels).map(|(label, _)| sources.line(label.span)).collect();
-    found.extract_if(.., |d| d.code == Code::KL506 && lines.contains(&sources.line(d.primary.span))).collect()
 }
 
 /// Takes out the findings of this severity that follow from one that is at least as severe.
@@ -101,8 +74,11 @@ fn hide(found: &mut Sink, sources: &Sources, severity: Severity) -> Sink {
             finding.causes().iter().all(|slip| known.contains_key(&(code, Place::Slip(*slip))));
         has_same_slips || !is_far && there.any(|slips| slips.contains(&None))
     };
-    let is_hidden = |d: &Finding| d.code.meta().hidden_by.iter().any(|cause| follows(d, cause));
-    found.extract_if(.., |d| d.severity == severity && is_hidden(d)).collect()
+    let is_hidden = |finding: &mut Finding| {
+        let cause = finding.code.meta().hidden_by.iter().find(|cause| follows(finding, cause));
+        cause.inspect(|cause| finding.hidden_by = Some(cause.code)).is_some()
+    };
+    found.extract_if(.., |finding| finding.severity == severity && is_hidden(finding)).collect()
 }
 
 /// What two findings can have in common.

@@ -4,6 +4,7 @@
 
 mod blame;
 pub(crate) mod changes;
+mod choose;
 pub(crate) mod consequences;
 mod deletions;
 mod directives;

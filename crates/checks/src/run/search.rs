@@ -123,7 +123,8 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
             | Sees::Node(_)
             | Sees::Change(_)
             | Sees::Revisions(_)
-            | Sees::State(_) => {}
+            | Sees::State(_)
+            | Sees::Findings(_) => {}
         }
     }
     let deployments: Vec<_> = loaded.model.deployments.entries().collect();
@@ -144,6 +145,15 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
     consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
     Searched { found, judgements, wirings }
+}
+
+/// Lets rules look at their findings beside those of the others.
+pub(crate) fn review(checks: &[&[Check]], cx: &Context<'_>, found: &mut [Finding]) {
+    for check in checks.iter().copied().flatten() {
+        if let Sees::Findings(look) = check.sees {
+            look(cx, found);
+        }
+    }
 }
 
 /// Spreads checks over threads, each of which marks its mentions.
@@ -211,7 +221,8 @@ fn in_clusters(
                 | Sees::Deployment(_)
                 | Sees::Change(_)
                 | Sees::Revisions(_)
-                | Sees::State(_) => {}
+                | Sees::State(_)
+                | Sees::Findings(_) => {}
             }
         }
     }

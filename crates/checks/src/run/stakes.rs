@@ -1,5 +1,6 @@
 //! A warning needs a consequence for this deployment. Without one, a finding is a hint that says why.
 
+use crate::base::diagnostic::traits::About;
 use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use model::Clusters;
@@ -97,7 +98,7 @@ fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
 
 /// The cluster of a warning about durability.
 fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
-    if finding.code.meta().is_about_durability && finding.severity == Severity::Warning {
+    if finding.code.meta().about.contains(&About::Durability) && finding.severity == Severity::Warning {
         finding.cluster
     } else {
         None

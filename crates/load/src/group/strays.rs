@@ -20,7 +20,7 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
     }
     let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
     let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
-    for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder] {
+    for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder, &series] {
         // For each place, the clusters there, each with its first node there.
         let mut places: BTreeMap<String, BTreeMap<usize, &Node>> = BTreeMap::new();
         for (at, cluster) in clusters.iter().enumerate() {
@@ -44,6 +44,16 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
         }
         clusters.retain(|cluster| !cluster.nodes.is_empty());
     }
+}
+
+/// What `stream1/server` and `stream2/server` have in common, if their folders are named after their hosts.
+fn series(node: &Node) -> Option<String> {
+    let name = path::file_name(&node.folder);
+    let is_advertised =
+        node.advertised().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
+    let is_listed = node.voters().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
+    (is_advertised || is_listed)
+        .then(|| path::child(path::parent(&node.folder), &reading::by_name::series(name)))
 }
 
 /// A copy of the only controller is complete by itself, and may have taken some of the brokers in its folder.
@@ -113,17 +123,23 @@ fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
 }
 
-/// Is `single` one node that still has the list of Kafka's sample file, but is meant for the cluster beside it?
+/// Is `single` one node that still has the list of Kafka's sample file, or none, but is meant for the cluster beside it?
 fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
     let ([only], [first, _, ..]) = (single.nodes.as_slice(), home.nodes.as_slice()) else { return false };
     let Some((node, peer)) = model.node(*only).zip(model.node(*first)) else { return false };
     let has_sample = matches!(quorum::addresses(node).as_deref(), Some([entry]) if entry.host == "localhost");
-    if !has_sample || !quorum::spans_hosts(peer) || nodes(model, home).any(|other| other.id() == node.id()) {
+    let has_none =
+        quorum::list(node).is_none() && node.is_complete() && node.is_broker() && !node.is_controller();
+    if !(has_sample || has_none)
+        || !quorum::spans_hosts(peer)
+        || nodes(model, home).any(|other| other.id() == node.id())
+    {
         return false;
     }
 
     let is_one_project = node.process.zip(peer.process).is_some_and(|(a, b)| a.deployment == b.deployment);
-    if !is_one_project && !Naming::of(&node.name).is_numbered() {
+    let is_one_series = series(node).is_some_and(|own| Some(own) == series(peer));
+    if !is_one_project && !is_one_series && !Naming::of(&node.name).is_numbered() {
         return false;
     }
     if node.is_controller() {

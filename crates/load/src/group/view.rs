@@ -12,6 +12,7 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
+use model::links::initial;
 use model::{DeploymentRef, Resolved, Stack, Table, quorum};
 
 /// Something by which an entry finds a node.
@@ -226,6 +227,13 @@ impl<'m> Viewer<'m> {
                     view.entries.push(self.entry(node, None, host, a.port()));
                 }
             }
+        }
+
+        // Bootstrap servers need not name all controllers.
+        let voters = initial::entries(self.model, node).unwrap_or_default();
+        if voters.len() > view.entries.len() {
+            view.entries =
+                voters.iter().map(|one| self.entry(node, one.id, one.host(), one.port())).collect();
         }
 
         view.keys.extend(view.entries.iter().filter_map(|e| e.outside));

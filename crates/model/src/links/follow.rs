@@ -2,7 +2,7 @@
 
 use super::members::Members;
 use super::trip::Trip;
-use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked};
+use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked, initial};
 use crate::connections::{Route, Wanted};
 use crate::quorum::{self, is_meant_as_controller, may_be_controller};
 use crate::{Cluster, Model, Node, Resolved, Stack};
@@ -14,6 +14,8 @@ use reading::hash::HashMap;
 pub struct Links<'m> {
     /// One for each entry in the voters, or else the bootstrap servers, of each node.
     pub listed: Vec<Link<'m>>,
+    /// One for each entry in the `--initial-controllers` of each controller.
+    pub initial: Vec<Link<'m>>,
     /// One for each controller whose address is in no list of voters that could be read.
     pub to_controllers: Vec<Link<'m>>,
     /// One for each broker whose listener for other brokers is known.
@@ -25,7 +27,8 @@ impl<'m> Links<'m> {
     pub fn of(model: &'m Model, cluster: &'m Cluster) -> Links<'m> {
         let members = Members::of(model, cluster);
         Links {
-            listed: listed(&members),
+            listed: listed(&members, asked::readable),
+            initial: listed(&members, |node| initial::entries(model, node).unwrap_or_default()),
             to_controllers: to_controllers(&members),
             to_brokers: to_brokers(&members),
         }
@@ -50,12 +53,12 @@ impl<'m> Links<'m> {
     }
 }
 
-fn listed<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
+fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>>) -> Vec<Link<'m>> {
     let mut links = Vec::new();
     let mut searches = Searches::default();
 
     for &from in members.nodes.iter().filter(|node| node.is_kraft()) {
-        let list = asked::readable(from);
+        let list = entries(from);
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
             let Meant { to, is_identified } = entry.meant(&mut searches);

@@ -7,6 +7,7 @@
 
 pub mod asked;
 mod follow;
+pub mod initial;
 mod members;
 mod peers;
 mod published;

@@ -1,11 +1,14 @@
 //! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
 
+use crate::base::diagnostic::traits::Precaution;
 use crate::base::prelude::*;
 use knowledge::image::variable::without_prefix;
 use knowledge::kafka::data_keys::{Stake, stake};
 
 pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
     the others and erase all topics (`kraftlint explain KL116` shows a safe way).";
+const KEEP_IDS_AND_VOTERS: &str = "If the cluster has data, keep the ids and voters that it has run with \
+    (`kraftlint explain KL116` says why).";
 const COPY_DATA: &str = "If the node has data, first stop it and copy the data to the new place.";
 const MAY_MOVE: &str =
     "If this moves the directory of a node that has data, first stop the node and copy the data there.";
@@ -18,44 +21,50 @@ const SAVE_TOPICS: &str =
 pub(crate) const CHECK_RETENTION: &str =
     "If the cluster has data, check the value first: Kafka deletes what exceeds it, for good.";
 
-/// The precaution for all findings of a rule. If only some need one, their check adds it.
+/// The precaution on the page of its rule. If only some need one, their check adds it.
 pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {
-    use Code::*;
     let is_about_node = !finding.nodes.is_empty();
-    match finding.code {
-        KL101 | KL102 | KL103 | KL115 | KL608 => Some(KEEP_NODE_ID),
-        KL110 | KL112 | KL121 | KL141 => Some(KEEP_VOTERS),
-        KL114 => Some(
-            "If the cluster has data, keep the ids and voters that it has run with (`kraftlint explain KL116` says why).",
-        ),
-        KL122 => Some(KEEP_QUORUM),
-        KL127 | KL128 | KL140 => Some(SAVE_TOPICS),
-        KL131 => Some(KEEP_CLUSTER_ID),
-        KL302 => Some("If it has data, leave it to the node whose id is in its meta.properties."),
-        KL303 | KL304 | KL309 | KL611 => Some(COPY_DATA),
-        KL307 | KL308 if is_about_node => Some(MAY_MOVE),
-        KL305 => Some("Before you drop a directory that has data, reassign its partitions."),
-        KL323 => Some("If the broker has data, check the limit first: smaller segments are deleted sooner."),
-        KL605 => Some(MIGRATE),
-        KL501 | KL601 if finding.severity == Severity::Info => None,
-        // These make a value count that does not count today.
-        KL004 | KL012 | KL014 | KL018 | KL020 | KL314 | KL330 | KL501 | KL506 | KL601 | KL602
-            if finding.client.is_none() =>
-        {
-            match finding.keys.iter().filter_map(|key| stake_of(key)).min()? {
-                Stake::Directory => Some(MAY_MOVE),
-                Stake::Retention => Some(CHECK_RETENTION),
-                Stake::Identity => Some(KEEP_NODE_ID),
-                Stake::Voters => Some(KEEP_VOTERS),
-                Stake::Election => None,
-            }
+    Some(match finding.code.meta().precaution {
+        Precaution::KeepNodeId => KEEP_NODE_ID,
+        Precaution::KeepVoters => KEEP_VOTERS,
+        Precaution::KeepIdsAndVoters => KEEP_IDS_AND_VOTERS,
+        Precaution::KeepQuorum => KEEP_QUORUM,
+        Precaution::KeepClusterId => KEEP_CLUSTER_ID,
+        Precaution::SaveTopics => SAVE_TOPICS,
+        Precaution::LeaveToOwner => {
+            "If it has data, leave it to the node whose id is in its meta.properties."
         }
-        // The dynamic value that goes may be the higher one.
-        KL965 if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => Some(CHECK_RETENTION),
-        KL620 if is_about_node => {
-            Some("If the node has data, first check the ids, log.dirs and retention in the file.")
+        Precaution::CopyData => COPY_DATA,
+        Precaution::MayMove if is_about_node => MAY_MOVE,
+        Precaution::Reassign => "Before you drop a directory that has data, reassign its partitions.",
+        Precaution::CheckSegments => {
+            "If the broker has data, check the limit first: smaller segments are deleted sooner."
         }
-        _ => None,
+        Precaution::CheckFile if is_about_node => {
+            "If the node has data, first check the ids, log.dirs and retention in the file."
+        }
+        Precaution::Migrate => MIGRATE,
+        Precaution::ByKeyUnlessHint if finding.severity == Severity::Info => return None,
+        Precaution::ByKey | Precaution::ByKeyUnlessHint => by_key(finding)?,
+        Precaution::IfRetention if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => {
+            CHECK_RETENTION
+        }
+        Precaution::None | Precaution::MayMove | Precaution::CheckFile | Precaution::IfRetention => {
+            return None;
+        }
+    })
+}
+
+fn by_key(finding: &Finding) -> Option<&'static str> {
+    if finding.client.is_some() {
+        return None;
+    }
+    match finding.keys.iter().filter_map(|key| stake_of(key)).min()? {
+        Stake::Directory => Some(MAY_MOVE),
+        Stake::Retention => Some(CHECK_RETENTION),
+        Stake::Identity => Some(KEEP_NODE_ID),
+        Stake::Voters => Some(KEEP_VOTERS),
+        Stake::Election => None,
     }
 }
 

@@ -1,12 +1,14 @@
 //! The rules' names and metadata, from the pages under `rules/`. `cargo run -p codegen` writes their table.
 
 use super::grades::{Effect, RefusedBy, Safety, Severity};
+use super::traits::{About, FoundingCheck, Harm, Mistake, Precaution};
 
 macro_rules! rules {
     ($(
         $code:ident $name:literal $summary:literal $severity:ident $effect:ident ($refused_by:expr) ($fix:expr) $since:literal
-        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*]
-        $(follows_from [$($mistake:ident)*])? $(about $about:ident)? $(fault $fault:literal)?;
+        harm $harm:ident precaution $precaution:ident about [$($about:ident)*] breaks [$($check:ident)*]
+        follows_from [$($mistake:ident)*] signs $signs:tt
+        log $log:tt hidden_by [$($cause:ident $near:ident $why:literal),*] $(fault $fault:literal)?;
     )*) => {
         /// A rule. Codes are public and never change meaning.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -28,8 +30,12 @@ macro_rules! rules {
             since: $since,
             log: &$log,
             hidden_by: &[$(Cause { code: Code::$cause, near: Near::$near, why: $why }),*],
-            follows_from: &[$($(Mistake::$mistake),*)?],
-            is_about_durability: !stringify!($($about)?).is_empty(),
+            harm: Harm::$harm,
+            precaution: Precaution::$precaution,
+            about: &[$(About::$about),*],
+            breaks: &[$(FoundingCheck::$check),*],
+            follows_from: &[$(Mistake::$mistake),*],
+            signs: &$signs,
         },)*];
     };
 }
@@ -65,25 +71,12 @@ pub struct Meta {
     pub(crate) hidden_by: &'static [Cause],
     /// The slips on one node that can lead to its findings.
     pub(crate) follows_from: &'static [Mistake],
-    /// It only matters if the cluster is to outlast the loss of a node, or to run for long.
-    pub(crate) is_about_durability: bool,
-}
-
-/// What is wrong about an outlier.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Mistake {
-    Id,
-    Voters,
-    BootstrapServers,
-    /// In `controller.listener.names`.
-    ControllerName,
-    InterBrokerName,
-    /// A wrong or missing name in the listeners, the advertised ones or the protocol map.
-    ListenerName,
-    ListenerHost,
-    ListenerPort,
-    AdvertisedHost,
-    AdvertisedPort,
+    pub(crate) harm: Harm,
+    pub(crate) precaution: Precaution,
+    pub(crate) about: &'static [About],
+    pub(crate) breaks: &'static [FoundingCheck],
+    /// The names of the shared log lines that it causes.
+    pub(crate) signs: &'static [&'static str],
 }
 
 /// A finding that hides another one.

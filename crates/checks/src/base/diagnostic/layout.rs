@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use super::{Diagnostic, HelpPart, Label, Remedy};
+pub use super::traits::About;
+use super::{Code, Diagnostic, HelpPart, Label, Remedy};
 use model::mention::unmarked;
 use reading::source::Span;
 
@@ -59,4 +60,14 @@ pub fn set_marks_aside(d: &mut Diagnostic) {
             d.help_layout.marked.insert(plain.clone(), std::mem::replace(text, plain));
         }
     }
+}
+
+/// Does the page of the rule say so?
+pub fn is_about(rule: Code, about: About) -> bool {
+    rule.meta().about.contains(&about)
+}
+
+/// Is the rule an obstacle that stops no node which has come far enough to write a log?
+pub fn lets_nodes_run(rule: Code) -> bool {
+    rule.meta().harm.lets_nodes_run()
 }

@@ -11,6 +11,7 @@ pub mod layout;
 pub mod mask;
 mod secrets;
 pub(crate) mod trace;
+pub(crate) mod traits;
 
 use std::borrow::Cow;
 

@@ -139,6 +139,9 @@ pub(crate) fn finding(entries: &[&Link<'_>]) -> Option<Finding> {
         .advise(fault.advice)
         .node(shown.to?)
         .keys([VOTERS, fault.key, "controller.listener.names"]);
+    if fault.key == "node.id" {
+        finding = finding.breaks(&[FoundingCheck::Voters]);
+    }
     for (value, message) in fault.evidence {
         finding = finding.related_value(value, message);
     }

@@ -4,18 +4,21 @@ pub(crate) mod advice;
 pub(crate) mod alike;
 mod blame;
 mod correction;
+mod damage;
 mod message;
 pub(crate) mod refusal;
 pub(crate) mod task;
 
 use std::borrow::Cow;
 
+use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 use crate::base::diagnostic::{
     Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Remedy, Severity, add_label, trace,
 };
 pub(crate) use advice::Advice;
 pub(crate) use blame::Blame;
 pub(crate) use correction::{Correction, Meant};
+pub(crate) use damage::Damage;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
@@ -40,10 +43,11 @@ pub(crate) struct Finding {
     pub(crate) refused_in: VersionSet,
     /// The releases that have the fault, if the node may also run others.
     pub(crate) only_in: Option<VersionSet>,
-    /// An operator refuses the whole cluster for it, and not only the nodes that it names.
-    pub(crate) stops_cluster: bool,
-    /// The nodes that do not start, if the finding is about something else, such as a file that they read.
-    pub(crate) stops: Vec<NodeRef>,
+    /// In place of the `harm` and the `breaks` on its page.
+    pub(crate) own_harm: Option<Damage>,
+    pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
+    /// The rule of the finding that it only follows from.
+    pub(crate) hidden_by: Option<Code>,
     /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
     /// It is only a hint because of a guess. Whether the cluster forms is still open.
@@ -130,8 +134,9 @@ impl Finding {
             effect: meta.effect,
             refused_by: meta.refused_by,
             refused_in: VersionSet::NONE,
-            stops_cluster: false,
-            stops: Vec::new(),
+            own_harm: None,
+            own_breaks: None,
+            hidden_by: None,
             is_tolerated: false,
             is_guessed: false,
             counts_brokers: false,
@@ -318,16 +323,41 @@ impl Finding {
         if is_idle { Finding { correction: Some(Correction::Idle(reason)), ..self } } else { self }
     }
 
-    /// Says that these nodes do not start because of it.
-    pub(crate) fn stopping<'n>(mut self, nodes: impl IntoIterator<Item = &'n Node>) -> Finding {
-        self.stops.extend(nodes.into_iter().map(|node| node.at));
-        self
+    /// Says what this finding does to its cluster, if that is not what its page says.
+    pub(crate) fn harm(self, harm: impl Into<Damage>) -> Finding {
+        Finding { own_harm: Some(harm.into()), ..self }
     }
 
-    /// Says that an operator refuses the whole cluster.
-    pub(crate) fn stopping_cluster(mut self) -> Finding {
-        self.stops_cluster = true;
-        self
+    /// The same for the founding checks that it breaks.
+    pub(crate) fn breaks(self, checks: &'static [FoundingCheck]) -> Finding {
+        Finding { own_breaks: Some(checks), ..self }
+    }
+
+    pub(crate) fn broken_checks(&self) -> &'static [FoundingCheck] {
+        self.own_breaks.unwrap_or(self.code.meta().breaks)
+    }
+
+    /// Does it report a fault that one of the six checks is about?
+    pub(crate) fn is_founding(&self) -> bool {
+        !self.broken_checks().is_empty()
+    }
+
+    /// What it does to its cluster. With another effect than its page has, that effect decides.
+    pub(crate) fn damage(&self) -> Damage {
+        if let Some(own) = &self.own_harm {
+            return own.clone();
+        }
+        let page = self.code.meta();
+        // Message sizes keep no node out.
+        let is_about_forming = self.broken_checks().iter().any(|check| *check != FoundingCheck::MessageSizes);
+        Damage::Like(match self.effect {
+            effect if effect == page.effect && page.harm != Harm::None => page.harm,
+            Effect::RefusesStart => Harm::StopsNode,
+            Effect::CannotJoin => Harm::Unclear,
+            _ if is_about_forming => Harm::Unclear,
+            _ if page.harm.lets_nodes_run() => page.harm,
+            _ => Harm::None,
+        })
     }
 
     /// Adds a Kafka key; the first one added is that of the primary label.

@@ -1,5 +1,7 @@
 //! How a node connects to the controllers or to other brokers: listener, protocol and login.
 
+use crate::base::diagnostic::traits::Harm;
+use crate::base::finding::Damage;
 use knowledge::kafka::setting::Setting;
 use model::{Model, Node, OwnLogin};
 use reading::text::Slice;
@@ -25,6 +27,14 @@ pub(crate) struct Call<'n> {
 }
 
 impl<'n> Call<'n> {
+    /// What follows if `server` turns it away.
+    pub(crate) fn refused_by(&self, server: &Node) -> Damage {
+        match self.side {
+            Side::Controllers => Damage::Refuses { caller: self.node.at, server: server.at },
+            Side::Brokers => Harm::NoReplication.into(),
+        }
+    }
+
     /// `None` if a part of it is unknown.
     pub(crate) fn of(side: Side, node: &'n Node) -> Option<Call<'n>> {
         let (listener, named) = match side {

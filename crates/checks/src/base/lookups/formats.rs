@@ -10,7 +10,7 @@ const ASSUMPTION: &str =
 
 /// Findings about these must pass through [`name_assumption`].
 pub(crate) fn likely<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {
-    Scripted::of(model, node.at).format.as_ref().map_or(&node.formats, std::slice::from_ref)
+    model::links::initial::likely_formats(model, node)
 }
 
 /// Makes one warning of the findings that rest on the same assumed command.
@@ -24,4 +24,10 @@ pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
         all.push(finding.severity(severity).advise(ASSUMPTION));
     }
     all
+}
+
+/// Does a condition that the files do not answer decide whether the node is formatted as a first voter?
+pub(crate) fn has_open_choice(node: &Node) -> bool {
+    let (first, others): (Vec<_>, Vec<_>) = node.formats.iter().partition(|format| format.makes_voters());
+    !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
 }

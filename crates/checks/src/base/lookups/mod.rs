@@ -11,6 +11,7 @@ pub(crate) mod cost;
 pub(crate) mod dynamic_quorum;
 pub(crate) mod format_refusals;
 pub(crate) mod formats;
+pub(crate) mod founders;
 pub(crate) mod health_command;
 pub(crate) mod health_target;
 pub(crate) mod heap_size;

@@ -14,11 +14,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
         let quorum = if node.is_controller() { node.controller_listeners() } else { None };
         for listener in quorum.unwrap_or_default().iter().filter(|l| bound(l)) {
-            let Some(peer) = members.elsewhere(cx.model, node) else { continue };
+            let Some(peer) = members.elsewhere(cx.model, node).or_else(|| at_other_address(cx, node)) else {
+                continue;
+            };
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
                 .related(peer.anchor, "connects to it from elsewhere")
                 .severity(Severity::Error)
-                .effect(Effect::CannotJoin, None)
+                .effect(Effect::CannotJoin, None).harm(Harm::BlocksLink).breaks(&[FoundingCheck::ControllerPort])
 .help("The controller starts, but no other node can reach a listener on loopback.")
 .advise("Bind it to all interfaces (CONTROLLER://:9093), or to an address that the other nodes can \
                      reach.");
@@ -72,6 +74,19 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(found.fix_if(fix));
         }
     }
+}
+
+/// In a dynamic quorum: a node that looks for this controller at an address which it does not have itself.
+fn at_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m Node> {
+    let is_remote = |link: &&Link<'m>| {
+        link.asked.id.is_none()
+            && link.is_identified
+            && link.to == Some(controller)
+            && matches!(link.barrier(), Some(Barrier::BoundToLoopback(_)))
+            && link.from.says_where_it_is()
+            && link.asked.host().is_some_and(|host| !cx.model.claims(link.from, &address::lower(host)))
+    };
+    cx.links.listed.iter().find(is_remote).map(|link| link.from).filter(|peer| *peer != controller)
 }
 
 fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {

@@ -1,9 +1,11 @@
 //! Ports and addresses between nodes.
 
 mod advertised;
+mod between_brokers;
 mod controller_port_not_exposed;
 mod controller_without_host;
 mod duplicate_advertised_endpoint;
+mod firewall;
 mod for_others;
 mod host_port_clash;
 mod jmx_port_taken;
@@ -38,5 +40,6 @@ pub(crate) const CHECKS: &[Check] = &[
     cluster(missing_client_listener::check, &[KL236]),
     cluster(missing_client_listener::odd_one::check, &[KL236]),
     cluster(unadvertised_listener::check, &[KL247]),
+    cluster(between_brokers::check, &[KL226, KL227, KL241]),
     node(ports_on_host_network::check, &[KL260]),
 ];

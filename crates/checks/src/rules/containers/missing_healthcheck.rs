@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut reported: HashMap<ProcessRef, Finding> = HashMap::default();
     let mut order = Vec::new();
     for (own, waiting) in cx.processes() {
-        let stopped = cx.model.node_of(own);
+        let stopped = cx.model.node_of(own).map(|node| node.at);
         for dependency in waiting.depends_on.iter().filter(|d| d.required) {
             let Some(condition) =
                 dependency.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))
@@ -19,8 +19,11 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 continue;
             };
             let Some(at) = cx.model.process_named(cx.at, dependency.service.as_str()) else { continue };
-            if let Some(finding) = reported.remove(&at) {
-                reported.insert(at, finding.related_text(condition, "this waits too").stopping(stopped));
+            if let Some(mut finding) = reported.remove(&at) {
+                if let Some(Damage::Stops(nodes)) = &mut finding.own_harm {
+                    nodes.extend(stopped);
+                }
+                reported.insert(at, finding.related_text(condition, "this waits too"));
                 continue;
             }
             let Some(on) = cx.model.process(at).filter(|s| s.health_test.is_none()) else { continue };
@@ -38,7 +41,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                     "`docker compose up` stops: `dependency failed to start: container {name} has no healthcheck configured`. Add a \
                      healthcheck to {name}, or wait with condition: service_started."
                 ))
-                .stopping(stopped).key("depends_on");
+                .harm(Damage::Stops(Vec::from_iter(stopped)))
+                .key("depends_on");
             order.push(at);
             finding.cluster = node.and_then(|node| cx.cluster_of(node));
             reported.insert(at, finding);

@@ -58,7 +58,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 .label("cluster.id is missing")
                 .help("Kafka refuses a directory without a cluster id.")
                 .advise("Add the line cluster.id= with the id of the cluster.")
-                .key("cluster.id"),
+                .key("cluster.id")
+                .breaks(&[FoundingCheck::ClusterId]),
         );
     }
 
@@ -133,7 +134,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
             .related_value(value.slice().trim(), source(id))
             .help(why)
             .advise(advice)
-            .key("cluster.id");
+            .key("cluster.id")
+            .breaks(&[FoundingCheck::ClusterId]);
             out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
         }
     }
@@ -180,7 +182,8 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
             .related_value(x.slice().trim(), "the other directory")
             .help("Kafka refuses to start unless all log directories of a node have the same cluster id.")
             .advise("Remove the directory of the other cluster from log.dirs.")
-            .key("cluster.id"),
+            .key("cluster.id")
+            .breaks(&[FoundingCheck::ClusterId]),
         );
     }
     if let (Some(x), Some(y)) = (&a.directory_id, &b.directory_id)

@@ -1,5 +1,6 @@
 //! KL112: the same id twice in a voter list. Kafka silently keeps only the last entry.
 
+use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -38,6 +39,19 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 finding = finding.severity(Severity::Warning).effect(Effect::Hygiene, None);
             }
             out.push(finding);
+        }
+    }
+}
+
+/// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.
+pub(super) fn leave_to_node_ids(cx: &Context<'_>, found: &mut [Finding]) {
+    let start = |span: Span| cx.sources.origin(Span { end: span.start + 1, ..span });
+    let twice = found.iter().filter(|one| one.code == Code::KL101 && one.severity == Severity::Error);
+    let ids = HashSet::from_iter(twice.flat_map(Finding::labels).map(|(label, _)| start(label.span)));
+
+    for own in found.iter_mut().filter(|one| one.code == Code::KL112) {
+        if trace::is_rendered(own.primary.span, cx.sources) && ids.contains(&start(own.primary.span)) {
+            own.hidden_by = Some(Code::KL101);
         }
     }
 }

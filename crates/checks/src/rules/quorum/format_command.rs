@@ -4,6 +4,7 @@
 
 use crate::base::lookups::format_refusals::{faults, log_dirs};
 use crate::base::lookups::formats;
+use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
 use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
 use knowledge::script::Format;
@@ -44,12 +45,6 @@ fn of_likely_format(cx: &Context<'_>, node: &Node) -> Sink {
     }
     found.retain(|finding| finding.has_key(key(Kind::Quorum)));
     found
-}
-
-/// Does a condition that the files do not answer decide whether the node is formatted as a first voter?
-pub(super) fn has_open_choice(node: &Node) -> bool {
-    let (first, others): (Vec<_>, Vec<_>) = node.formats.iter().partition(|format| format.makes_voters());
-    !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
 }
 
 fn of_node(node: &Node, format: &Format, out: &mut Sink) {

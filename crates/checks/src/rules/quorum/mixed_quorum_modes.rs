@@ -64,7 +64,7 @@ fn lacks_voters((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Finding 
              controller.quorum.voters, with the same value as on the controllers.",
         )
         .node(node)
-        .node(controller)
+        .node(controller).harm(Damage::Stops(vec![node.at]))
         .keys([SERVERS, "controller.quorum.voters"])
 }
 

@@ -1,9 +1,11 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
 use crate::base::prelude::*;
+use model::storage::dirs::{Dir, dirs};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
+    out.extend(cx.model.nodes.iter().filter_map(|node| in_stock_image(cx, node)));
     for script in cx.model.scripts.iter() {
         let file = script.file;
         let is_new = |c: &&Command| unpacks_kafka(c) || creates_log_dir(cx, file, c);
@@ -61,16 +63,36 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
 
+    Some(in_container(cx, node, start).related_text(install, "a new installation"))
+}
+
+/// A command that only starts Kafka in place of the image's script, with no volume that could be formatted.
+fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
+    let process = cx
+        .process_of(node)
+        .filter(|process| process.build.is_none() && node.image_known && node.entry.is_none())?;
+    let start = process.entrypoint.as_ref().or(process.command.as_ref())?.words.first()?;
+    if !path::file_name(start.as_str()).starts_with("kafka-server-start")
+        || !node.is_complete()
+        || !node.is_kraft()
+    {
+        return None;
+    }
+
+    let is_mounted =
+        |dir: &Dir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
+    let is_new = !dirs(node)?.iter().any(is_mounted) && !may_format(cx, node, node.anchor.file);
+    is_new.then(|| in_container(cx, node, start))
+}
+
+fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
     let message = format!("nothing formats the storage of {node} before its first start");
-    let finding = Finding::at(Code::KL137, start.slice(), message)
-        .label("starts Kafka")
-        .related_text(install, "a new installation")
-        .help(format!(
-            "In KRaft mode, Kafka only starts with formatted log directories. Let the container run `{} \
+    let finding = Finding::at(Code::KL137, start.slice(), message).label("starts Kafka").help(format!(
+        "In KRaft mode, Kafka only starts with formatted log directories. Let the container run `{} \
              format --ignore-formatted -t ID -c FILE` before it starts Kafka.",
-            Tools::of(cx, node).program("storage")
-        ));
-    Some(cx.about(node, finding))
+        Tools::of(cx, node).program("storage")
+    ));
+    cx.about(node, finding)
 }
 
 /// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.

@@ -50,6 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(call.node)
         .node(leader.node)
+        .harm(Damage::Misnames { caller: call.node.at, server: leader.node.at })
         .key(setting.key());
     out.push(finding);
 }

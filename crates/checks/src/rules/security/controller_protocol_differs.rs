@@ -39,6 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(call.node)
         .node(controller.node)
+        .harm(call.refused_by(controller.node))
         .key(call.key);
     out.push(finding);
 }
@@ -67,7 +68,7 @@ fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Finding>
             "Allow the same versions on every node, or remove the setting: by default, Kafka accepts \
              TLS 1.2 and 1.3.",
         );
-    Some(finding.node(call.node).node(controller.node).key(own.key()))
+    Some(finding.node(call.node).node(controller.node).harm(call.refused_by(controller.node)).key(own.key()))
 }
 
 /// The versions of TLS that a node allows for this listener, if it limits them.

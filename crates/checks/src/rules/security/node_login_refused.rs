@@ -124,7 +124,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                 .key(key.unwrap_or("sasl.jaas.config"))
         }
     };
-    Some(finding.effect(effect, None).node(call.node).node(server.node))
+    Some(finding.effect(effect, None).node(call.node).node(server.node).harm(call.refused_by(server.node)))
 }
 
 /// A module that only lists the users of others.
@@ -150,5 +150,6 @@ fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
     let help = "Options that begin with user_ only say who may log in here. Add the options username and password for the node itself.";
     let finding = Finding::at(Code::KL712, module.place, message).label("incomplete").help(help);
     let effect = if call.side == Side::Controllers { Effect::CannotJoin } else { Effect::Misbehaves };
-    Some(finding.effect(effect, None).node(node).key(module.key.unwrap_or("sasl.jaas.config")))
+    let harm = if call.side == Side::Controllers { Harm::Refuses } else { Harm::NoReplication };
+    Some(finding.effect(effect, None).harm(harm).node(node).key(module.key.unwrap_or("sasl.jaas.config")))
 }

@@ -137,7 +137,8 @@ fn cause(refused: &Finding, server: &Node, guard: &Guard<'_>, user: &str) -> Opt
     let has_user =
         |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
     let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
-    Some(commas(server, entry).node(server).severity(refused.severity).effect(refused.effect, None).help(format!(
+    let finding = commas(server, entry).node(server).harm(refused.damage());
+    Some(finding.severity(refused.severity).effect(refused.effect, None).help(format!(
         "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \
          semicolons on every node: User:admin;User:broker."
     )))
@@ -191,6 +192,7 @@ fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) ->
         .advise(caution)
         .node(server.node)
         .node(call.node)
+        .harm(call.refused_by(server.node))
         .key(guard.users.map_or(guard.authorizer.key(), Setting::key))
         .key(SUPER)
 }

@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .key(call.key)
             .effect(effect, None)
             .node(call.node)
-            .node(server.node);
+            .node(server.node).harm(call.refused_by(server.node));
         out.push(finding);
     }
 }

@@ -13,6 +13,7 @@ use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     founding(&message_size_mismatch::CHECK, &[KL401]),
+    review(message_size_mismatch::hide_misplaced_limits),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),
     cluster_or_clients(fragile_timeouts::check, &[KL405]),

@@ -25,7 +25,7 @@ fn other_id(cx: &OneState<'_>, member: Member<'_>) -> Option<Finding> {
         .related(cx.broker(member)?.span, "this broker has the same listeners")
         .help("A node does not start with another id than its disk has.")
         .advise(Assignments::one(node, setting.key(), real).advice());
-    Some(finding.node(node).key(setting.key()))
+    Some(finding.node(node).key(setting.key()).breaks(&[FoundingCheck::NodeIds]))
 }
 
 /// A change adds a node whose id a node outside the files has.

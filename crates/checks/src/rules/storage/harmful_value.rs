@@ -7,15 +7,17 @@ struct Harmful {
     is_harmful: fn(&str, &Node) -> bool,
     severity: Severity,
     effect: Effect,
+    harm: Damage,
     help: &'static str,
 }
 
-const VALUES: [Harmful; 8] = [
+static VALUES: [Harmful; 8] = [
     Harmful {
         key: "log.roll.ms",
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|time| (1..1000).contains(&time)),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
+        harm: Damage::Like(Harm::None),
         help: "The unit is milliseconds, so nearly each write starts a new segment, until the broker runs out of open files. For an hour, \
                write 3600000.",
     },
@@ -25,6 +27,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|bytes| (0..=61).contains(&bytes)),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
+        harm: Damage::Unusable("no message fits into message.max.bytes"),
         help: "The unit is bytes, and even an empty message is larger, so every write fails (RecordTooLargeException). For 10 MiB, write 10485760.",
     },
     Harmful {
@@ -33,6 +36,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|factor| factor < 1),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
+        harm: Damage::Unusable("new topics have no valid replication factor"),
         help: "Kafka cannot create topics that do not name their own factor (InvalidReplicationFactorException). Set it to 1 or more.",
     },
     Harmful {
@@ -41,6 +45,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, node| value == "0" && node.versions.within(VersionSet::before((4, 2, 0))),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
+        harm: Damage::Like(Harm::None),
         help: "The broker never copies messages from the leaders, so none of its replicas gets in sync. Remove the setting.",
     },
     Harmful {
@@ -48,6 +53,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.eq_ignore_ascii_case("false"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
+        harm: Damage::Like(Harm::None),
         help: "Compacted topics grow without limit, including __consumer_offsets, which the broker reads at \
             each start. Remove the setting.",
     },
@@ -56,6 +62,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
+        harm: Damage::Like(Harm::None),
         help: "By default, all topics then reject messages without a key (InvalidRecordException). First set \
             cleanup.policy on the topics that need compaction, or Kafka deletes their old messages; then \
             remove this setting.",
@@ -65,6 +72,7 @@ const VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|minutes| (1..60).contains(&minutes)),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
+        harm: Damage::Like(Harm::None),
         help: "A consumer group that stops for longer loses its position, and then skips messages or reads all of them again. The default is \
                10080, a week.",
     },
@@ -77,6 +85,7 @@ const VALUES: [Harmful; 8] = [
         },
         severity: Severity::Error,
         effect: Effect::CannotJoin,
+        harm: Damage::Like(Harm::Unclear),
         help: "A combined node opens several connections to its own controller, so it never registers and stops. Allow at least 100.",
     },
 ];
@@ -98,6 +107,7 @@ fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Finding>
             .label("valid, but harmful")
             .severity(harmful.severity)
             .effect(harmful.effect, None)
+            .harm(harmful.harm.clone())
             .help(harmful.help)
             .key(harmful.key)
     })

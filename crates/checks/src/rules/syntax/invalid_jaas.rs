@@ -12,7 +12,8 @@ const HELP: &str = "Java reads nothing of the login, so whoever uses it stops wi
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
         for finding in in_file(cx, file) {
-            out.push(finding.stopping(cx.nodes_near(file).filter(|node| needs_file(cx, node, file))));
+            let readers = cx.nodes_near(file).filter(|node| needs_file(cx, node, file));
+            out.push(finding.harm(Damage::Stops(readers.map(|node| node.at).collect())));
         }
     }
     for neighbour in &cx.model.neighbours {

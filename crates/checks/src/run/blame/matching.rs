@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
 use reading::source::Sources;

@@ -10,7 +10,7 @@ mod repair;
 pub(crate) mod typos;
 
 use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::finding::Blame;
 use crate::base::lookups::outliers::{self, outlier::Outlier};
 use crate::base::prelude::*;

@@ -3,7 +3,7 @@
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{variable_line, written};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::diagnostic::{Label, trace};
 use crate::base::lookups::outliers::outlier::{Change, Outlier};
 use crate::base::prelude::*;

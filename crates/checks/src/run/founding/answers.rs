@@ -24,16 +24,6 @@ static CHECKS: LazyLock<Vec<&Founding>> = LazyLock::new(|| {
     all
 });
 
-/// Does it report a fault that one of the six checks is about?
-pub(crate) fn is_founding(finding: &Finding) -> bool {
-    CHECKS.iter().any(|row| (row.is_broken_by)(finding))
-}
-
-/// The same without the message sizes, which keep no node out.
-pub(crate) fn is_about_forming(finding: &Finding) -> bool {
-    CHECKS.iter().any(|row| row.check != FoundingCheck::MessageSizes && (row.is_broken_by)(finding))
-}
-
 /// The rules and places of the errors and warnings that break each check.
 pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<Fault>>);
 
@@ -48,9 +38,9 @@ impl Faults {
         let mut faults: HashMap<_, Vec<_>> = HashMap::default();
         for finding in found.iter().filter(|finding| finding.severity > Severity::Info) {
             let place = finding.causes().first().copied().unwrap_or(finding.primary.span);
-            for row in CHECKS.iter().filter(|row| (row.is_broken_by)(finding)) {
+            for check in finding.broken_checks() {
                 for cluster in clusters_of(cx, finding) {
-                    faults.entry((cluster, row.check)).or_default().push(Fault {
+                    faults.entry((cluster, *check)).or_default().push(Fault {
                         code: finding.code,
                         place,
                         summary: finding.summary.clone(),

@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::signs::{Kind, NO_CONTROLLER, NO_START};
+use super::signs::Kind;
 use super::terms::{self, Term};
 use crate::base::diagnostic::code::Near;
 use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::base::report::Report;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::Sources;
@@ -20,6 +21,8 @@ pub(super) struct Clue<'c> {
     pub(super) rules: &'c BTreeSet<Code>,
     /// Those that quote a part of it.
     pub(super) others: &'c BTreeSet<Code>,
+    /// It says that a controller, a leader or a broker is missing.
+    pub(super) misses_node: bool,
 }
 
 /// A rule with a finding that fits a line.
@@ -29,6 +32,8 @@ pub(super) struct Suspect {
     pub(super) severity: Severity,
     tie: Tie,
     shared: Shared,
+    /// The line misses a node, and this error keeps one out.
+    stops_cluster: bool,
 }
 
 /// What connects a rule with a line, the weakest first.
@@ -36,7 +41,7 @@ pub(super) struct Suspect {
 enum Tie {
     /// Only what the line and the finding both name.
     Terms,
-    /// It quotes a part of the line, has the same effect, or is reported in place of a rule that quotes it.
+    /// It quotes a part of the line, stops the cluster, or is reported in place of a rule that quotes it.
     Related,
     Quoted,
 }
@@ -71,6 +76,8 @@ type Worst<'f> = HashMap<(Code, &'static str), &'f Diagnostic>;
 pub(super) struct Findings<'f> {
     all: Worst<'f>,
     by_term: HashMap<Term, Worst<'f>>,
+    /// The rules that stop a cluster, or may.
+    obstacles: BTreeSet<Code>,
 }
 
 impl<'f> Findings<'f> {
@@ -78,11 +85,22 @@ impl<'f> Findings<'f> {
         let mut index = Findings::default();
         for finding in findings.iter().flat_map(with_notes) {
             keep_worst(&mut index.all, finding);
+            if matches!(finding.effect, Effect::CannotJoin | Effect::RefusesStart) && finding.client.is_none()
+            {
+                index.obstacles.insert(finding.code);
+            }
             for term in terms::of_finding(finding, sources) {
                 keep_worst(index.by_term.entry(term).or_default(), finding);
             }
         }
         index
+    }
+
+    /// The verdicts know better what stops a cluster than the effects of the findings do.
+    pub(super) fn with_verdicts(self, report: &Report) -> Findings<'f> {
+        let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
+        let obstacles = formations.flat_map(|formation| &formation.obstacles).map(|obstacle| obstacle.code);
+        Findings { obstacles: obstacles.filter(|code| !code.meta().harm.lets_nodes_run()).collect(), ..self }
     }
 
     /// Each rule once, the most likely first.
@@ -97,8 +115,13 @@ impl<'f> Findings<'f> {
         let names_host = terms.iter().any(|term| matches!(term, Term::Host(_)));
         let mut suspects = Vec::new();
         for (finding, shared) in candidates {
+            let is_obstacle = clue.misses_node
+                && finding.severity > Severity::Info
+                && self.obstacles.contains(&finding.code);
+            let tie = clue.tie(finding).max(if is_obstacle { Tie::Related } else { Tie::Terms });
+            let stops_cluster = is_obstacle && finding.severity == Severity::Error;
             let suspect =
-                Suspect { rule: finding.code, severity: finding.severity, tie: clue.tie(finding), shared };
+                Suspect { rule: finding.code, severity: finding.severity, tie, shared, stops_cluster };
             if suspect.fits(clue.kind, names_host) {
                 suspects.push(suspect);
             }
@@ -127,19 +150,10 @@ impl Clue<'_> {
         if self.rules.contains(&finding.code) {
             return Tie::Quoted;
         }
-        if self.others.contains(&finding.code) || self.has_effect_of(finding) || self.is_hidden_by(finding) {
+        if self.others.contains(&finding.code) || self.is_hidden_by(finding) {
             return Tie::Related;
         }
         Tie::Terms
-    }
-
-    fn has_effect_of(&self, finding: &Diagnostic) -> bool {
-        let usual_causes = match finding.effect {
-            Effect::CannotJoin => NO_CONTROLLER,
-            Effect::RefusesStart => NO_START,
-            Effect::DataAtRisk | Effect::Misbehaves | Effect::Hygiene => return false,
-        };
-        usual_causes.iter().all(|rule| self.rules.contains(rule))
     }
 
     fn is_hidden_by(&self, finding: &Diagnostic) -> bool {
@@ -183,7 +197,15 @@ impl Suspect {
         let is_named_cause = kind == Kind::Cause && self.tie == Tie::Quoted;
         let is_named =
             self.shared >= Shared::Address || (self.shared == Shared::Host && self.tie > Tie::Terms);
-        (is_named_cause, is_named, self.severity > Severity::Info, self.tie, self.shared, self.severity)
+        (
+            is_named_cause,
+            self.stops_cluster,
+            is_named,
+            self.severity > Severity::Info,
+            self.tie,
+            self.shared,
+            self.severity,
+        )
     }
 }
 

@@ -25,6 +25,7 @@ pub(super) struct Pattern {
     pub(super) rules: Vec<Code>,
     pub(super) kind: Kind,
     pub(super) meaning: &'static str,
+    pub(super) misses_node: bool,
 }
 
 /// A known line in a log.
@@ -48,11 +49,12 @@ impl Patterns {
     fn new() -> Patterns {
         let mut lines = BTreeMap::new();
         for sign in SIGNS {
+            let causes = sign.causes();
             for line in sign.lines {
-                add(&mut lines, line, sign.rules);
-                lines
-                    .entry(parts(line))
-                    .and_modify(|own| (own.kind, own.meaning) = (sign.kind, sign.meaning));
+                add(&mut lines, line, &causes);
+                lines.entry(parts(line)).and_modify(|own| {
+                    (own.kind, own.meaning, own.misses_node) = (sign.kind, sign.meaning, sign.misses_node())
+                });
             }
         }
         for meta in META {
@@ -101,7 +103,14 @@ fn add(lines: &mut BTreeMap<Vec<String>, Pattern>, line: &str, rules: &[Code]) {
     let pattern = lines.entry(parts(line)).or_insert_with_key(|parts| {
         let all: usize = parts.iter().map(String::len).sum();
         let enough = (all * 3).div_ceil(5).max(all.min(2 * FEWEST));
-        Pattern { parts: parts.clone(), enough, rules: Vec::new(), kind: Kind::Cause, meaning: "" }
+        Pattern {
+            parts: parts.clone(),
+            enough,
+            rules: Vec::new(),
+            kind: Kind::Cause,
+            meaning: "",
+            misses_node: false,
+        }
     });
     pattern.rules.extend(rules);
 }

@@ -60,7 +60,7 @@ pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
 
 /// The same with the files of the findings, so that hosts, ports and paths are compared too.
 pub fn faults_in(log: &str, report: &Report) -> Option<Vec<KnownLine>> {
-    faults_among(log, Findings::new(&report.diagnostics, Some(&report.sources)))
+    faults_among(log, Findings::new(&report.diagnostics, Some(&report.sources)).with_verdicts(report))
 }
 
 /// The findings that confirm a `line` of `log`, the most likely first.
@@ -116,6 +116,7 @@ struct Hit {
     line: usize,
     kind: Kind,
     meaning: &'static str,
+    misses_node: bool,
     /// The rules of the longest known line there.
     rules: BTreeSet<Code>,
     /// Those of the known lines that are a part of it, which say less.
@@ -145,7 +146,13 @@ impl Judge<'_> {
         for ((kind, _, is_over), all) in kinds {
             let Some(hit) = all.iter().min_by_key(|hit| Reverse(level(hit.entry))) else { continue };
             let level = level(hit.entry);
-            let clue = Clue { text: self.line(hit.line), kind, rules: &hit.rules, others: &hit.others };
+            let clue = Clue {
+                text: self.line(hit.line),
+                kind,
+                rules: &hit.rules,
+                others: &hit.others,
+                misses_node: hit.misses_node,
+            };
             let suspects = self.findings.suspects(&clue);
             let is_sure = suspects.iter().any(|one| one.severity > Severity::Info || kind == Kind::Cause);
             let confirmed = Vec::from_iter(suspects.iter().map(|one| one.rule));
@@ -201,8 +208,13 @@ impl Judge<'_> {
             if number != first && !text.contains("Exception: ") {
                 continue;
             }
-            let suspects =
-                self.findings.suspects(&Clue { text, kind: Kind::Vague, rules: none, others: none });
+            let suspects = self.findings.suspects(&Clue {
+                text,
+                kind: Kind::Vague,
+                rules: none,
+                others: none,
+                misses_node: false,
+            });
             if suspects.is_empty() {
                 continue;
             }
@@ -244,7 +256,7 @@ impl Judge<'_> {
 
             for hit in entry.iter_mut().filter(|hit| is_concerned(hit)) {
                 (hit.line, hit.kind, hit.meaning) = (line, sign.kind, sign.meaning);
-                hit.rules = sign.rules.iter().copied().collect();
+                hit.rules = sign.causes().into_iter().collect();
                 hit.others.clear();
             }
         }
@@ -258,6 +270,7 @@ fn hits(log: &Container) -> Vec<Hit> {
         match enclosing {
             Some(hit) if (&range, same) == (&longest.0, longest.1) => {
                 hit.rules.extend(&pattern.rules);
+                hit.misses_node |= pattern.misses_node;
                 if pattern.kind > hit.kind {
                     (hit.kind, hit.meaning) = (pattern.kind, pattern.meaning);
                 }
@@ -269,6 +282,7 @@ fn hits(log: &Container) -> Vec<Hit> {
                     line: log.line_at(range.start),
                     kind: pattern.kind,
                     meaning: pattern.meaning,
+                    misses_node: pattern.misses_node,
                     rules: pattern.rules.iter().copied().collect(),
                     others: BTreeSet::new(),
                 });

@@ -1,7 +1,6 @@
 //! Kafka takes the first four bytes of a connection for the size of a request, so that size gives away another protocol.
 
 use super::signs::{Kind, Sign};
-use crate::base::diagnostic::code::Code::{KL233, KL609, KL803};
 
 /// How requests and answers begin.
 const HTTP_STARTS: [&[u8; 4]; 11] =
@@ -12,7 +11,7 @@ const HTTP: Sign = Sign {
     lines: &[],
     meaning: "This is not a size, but the first letters of HTTP, such as GET or POST. A health check, a metrics scraper or \
               a browser uses Kafka's port, or a client uses that of a web server. A higher limit does not help.",
-    rules: &[KL609],
+    name: "http-as-size",
 };
 
 const TLS: Sign = Sign {
@@ -20,7 +19,7 @@ const TLS: Sign = Sign {
     lines: &[],
     meaning: "This is not a size, but the first bytes of TLS: one side of the connection uses TLS, and the other does not. \
               A higher limit does not help.",
-    rules: &[KL233, KL803],
+    name: "tls-as-size",
 };
 
 /// What `Invalid receive (size = …` in this line means, unless a request is really that large.
@@ -32,5 +31,19 @@ pub(super) fn behind_size(line: &str) -> Option<&'static Sign> {
         [0x14..=0x17, 3, 0..=4, _] => Some(&TLS),
         start if HTTP_STARTS.contains(&&start) => Some(&HTTP),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::code::META;
+    use crate::run::log::signs::SIGNS;
+
+    #[test]
+    fn pages_only_name_signs_that_exist() {
+        for name in META.iter().flat_map(|meta| meta.signs) {
+            assert!(SIGNS.iter().chain([&HTTP, &TLS]).any(|sign| sign.name == *name), "{name}");
+        }
     }
 }

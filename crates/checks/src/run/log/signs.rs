@@ -1,7 +1,6 @@
 //! The lines of a log that belong to no single rule. A line on the page of a rule names a [`Kind::Cause`], unless it is listed here too.
 
-use crate::base::diagnostic::code::Code;
-use crate::base::diagnostic::code::Code::*;
+use crate::base::diagnostic::code::{Code, META};
 
 /// How much a line says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,21 +20,29 @@ pub(super) enum Kind {
 }
 
 pub(super) struct Sign {
+    /// What pages call it under `signs`; empty if none does.
+    pub(super) name: &'static str,
     pub(super) kind: Kind,
     /// As on the pages: `…` is any text.
     pub(super) lines: &'static [&'static str],
     /// What happens, in a sentence; empty if the line says it.
     pub(super) meaning: &'static str,
-    /// Its usual causes, besides the rules whose pages have the line.
-    pub(super) rules: &'static [Code],
 }
 
-/// Any other finding that keeps a node out of its cluster confirms a line with these, too.
-pub(super) const NO_CONTROLLER: &[Code] =
-    &[KL116, KL117, KL118, KL119, KL120, KL122, KL124, KL233, KL240, KL245];
-/// The same for a finding that stops a node.
-pub(super) const NO_START: &[Code] = &[KL105, KL216, KL505, KL603];
-const NO_BROKER: &[Code] = &[KL221, KL226, KL227, KL241, KL245, KL801, KL802, KL803];
+impl Sign {
+    /// Its usual causes, besides the rules whose pages have the line.
+    pub(super) fn causes(&self) -> Vec<Code> {
+        META.iter().filter(|meta| meta.signs.contains(&self.name)).map(|meta| meta.code).collect()
+    }
+
+    /// Does it say that a controller, a leader or a broker is missing? Whatever stops the cluster explains that.
+    pub(super) fn misses_node(&self) -> bool {
+        matches!(
+            self.name,
+            "no-controller" | "no-start" | "no-broker" | "no-connection" | "no-coordinator" | "no-leader"
+        )
+    }
+}
 
 /// Each of these leads to all rules that quote a line with it, whatever the rest of the line says.
 pub(super) const ERROR_CODES: &[&str] = &[
@@ -50,9 +57,10 @@ pub(super) const ERROR_CODES: &[&str] = &[
 ];
 
 pub(super) const SIGNS: &[Sign] = &[
-    Sign { kind: Kind::Started, lines: &["Kafka Server started"], meaning: "", rules: &[] },
-    Sign { kind: Kind::Stopping, lines: &["Terminating process due to signal"], meaning: "", rules: &[] },
+    Sign { name: "", kind: Kind::Started, lines: &["Kafka Server started"], meaning: "" },
+    Sign { name: "", kind: Kind::Stopping, lines: &["Terminating process due to signal"], meaning: "" },
     Sign {
+        name: "untrusted-certificate",
         kind: Kind::Cause,
         lines: &[
             "PKIX path building failed",
@@ -60,167 +68,180 @@ pub(super) const SIGNS: &[Sign] = &[
             "certificate verify failed",
         ],
         meaning: "The trust store of this program has no certificate that signs that of the other side.",
-        rules: &[KL703, KL809],
     },
     Sign {
+        name: "wrong-certificate-name",
         kind: Kind::Cause,
         lines: &["No subject alternative", "No name matching … found"],
         meaning: "The certificate of the other side does not have the name to which this program connects.",
-        rules: &[KL730],
     },
     Sign {
+        name: "wrong-password",
         kind: Kind::Cause,
         lines: &[
             "Authentication failed: Invalid username or password",
             "Authentication failed during authentication due to invalid credentials with SASL mechanism",
         ],
         meaning: "",
-        rules: &[KL807],
     },
     Sign {
+        name: "mechanism-not-enabled",
         kind: Kind::Cause,
         lines: &["Client SASL mechanism … not enabled in the server, enabled mechanisms are"],
         meaning: "",
-        rules: &[KL233, KL718, KL803],
     },
     Sign {
+        name: "wrong-scram-password",
         kind: Kind::Cause,
         lines: &[
             "Authentication failed during authentication due to invalid credentials with SASL mechanism \
              SCRAM-SHA-256",
         ],
         meaning: "",
-        rules: &[KL710, KL807, KL965],
     },
     Sign {
+        name: "empty-cluster-id",
         kind: Kind::Cause,
         lines: &["argument --cluster-id/-t: expected one argument"],
         meaning: "The cluster id is empty, or begins with a dash.",
-        rules: &[KL126, KL131],
     },
     Sign {
+        name: "empty-directory-name",
         kind: Kind::Cause,
         // The name of the folder is empty.
         lines: &["No meta.properties found in (have you run kafka-storage.sh to format the directory?)"],
         meaning: "",
-        rules: &[KL301],
     },
     Sign {
+        name: "unsupported-feature",
         kind: Kind::Cause,
         lines: &["Controller 5 only supports versions", "Broker 5 only supports versions"],
         meaning: "The node with this id runs an older release, or it was removed and is still registered.",
-        rules: &[KL508, KL958],
     },
     Sign {
+        name: "killed-for-memory",
         kind: Kind::Symptom,
         // The word alone is also in `"OOMKilled": false`.
         lines: &["Reason: OOMKilled"],
         meaning: "The container needed more memory than it could get.",
-        rules: &[KL615],
     },
     Sign {
+        name: "image-not-pulled",
         kind: Kind::Symptom,
         lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull"],
         meaning: "The image does not exist, or its registry does not answer or needs a login.",
-        rules: &[KL606],
     },
     Sign {
+        name: "missing-node-pool",
         kind: Kind::Cause,
         lines: &[
             "At least one KafkaNodePool with the controller role and at least one replica is required",
             "At least one KafkaNodePool with the broker role and at least one replica is required",
         ],
         meaning: "",
-        rules: &[KL632],
     },
     Sign {
+        name: "no-main-class",
         kind: Kind::Symptom,
         lines: &["Could not find or load main class"],
         meaning: "Java takes the first word that is not an option for the name of a class.",
-        rules: &[KL014, KL618],
     },
-    Sign { kind: Kind::Cause, lines: &["Invalid receive (size = 1"], meaning: "", rules: &[KL403] },
+    Sign { name: "request-too-large", kind: Kind::Cause, lines: &["Invalid receive (size = 1"], meaning: "" },
     Sign {
+        name: "unknown-leader-endpoint",
         kind: Kind::Cause,
         lines: &["Unknown endpoint for leader … and listener"],
         meaning: "",
-        rules: &[KL961],
     },
-    Sign { kind: Kind::Cause, lines: &["AccessDeniedException"], meaning: "", rules: &[KL304] },
-    Sign { kind: Kind::Cause, lines: &["InconsistentGroupProtocolException"], meaning: "", rules: &[KL813] },
-    Sign { kind: Kind::Cause, lines: &["RecordTooLargeException"], meaning: "", rules: &[KL963] },
+    Sign { name: "access-denied", kind: Kind::Cause, lines: &["AccessDeniedException"], meaning: "" },
     Sign {
-        kind: Kind::Symptom,
-        lines: &["KafkaConnectionError"],
+        name: "inconsistent-group-protocol",
+        kind: Kind::Cause,
+        lines: &["InconsistentGroupProtocolException"],
         meaning: "",
-        rules: &[KL221, KL227, KL801, KL827],
     },
+    Sign { name: "record-too-large", kind: Kind::Cause, lines: &["RecordTooLargeException"], meaning: "" },
+    Sign { name: "connection-error", kind: Kind::Symptom, lines: &["KafkaConnectionError"], meaning: "" },
     Sign {
+        name: "variable-not-ensured",
         kind: Kind::Cause,
         lines: &["Command [/usr/local/bin/dub ensure …] FAILED"],
         meaning: "",
-        rules: &[KL603],
     },
     Sign {
+        name: "directory-not-created",
         kind: Kind::Symptom,
         lines: &["cannot create directory … Permission denied"],
         meaning: "The user of this program may not write to that folder.",
-        rules: &[KL306],
     },
+    Sign {
+        name: "no-authorizer",
+        kind: Kind::Cause,
+        lines: &["No Authorizer is configured"],
+        meaning: "The node has no authorizer.class.name. If you have set it, check the spelling of the key.",
+    },
+    Sign {
+        name: "controller-as-broker",
+        kind: Kind::Cause,
+        lines: &["does not support METADATA"],
+        meaning: "The client has reached a controller listener, which does not serve clients.",
+    },
+    Sign { name: "no-leader", kind: Kind::Passing, lines: &["LEADER_NOT_AVAILABLE"], meaning: "" },
     // People also describe what they see.
     Sign {
+        name: "no-controller",
         kind: Kind::Symptom,
         lines: &["endless elections", "never registers", "no cluster at all"],
         meaning: "",
-        rules: NO_CONTROLLER,
     },
     Sign {
+        name: "no-start",
         kind: Kind::Symptom,
         lines: &["node does not start", "node that does not start"],
         meaning: "",
-        rules: NO_START,
     },
-    Sign { kind: Kind::Cause, lines: &["is Denied operation"], meaning: "", rules: &[KL711, KL719] },
+    Sign { name: "operation-denied", kind: Kind::Cause, lines: &["is Denied operation"], meaning: "" },
     Sign {
+        name: "missing-node-id",
         kind: Kind::Cause,
         lines: &["Missing required configuration \"node.id\" which has no default value"],
         meaning: "",
-        rules: &[KL102],
     },
     Sign {
+        name: "heap-exhausted",
         kind: Kind::Symptom,
         lines: &["OutOfMemoryError: Java heap space"],
         meaning: "The heap is too small, or a program without TLS reads a TLS answer as a huge message.",
-        rules: &[KL233],
     },
     Sign {
+        name: "handshake-failed",
         kind: Kind::Symptom,
         lines: &["SSL handshake failed", "Failed to process post-handshake messages"],
         meaning: "The two sides do not agree on TLS. A line with `Caused by`, on either side, may say why.",
-        rules: &[KL233, KL703, KL715, KL730, KL809],
     },
     Sign {
+        name: "login-refused",
         kind: Kind::Symptom,
         lines: &["Failed authentication with", "SaslAuthenticationException"],
         meaning: "A login was refused.",
-        rules: &[KL233, KL710, KL712, KL807],
     },
     Sign {
+        name: "no-controller",
         kind: Kind::Symptom,
         lines: &[
             "Shutting down because we were unable to register with the controller quorum",
             "Unable to register the broker because the RPC got timed out before it could be sent",
         ],
         meaning: "The broker got no answer from an active controller.",
-        rules: NO_CONTROLLER,
     },
     Sign {
+        name: "no-controller",
         kind: Kind::Passing,
         lines: &["the loader is still catching up because we still don't know the high water mark yet"],
         meaning: "The node has not reached an active controller yet.",
-        rules: NO_CONTROLLER,
     },
     Sign {
+        name: "no-broker",
         kind: Kind::Symptom,
         lines: &[
             "Timed out waiting for a node assignment",
@@ -231,15 +252,15 @@ pub(super) const SIGNS: &[Sign] = &[
             "kafka: client has run out of available brokers to talk to",
         ],
         meaning: "The client cannot use the broker that it starts with, or those that this broker advertises.",
-        rules: NO_BROKER,
     },
     Sign {
+        name: "records-expired",
         kind: Kind::Symptom,
         lines: &["Expiring … record(s)", "Expiring … record(s) for"],
         meaning: "The leader of the partition did not accept the messages in time.",
-        rules: &[KL221, KL225, KL226, KL227, KL232, KL245, KL311, KL312],
     },
     Sign {
+        name: "no-connection",
         kind: Kind::Passing,
         lines: &[
             "Connection to node 2 (…) could not be established. Node may not be available.",
@@ -248,9 +269,9 @@ pub(super) const SIGNS: &[Sign] = &[
             "Connection to node 1 (localhost/127.0.0.1:9092) could not be established",
         ],
         meaning: "Nothing answers at this address: the node is down, or the address is wrong.",
-        rules: &[KL116, KL117, KL221, KL226, KL245, KL801],
     },
     Sign {
+        name: "unknown-host",
         kind: Kind::Passing,
         lines: &[
             "UnknownHostException",
@@ -263,9 +284,9 @@ pub(super) const SIGNS: &[Sign] = &[
             "No resolvable bootstrap urls",
         ],
         meaning: "The host name is not known where this program runs.",
-        rules: &[KL119, KL227, KL228, KL249, KL801],
     },
     Sign {
+        name: "no-coordinator",
         kind: Kind::Passing,
         lines: &[
             "COORDINATOR_NOT_AVAILABLE",
@@ -273,19 +294,18 @@ pub(super) const SIGNS: &[Sign] = &[
             "Timeout expired … while awaiting InitProducerId",
         ],
         meaning: "The internal topic for consumer groups or transactions does not exist, or cannot be written.",
-        rules: &[KL310, KL311, KL312],
     },
     Sign {
+        name: "bootstrap-disconnected",
         kind: Kind::Passing,
         lines: &["Bootstrap broker … disconnected"],
         meaning: "The client has lost its first connection before it got an answer.",
-        rules: &[KL241, KL245, KL801, KL802],
     },
     Sign {
+        name: "",
         kind: Kind::Passing,
         lines: &[
             "Node 1 disconnected",
-            "LEADER_NOT_AVAILABLE",
             "NOT_LEADER_OR_FOLLOWER",
             "NotLeaderOrFollowerException",
             "Not Coordinator",
@@ -305,21 +325,21 @@ pub(super) const SIGNS: &[Sign] = &[
             "Check if Zookeeper is healthy",
         ],
         meaning: "",
-        rules: &[],
     },
     Sign {
+        name: "variable-not-set",
         kind: Kind::Vague,
         lines: &["environment variable … is not set", "environment variable not set"],
         meaning: "",
-        rules: &[KL131, KL603],
     },
     Sign {
+        name: "missing-configuration",
         kind: Kind::Vague,
         lines: &["Missing required configuration … which has no default value"],
         meaning: "",
-        rules: &[KL603, KL804, KL810, KL873],
     },
     Sign {
+        name: "",
         kind: Kind::Vague,
         lines: &[
             "ClassCastException",
@@ -337,6 +357,5 @@ pub(super) const SIGNS: &[Sign] = &[
             "Permission denied",
         ],
         meaning: "",
-        rules: &[],
     },
 ];

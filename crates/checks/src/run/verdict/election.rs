@@ -3,10 +3,11 @@
 //! A candidate asks the voters in its own list. Afterwards the others connect to the leader, each by its own list. So a
 //! node that nobody reaches can still win, and then nobody follows it. What the files do not show is taken to work.
 
-use super::harm::{Fault, Harm};
+use super::fault::{self, Fault, Impact};
 use super::roster::{Roster, may_be_broker};
 use super::start;
 use super::wiring::{State, Wire};
+use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use model::quorum::{has_static_voters, may_be_controller};
 
@@ -15,6 +16,15 @@ pub(super) struct Trial<'m> {
     /// A broker has taken the port or the directory of a controller.
     pub(super) is_unlucky: bool,
     pub(super) ending: Ending<'m>,
+}
+
+impl Trial<'_> {
+    pub(super) fn describe(&self) -> String {
+        match self.leader {
+            Some(leader) if !self.is_unlucky => format!("if {leader} is elected, {}", self.ending.describe()),
+            _ => format!("if the wrong node starts first, {}", self.ending.describe()),
+        }
+    }
 }
 
 pub(super) enum Ending<'m> {
@@ -51,7 +61,10 @@ impl<'m> Ending<'m> {
 /// Each way in which the start can go, given those of the `faults` that are certain.
 pub(super) fn try_each_leader<'m>(roster: &Roster<'m>, faults: &[Fault<'m>]) -> Vec<Trial<'m>> {
     let mut trials = Election::new(roster, faults, false).trials();
-    if faults.iter().any(|fault| matches!(fault.harm, Harm::Clash { is_race: true, .. })) {
+    if faults
+        .iter()
+        .any(|fault| fault.is_certain && matches!(fault.impact, Impact::Clash { is_race: true, .. }))
+    {
         trials.extend(Election::new(roster, faults, true).trials());
     }
     trials
@@ -60,13 +73,15 @@ pub(super) fn try_each_leader<'m>(roster: &Roster<'m>, faults: &[Fault<'m>]) -> 
 struct Election<'e, 'm> {
     roster: &'e Roster<'m>,
     is_unlucky: bool,
+    /// No error is about the start or the quorum.
+    is_undisturbed: bool,
     fatal: Option<&'static str>,
     stopped: HashSet<NodeRef>,
     /// What keeps running nodes from talking to each other.
-    rifts: Vec<&'e Harm<'m>>,
-    /// False if the rules only warn of the barriers on the links.
+    rifts: Vec<&'e Impact<'m>>,
+    /// False unless an error reports a barrier on the links.
     are_barriers_certain: bool,
-    /// The static voters of each node whose ids are all known. If an id is listed twice, the last entry counts.
+    /// The static or initial voters of each node whose ids are all known. If an id is listed twice, the last entry counts.
     lists: HashMap<NodeRef, HashMap<i32, &'m Wire>>,
     /// The voters for a node without such a list.
     founders: Vec<&'m Node>,
@@ -74,30 +89,32 @@ struct Election<'e, 'm> {
 
 impl<'e, 'm> Election<'e, 'm> {
     fn new(roster: &'e Roster<'m>, faults: &'e [Fault<'m>], is_unlucky: bool) -> Election<'e, 'm> {
-        let harms = Vec::from_iter(faults.iter().filter(|fault| fault.is_certain).map(|fault| &fault.harm));
+        let impacts =
+            Vec::from_iter(faults.iter().filter(|fault| fault.is_certain).map(|fault| &fault.impact));
         let mut election = Election {
             roster,
             is_unlucky,
+            is_undisturbed: !faults.iter().any(|fault| fault.is_certain && fault.is_about_joining()),
             fatal: None,
-            stopped: HashSet::default(),
+            stopped: fault::refused(faults, roster),
             rifts: Vec::new(),
-            are_barriers_certain: !faults.iter().any(|fault| matches!(fault.harm, Harm::Links)),
-            lists: static_lists(roster),
-            founders: founders(roster),
+            are_barriers_certain: false,
+            lists: voter_lists(roster),
+            founders: first_voters(roster),
         };
-        for &harm in &harms {
-            match harm {
-                Harm::Fatal(why) => election.fatal = Some(why),
-                Harm::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
-                Harm::Divides(_) | Harm::Refuses { .. } => election.rifts.push(harm),
-                Harm::Links => election.are_barriers_certain = true,
-                Harm::Clash { .. } | Harm::Unusable(_) | Harm::Unclear => {}
+        for &impact in &impacts {
+            match impact {
+                Impact::Fatal(why) => election.fatal = Some(why),
+                Impact::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
+                Impact::Divides(_) | Impact::Refuses { .. } => election.rifts.push(impact),
+                Impact::Links => election.are_barriers_certain = true,
+                Impact::Clash { .. } | Impact::Unusable(_) | Impact::NoImage | Impact::Unclear => {}
             }
         }
 
         // A node that does not start takes nothing from another.
-        for harm in harms {
-            let Harm::Clash { rivals, is_race } = harm else { continue };
+        for impact in impacts {
+            let Impact::Clash { rivals, is_race } = impact else { continue };
             let running = rivals.iter().copied().filter(|node| election.runs(node)).collect();
             election.stopped.extend(start::losers(roster, running, is_unlucky && *is_race));
         }
@@ -112,12 +129,16 @@ impl<'e, 'm> Election<'e, 'm> {
 
         let mut candidates =
             Vec::from_iter(self.roster.controllers().filter(|node| self.runs(node) && self.is_voter(node)));
-        // Without lists or rifts, all voters that can be reached fare the same.
-        if self.lists.is_empty()
-            && self.rifts.is_empty()
+        // Without rifts, all voters that have the same list and can be reached fare the same.
+        if self.rifts.is_empty()
+            && self.lists.is_empty()
             && candidates.iter().all(|node| has_static_voters(node) == Some(false))
         {
             candidates.dedup_by_key(|node| self.advertises_well(node));
+        } else if self.is_undisturbed
+            && self.roster.wiring.initial.iter().all(|wire| wire.state != State::Blocked)
+        {
+            candidates.truncate(1);
         }
         let leaders = Vec::from_iter(
             candidates.iter().copied().filter(|node| self.is_majority(node, &self.votes(node))),
@@ -178,10 +199,13 @@ impl<'e, 'm> Election<'e, 'm> {
     fn votes(&self, candidate: &'m Node) -> Vec<&'m Node> {
         let mut voters = Vec::new();
         if let Some(list) = self.lists.get(&candidate.at) {
+            let is_static = self.roster.wiring.initial_on(candidate).is_empty();
             for (id, wire) in list {
                 if candidate.id() == Some(*id) {
                     voters.push(candidate);
-                } else if let Some(voter) = self.end_of(wire) {
+                } else if let Some(voter) =
+                    self.end_of(wire).filter(|_| is_static || self.is_open_at_first(wire))
+                {
                     voters.push(voter);
                 }
             }
@@ -211,6 +235,9 @@ impl<'e, 'm> Election<'e, 'm> {
         match best {
             Some(candidate) => too_few(self.votes(candidate).len(), self.size(candidate)),
             None if self.roster.controllers().next().is_none() => "it has no controller".to_owned(),
+            None if self.founders.len() < self.roster.controllers().count() => {
+                format!("its quorum starts with {}, which cannot run", join_nodes(&self.founders))
+            }
             None => too_few(0, self.roster.controllers().count()),
         }
     }
@@ -237,7 +264,9 @@ impl<'e, 'm> Election<'e, 'm> {
     fn under(&self, leader: &'m Node) -> Ending<'m> {
         let nodes =
             self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.together(leader, node));
-        let (joined, out): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| self.follows(node, leader));
+        let informed = self.informed(leader);
+        let (joined, out): (Vec<&Node>, Vec<&Node>) =
+            nodes.partition(|node| self.follows(node, leader, informed.as_ref()));
 
         let voters = joined.iter().copied().filter(|node| *node != leader && self.has_vote(node, leader));
         let (following, size) = (self.roster.count(voters.chain([leader])), self.size(leader));
@@ -265,7 +294,7 @@ impl<'e, 'm> Election<'e, 'm> {
         }
     }
 
-    fn follows(&self, node: &Node, leader: &Node) -> bool {
+    fn follows(&self, node: &Node, leader: &Node, informed: Option<&HashSet<NodeRef>>) -> bool {
         // Only a broker connects to the controller in its own process.
         if node == leader && !node.is_broker() {
             return true;
@@ -274,8 +303,10 @@ impl<'e, 'm> Election<'e, 'm> {
             return false;
         }
 
-        if has_static_voters(leader) == Some(false) {
-            return self.advertises_well(leader) && (self.is_voter(node) || self.finds_quorum(node));
+        if let Some(informed) = informed {
+            let finds_itself = node == leader
+                && self.roster.wiring.to_controller(leader).is_some_and(|wire| wire.is_loopback);
+            return (finds_itself || self.advertises_well(leader)) && informed.contains(&node.at);
         }
         match self.lists.get(&node.at).zip(leader.id()) {
             Some((list, id)) => list.get(&id).is_some_and(|wire| self.is_open(wire)),
@@ -288,13 +319,23 @@ impl<'e, 'm> Election<'e, 'm> {
         }
     }
 
-    /// In a dynamic quorum, any controller names the leader.
-    fn finds_quorum(&self, node: &Node) -> bool {
-        let wires = self.roster.wiring.listed_on(node);
-        wires.is_empty()
-            || wires
-                .iter()
-                .any(|wire| self.is_open(wire) && wire.to.is_none_or(|to| !self.stopped.contains(&to)))
+    /// In a dynamic quorum: the voters, and the nodes that learn of `leader` through their bootstrap servers.
+    fn informed(&self, leader: &Node) -> Option<HashSet<NodeRef>> {
+        if has_static_voters(leader) != Some(false) {
+            return None;
+        }
+
+        let (mut knowing, mut asks) = (Vec::new(), Vec::new());
+        for node in self.roster.nodes.iter().filter(|node| self.runs(node) && self.is_heard(node, leader)) {
+            let servers = self.roster.wiring.listed_on(node);
+            let open = servers.iter().filter(|wire| self.is_open_at_first(wire));
+            let is_voter = may_be_controller(node) && self.has_vote(node, leader);
+            if is_voter || servers.is_empty() || open.clone().any(|wire| !wire.is_identified) {
+                knowing.push(node.at);
+            }
+            asks.extend(open.filter_map(|wire| Some((node.at, wire.to?))));
+        }
+        Some(founders::spread(knowing.into_iter(), asks.into_iter()))
     }
 
     fn advertises_well(&self, controller: &Node) -> bool {
@@ -312,13 +353,18 @@ impl<'e, 'm> Election<'e, 'm> {
         wire.state != State::Blocked || !self.are_barriers_certain
     }
 
+    /// One wrong bootstrap server or initial voter among several is only a warning, but it is wrong for certain.
+    fn is_open_at_first(&self, wire: &Wire) -> bool {
+        if wire.is_identified { wire.state != State::Blocked } else { self.is_open(wire) }
+    }
+
     /// Does `server` accept the cluster id, the protocol and the login of `caller`?
     fn is_heard(&self, caller: &Node, server: &Node) -> bool {
         self.rifts.iter().all(|rift| match rift {
-            Harm::Divides(camps) => {
+            Impact::Divides(camps) => {
                 camps.get(&caller.at).zip(camps.get(&server.at)).is_none_or(|(own, other)| own == other)
             }
-            Harm::Refuses { callers, servers } => {
+            Impact::Refuses { callers, servers } => {
                 !callers.contains(&caller.at) || !servers.contains(&server.at)
             }
             _ => true,
@@ -326,24 +372,26 @@ impl<'e, 'm> Election<'e, 'm> {
     }
 }
 
-fn static_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
+fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
     let mut lists = HashMap::default();
-    for node in roster
-        .nodes
-        .iter()
-        .filter(|node| node.is_kraft() && node.voter_ids().is_some_and(|ids| !ids.is_empty()))
-    {
-        let wires = roster.wiring.listed_on(node).iter();
-        lists.insert(node.at, wires.filter_map(|wire| Some((wire.id?, wire))).collect());
+    for node in roster.nodes.iter().filter(|node| node.is_kraft()) {
+        let wires = match node.voter_ids() {
+            Some(_) => roster.wiring.listed_on(node),
+            None => roster.wiring.initial_on(node),
+        };
+        if !wires.is_empty() {
+            lists.insert(node.at, wires.iter().filter_map(|wire| Some((wire.id?, wire))).collect());
+        }
     }
     lists
 }
 
-/// A dynamic quorum starts with the controller that was formatted with `--standalone`, or else with all of them.
-fn founders<'m>(roster: &Roster<'m>) -> Vec<&'m Node> {
-    let is_standalone = |node: &&Node| node.formats.iter().any(|format| format.standalone.is_some());
-    let standalone = Vec::from_iter(roster.controllers().filter(is_standalone));
-    if standalone.is_empty() { roster.controllers().collect() } else { standalone }
+/// The controllers that were formatted as voters. If the files show none, it may be all of them.
+fn first_voters<'m>(roster: &Roster<'m>) -> Vec<&'m Node> {
+    let known = Vec::from_iter(
+        roster.controllers().filter(|node| founders::is_founder(roster.cx.model, node) == Some(true)),
+    );
+    if known.is_empty() { roster.controllers().collect() } else { known }
 }
 
 fn too_few(left: usize, voters: usize) -> String {

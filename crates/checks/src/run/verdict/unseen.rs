@@ -2,13 +2,17 @@
 
 use super::roster::{Roster, may_be_broker};
 use super::wiring::{State, Wire};
+use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
 use crate::base::wording::supply::is_left_to_operator;
 use crate::rules::startup::values::shows_all_settings;
 use crate::run::report::outside::depends_on_more;
+use knowledge::image::Formatting;
+use knowledge::script::Format;
 use model::is_finished;
 use model::links::runs;
+use model::quorum::has_static_voters;
 
 /// Whether a node finds its quorum depends on these.
 const KEYS: [&str; 4] = [
@@ -43,8 +47,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
         return Some("no broker is in these files".to_owned());
     }
 
-    let unclear =
-        roster.wiring.listed.iter().filter(|wire| !matches!(wire.state, State::Open | State::Likely));
+    let unclear = roster.wiring.listed.iter().filter(|wire| is_in_the_way(roster, wire));
     let blocked = roster.wiring.to_controllers.iter().filter(|wire| is_blocked(wire));
     let is_by_operator = |wire: &Wire| {
         roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
@@ -80,6 +83,7 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     if open(answers, FoundingCheck::ClusterId).is_some() {
         conditions.push("all nodes were formatted with one id");
     }
+    conditions.extend(founding(roster));
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
@@ -97,8 +101,38 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     conditions
 }
 
+/// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.
+fn founding(roster: &Roster<'_>) -> Option<&'static str> {
+    let is_open = |node: &Node| {
+        has_static_voters(node) == Some(false)
+            && (node.entry.is_none() || image_facts(node).formatting == Formatting::Plain)
+            && !is_left_to_operator(node, "cluster.id")
+            && !formats::likely(roster.cx.model, node).iter().any(Format::makes_voters)
+    };
+    if !roster.controllers().all(is_open) {
+        return None;
+    }
+    Some(match roster.controllers().count() {
+        1 => "its controller was formatted with --standalone",
+        _ => {
+            "one controller was formatted with --standalone, or the first voters with one --initial-controllers list"
+        }
+    })
+}
+
 fn open(answers: &[Answer], check: FoundingCheck) -> Option<&Answer> {
     answers.iter().find(|answer| answer.check == check && answer.status == Status::Unknown)
+}
+
+/// A founder needs no bootstrap servers.
+fn is_in_the_way(roster: &Roster<'_>, listed: &Wire) -> bool {
+    match listed.state {
+        State::Open | State::Likely => false,
+        State::Unknown | State::Suspect => true,
+        State::Blocked => {
+            roster.get(listed.from).and_then(|node| founders::is_founder(roster.cx.model, node)) != Some(true)
+        }
+    }
 }
 
 fn is_blocked(wire: &Wire) -> bool {

@@ -6,6 +6,7 @@ use model::links::{Barrier, Gap, Link, Links, Source, Way};
 /// The same lists as in [`Links`], without their texts.
 pub(crate) struct Wiring {
     pub(super) listed: Vec<Wire>,
+    pub(super) initial: Vec<Wire>,
     pub(super) to_controllers: Vec<Wire>,
     pub(super) to_brokers: Vec<Wire>,
 }
@@ -15,6 +16,10 @@ pub(super) struct Wire {
     pub(super) to: Option<NodeRef>,
     /// The id of the voter.
     pub(super) id: Option<i32>,
+    /// Otherwise `to` stands for any of the controllers.
+    pub(super) is_identified: bool,
+    /// The address only leads a node to itself.
+    pub(super) is_loopback: bool,
     pub(super) state: State,
 }
 
@@ -34,15 +39,18 @@ impl Wiring {
         let wires = |links: &[Link<'_>]| links.iter().map(wire).collect();
         Wiring {
             listed: wires(&links.listed),
+            initial: wires(&links.initial),
             to_controllers: wires(&links.to_controllers),
             to_brokers: wires(&links.to_brokers),
         }
     }
 
     pub(super) fn listed_on(&self, node: &Node) -> &[Wire] {
-        let start = self.listed.partition_point(|wire| wire.from < node.at);
-        let end = self.listed.partition_point(|wire| wire.from <= node.at);
-        self.listed.get(start..end).unwrap_or_default()
+        starting_at(&self.listed, node)
+    }
+
+    pub(super) fn initial_on(&self, node: &Node) -> &[Wire] {
+        starting_at(&self.initial, node)
     }
 
     /// The way to the address that a controller of a dynamic quorum advertises.
@@ -54,6 +62,12 @@ impl Wiring {
     pub(super) fn to_broker(&self, node: &Node) -> Option<&Wire> {
         self.to_brokers.get(self.to_brokers.binary_search_by_key(&Some(node.at), |wire| wire.to).ok()?)
     }
+}
+
+fn starting_at<'w>(wires: &'w [Wire], node: &Node) -> &'w [Wire] {
+    let start = wires.partition_point(|wire| wire.from < node.at);
+    let end = wires.partition_point(|wire| wire.from <= node.at);
+    wires.get(start..end).unwrap_or_default()
 }
 
 fn wire(link: &Link<'_>) -> Wire {
@@ -69,5 +83,12 @@ fn wire(link: &Link<'_>) -> Wire {
         Way::Blocked(_) if !link.is_identified && link.asked.source == Source::Voter => State::Suspect,
         Way::Blocked(_) => State::Blocked,
     };
-    Wire { from: link.from.at, to: link.to.map(|node| node.at), id: link.asked.id, state }
+    Wire {
+        from: link.from.at,
+        to: link.to.map(|node| node.at),
+        id: link.asked.id,
+        is_identified: link.is_identified,
+        is_loopback: state == State::Blocked && link.asked.host().is_some_and(address::is_loopback),
+        state,
+    }
 }

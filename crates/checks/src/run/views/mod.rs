@@ -13,7 +13,6 @@ use crate::base::context::Context;
 use crate::base::finding::refusal;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::run::founding::answers::is_founding;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
 use crate::run::report::{merge, odd_ones, print};
@@ -41,8 +40,14 @@ pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
         odd_ones::find(&mut faults, &other.model, &other.sources);
 
         let mut transfer = Transfer::new(&other, loaded);
-        for printed in print::all(&cx, merge::faults(&cx, faults)) {
-            let mut finding = transfer.finding(printed.diagnostic);
+        let faults = merge::faults(&cx, faults);
+        let declared = Vec::from_iter(
+            faults
+                .iter()
+                .map(|one| (one.first.own_harm.clone().filter(Damage::names_no_node), one.first.own_breaks)),
+        );
+        for (printed, (own_harm, own_breaks)) in print::all(&cx, faults).into_iter().zip(declared) {
+            let mut finding = Finding { own_harm, own_breaks, ..transfer.finding(printed.diagnostic) };
             if view == View::Saved {
                 finding.advice = vec![AS_SAVED.into()];
             }
@@ -69,7 +74,7 @@ fn passed(source: &Loaded, judgements: &[Judgements]) -> ShownBySource {
 fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
     let successors = &Finished::of(cx.model).successors;
     for finding in found.iter_mut().filter(|finding| finding.cluster.is_none() && finding.nodes.is_empty()) {
-        if finding.client.is_some() || finding.program.is_none() && !is_founding(finding) {
+        if finding.client.is_some() || finding.program.is_none() && !finding.is_founding() {
             continue;
         }
         let file = cx.sources.name(cx.sources.origin(finding.primary.span).file);
@@ -86,11 +91,12 @@ fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Cluste
     blame::assign(found, cx, clusters);
     weigh::parked::lower(found, cx);
     weigh::findings(found, cx, clusters);
+    search::review(&CHECKS, cx, found);
     consequences::silence(found, cx.sources);
     filled_in::silence(found, cx.model, cx.sources);
 
     found.retain(|finding| {
-        let least = if is_founding(finding) { Severity::Warning } else { Severity::Error };
+        let least = if finding.is_founding() { Severity::Warning } else { Severity::Error };
         if finding.severity < least || finding.code == Code::KL903 || finding.policy.is_some() {
             return false;
         }

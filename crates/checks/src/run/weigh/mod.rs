@@ -7,7 +7,6 @@ mod unset;
 use std::cell::OnceCell;
 
 use crate::base::prelude::*;
-use crate::run::founding::answers::is_founding;
 use model::Clusters;
 use model::doubts::{About, Cause, Doubt, Program, Target};
 use model::inferred::Inferred;
@@ -62,7 +61,7 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
         // The protocol and the mechanism fit, which speaks for this cluster.
         About::Together if finding.code == Code::KL807 => Severity::Warning,
         // The values are written down, and they do not fit.
-        _ if is_founding(finding) => Severity::Warning,
+        _ if finding.is_founding() => Severity::Warning,
         _ => Severity::Info,
     }
 }

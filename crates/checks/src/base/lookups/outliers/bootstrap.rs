@@ -3,7 +3,7 @@
 use super::majority::have;
 use super::outlier::{Change, Outlier, Peers};
 use super::quorum_list::{Entry, QuorumList};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::prelude::*;
 use knowledge::kafka::voter::{self, Server};

@@ -6,7 +6,7 @@ use super::outlier::{
     without_domain,
 };
 use super::seats::Seats;
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use knowledge::spelling::is_near;
 

@@ -4,7 +4,7 @@ use super::majority::{Majority, have};
 use super::outlier::{Change, Outlier, Peers, roles};
 use super::saved::id_on_disk;
 use super::seats::{Seat, Seats};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use model::quorum::is_meant_as_controller;
 

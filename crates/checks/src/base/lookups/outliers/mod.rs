@@ -20,7 +20,7 @@ pub(crate) mod saved;
 mod seats;
 mod voters;
 
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::voter_lists;
 use crate::base::prelude::*;
 use outlier::{Outlier, Peers};

@@ -6,7 +6,7 @@ use super::name_sets::{CONTROLLER, INTER_BROKER, KEYS, MAP, NameSets, written_na
 use super::outlier::{ADVERTISED, Change, LISTENERS, Outlier, Peers, roles};
 use super::seats::Seats;
 use crate::base::advice::listener_plan::own_voter_port;
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use model::InterBroker;
 

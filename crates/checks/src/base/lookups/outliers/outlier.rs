@@ -1,6 +1,6 @@
 //! A row of the table, and the nodes that it is worked out from.
 
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use crate::base::wording::supply::is_left_to_operator;
 

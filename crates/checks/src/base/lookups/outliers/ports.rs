@@ -3,7 +3,7 @@
 use super::majority::have;
 use super::outlier::{ADVERTISED, Change, LISTENERS, Outlier, Peers};
 use super::seats::Seats;
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 
 /// A listener, and an address at which others look for it.

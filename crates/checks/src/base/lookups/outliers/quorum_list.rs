@@ -2,11 +2,9 @@
 
 use super::majority::Majority;
 use super::outlier::Peers;
-use crate::base::lookups::formats;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool;
-use model::links::asked;
+use model::links::{Asked, asked, initial};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Entry<'m> {
@@ -61,24 +59,12 @@ impl<'m> QuorumList<'m> {
     }
 
     fn initial_controllers(peers: &Peers<'_, 'm>) -> Option<QuorumList<'m>> {
-        let formats = peers.iter().flat_map(|node| formats::likely(peers.cx.model, node));
-        let lists = Vec::from_iter(formats.filter_map(|format| format.initial_controllers.as_ref()));
-        let first = *lists.first()?;
-        if lists.iter().any(|other| other.as_str() != first.as_str()) {
-            return None;
-        }
-
-        let mut entries = Vec::new();
-        for one in storage_tool::initial_controllers(first.slice()).ok()? {
-            let (host, port) = one.address?;
-            entries.push(Entry { id: Some(one.id?), host: Some(host), port: Some(port) });
-        }
-        entries.order();
-        Some(QuorumList {
-            entries,
-            name: "list of initial controllers",
-            copies: copies(peers, lists.into_iter()),
-        })
+        let lists = Vec::from_iter(peers.iter().filter_map(|node| initial::entries(peers.cx.model, node)));
+        let entry = |one: &Asked<'m>| Entry { id: one.id, host: one.host(), port: one.port() };
+        let [entries] =
+            distinct(lists.iter().map(|list| distinct(list.iter().map(entry)))).try_into().ok()?;
+        let copies = copies(peers, lists.iter().filter_map(|list| Some(list.first()?.entry.text())));
+        Some(QuorumList { entries, name: "list of initial controllers", copies })
     }
 
     /// The addresses that more than half of the nodes have.

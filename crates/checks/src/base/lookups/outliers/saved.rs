@@ -1,7 +1,7 @@
 //! A disk or a saved state outvotes the files.
 
 use super::outlier::{Change, Outlier, Peers};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use model::state::{address_in_files, address_of};
 use reading::state::State;

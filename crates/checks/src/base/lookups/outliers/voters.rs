@@ -4,7 +4,7 @@ use super::difference::{Difference, agree, differences, printable};
 use super::majority::{Majority, have};
 use super::outlier::{Change, Outlier, Peers, may_be_one_host, names_no_machine, roles};
 use super::reference::{self, Witnesses};
-use crate::base::diagnostic::code::Mistake;
+use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;

@@ -3,11 +3,11 @@
 //! KL240 reports a port that is closed, because it is not published or because of a firewall. The controller
 //! starts all the same, but nobody can ask for its vote or follow it. KL117 and KL124 report a wrong port.
 
-mod firewall;
 mod unpublished;
 
 use std::collections::BTreeMap;
 
+use super::firewall;
 use crate::base::finding::alike;
 use crate::base::lookups::dynamic_quorum;
 use crate::base::outcome::{
@@ -24,7 +24,6 @@ const NAMES: &str = "controller.listener.names";
 pub(crate) const CHECK: Founding = Founding {
     check: FoundingCheck::ControllerPort,
     judge,
-    is_broken_by,
     relies_on: Reliance {
         port: Some(port),
         ..Reliance::on(&["listeners", NAMES, VOTERS, SERVERS], Members::Any)
@@ -84,9 +83,9 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
         let Some((to, port)) = link.to.zip(link.asked.port()) else { continue };
         match link.barrier() {
             Some(Barrier::Firewall(wall)) if to.host.is_none() => {
-                in_scripts.push(firewall::finding(to, port, wall))
+                in_scripts.push(firewall::before_controller(to, port, wall))
             }
-            Some(Barrier::Firewall(wall)) => found.push(firewall::finding(to, port, wall)),
+            Some(Barrier::Firewall(wall)) => found.push(firewall::before_controller(to, port, wall)),
             _ => found.extend(unpublished::finding(cx, link)),
         }
     }
@@ -142,16 +141,6 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
             Missing::to_supply(format!("a firewall may close it for {to}"), wall.rule.place, OPEN_PORT)
         }
     })
-}
-
-fn is_broken_by(finding: &Finding) -> bool {
-    match finding.code {
-        Code::KL211 | Code::KL229 | Code::KL240 => true,
-        Code::KL117 | Code::KL124 => finding.has_key("listeners"),
-        Code::KL245 => finding.effect == Effect::CannotJoin,
-        Code::KL250 | Code::KL251 => finding.has_key(NAMES),
-        _ => false,
-    }
 }
 
 /// A single node reaches itself, whatever is closed.

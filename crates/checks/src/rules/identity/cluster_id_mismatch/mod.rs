@@ -24,16 +24,7 @@ use given::Given;
 const RELIES_ON: Reliance =
     Reliance { lack: Lack::BeyondFiles, ..Reliance::on(&["cluster.id"], Members::All) };
 
-pub(crate) const CHECK: Founding =
-    Founding { check: FoundingCheck::ClusterId, judge, is_broken_by, relies_on: RELIES_ON };
-
-fn is_broken_by(finding: &Finding) -> bool {
-    match finding.code {
-        Code::KL130 | Code::KL131 | Code::KL132 | Code::KL133 => true,
-        Code::KL134 => finding.has_key("cluster.id"),
-        _ => false,
-    }
-}
+pub(crate) const CHECK: Founding = Founding { check: FoundingCheck::ClusterId, judge, relies_on: RELIES_ON };
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let ids = given::all(cx);

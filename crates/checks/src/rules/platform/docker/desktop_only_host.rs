@@ -15,7 +15,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         Some((node.name.as_str(), node.process, &setting.value))
     });
     out.extend(cx.members().find_map(|node| in_workflow(cx, node)));
-    out.extend(loopback_only(cx));
+    out.extend(
+        asked_by_client(cx)
+            .and_then(|(value, port)| cx.members().find_map(|node| on_loopback(cx, node, value, port))),
+    );
+    let mut links = cx
+        .links
+        .listed
+        .iter()
+        .filter(|link| link.asked.host() == Some(HOST) && is_prepared_for_linux(cx, link.from));
+    out.extend(
+        links.find_map(|link| on_loopback(cx, link.to?, &link.asked.setting.value, link.asked.port()?)),
+    );
     let sent = cx.connections().iter().filter_map(|connection| {
         let (Place::Container(at), answer) = (connection.place, connection.answer()?) else { return None };
         let (setting, advertised) = answer.node.advertised()?;
@@ -55,26 +66,28 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     Some(finding)
 }
 
-/// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
-fn loopback_only(cx: &OneCluster<'_>) -> Option<Finding> {
+/// The first bootstrap servers of a container that have the name, and the port there.
+fn asked_by_client<'m>(cx: &OneCluster<'m>) -> Option<(&'m Text, u16)> {
     let clients = cx.clients();
-    let asked = clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
+    clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
         let (_, port) = value
             .known()
             .filter(|servers| servers.contains(HOST))?
             .split(',')
             .find_map(|server| server.trim().split_once(HOST))?;
         Some((value, port.strip_prefix(':')?.parse::<u16>().ok()?))
-    });
-    let (value, port) = asked?;
-    cx.members().find_map(|node| {
-        let process = cx.model.process(node.process?)?;
-        let published = process.instance.ports.iter().filter(|p| p.publishes(port));
-        let all: Vec<&Port> = published.collect();
-        let [entry] = all.as_slice() else { return None };
-        entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
-        let message = format!("on Linux, containers do not reach port {port} of {node} through {HOST}");
-        let finding = Finding::at(Code::KL248, entry.text.slice(), message)
+    })
+}
+
+/// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
+fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, port: u16) -> Option<Finding> {
+    let process = cx.model.process(node.process?)?;
+    let published = process.instance.ports.iter().filter(|p| p.publishes(port));
+    let all: Vec<&Port> = published.collect();
+    let [entry] = all.as_slice() else { return None };
+    entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
+    let message = format!("on Linux, containers do not reach port {port} of {node} through {HOST}");
+    let finding = Finding::at(Code::KL248, entry.text.slice(), message)
                 .label("only published on the loopback address")
                 .related_text(value, "a container connects to it here")
                 .help(format!(
@@ -85,8 +98,7 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Finding> {
                 .severity(Severity::Warning)
                 .key("ports")
                 .node(node);
-        Some(finding)
-    })
+    Some(finding)
 }
 
 fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Finding> {
@@ -113,4 +125,9 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
         _ => finding.program = Some(name.to_owned()),
     }
     Some(finding)
+}
+
+fn is_prepared_for_linux(cx: &Context<'_>, node: &Node) -> bool {
+    let mut added = cx.process_of(node).into_iter().flat_map(|process| &process.instance.extra_hosts);
+    added.any(|(name, address)| name.as_str() == HOST && address.as_str() == "host-gateway")
 }

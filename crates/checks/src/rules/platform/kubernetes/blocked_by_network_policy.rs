@@ -133,7 +133,7 @@ impl<'m> Isolation<'m> {
         let is_for_quorum =
             node.controller_listeners().is_some_and(|all| all.iter().any(|own| own.port() == Some(port)));
         Some(if is_for_quorum && caller.node.is_some() {
-            finding.key("controller.listener.names")
+            finding.key("controller.listener.names").breaks(&[FoundingCheck::ControllerPort])
         } else {
             finding
         })

@@ -9,7 +9,7 @@ mod disks;
 mod invalid_manifest;
 mod missing_key;
 mod never_ready;
-pub(crate) mod numbered_ids;
+mod numbered_ids;
 mod operator_labels;
 mod pod_name_as_id;
 pub(crate) mod pod_names;
@@ -34,6 +34,7 @@ pub(crate) const CHECKS: &[Check] = &[
     run(shell_variable::check, &[KL019]),
     node(pod_name_as_id::check, &[KL505]),
     cluster(voters::check, &[KL117, KL119]),
+    review(numbered_ids::advise),
     cluster(quorum_names::check, &[KL119]),
     cluster(redrawn_cluster_id::check, &[KL133]),
     node(volumes::check, &[KL017, KL303, KL629]),

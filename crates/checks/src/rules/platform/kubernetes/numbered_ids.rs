@@ -3,7 +3,8 @@
 use crate::base::prelude::*;
 
 /// Adds that to the help. Nobody can give a single pod another id.
-pub(crate) fn advise(found: &mut Sink, model: &Model) {
+pub(crate) fn advise(cx: &Context<'_>, found: &mut [Finding]) {
+    let model = cx.model;
     let advice = |code| match code {
         Code::KL101 | Code::KL115 => Some(
             "Here the ids come from the numbers of the pods, so the ids of two StatefulSets overlap. Add an offset in the one that has no \

@@ -3,6 +3,7 @@
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let by_image = std::cell::LazyCell::new(|| nodes_by_image(cx));
     for link in cx.model.kubernetes().flat_map(|resources| &resources.pods).flat_map(|pod| &pod.service_links)
     {
         let (variable, service) = (&link.variable, link.service.as_str());
@@ -21,6 +22,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .related_text(&link.image, if link.is_port { "its port" } else { "this image refuses the variable" })
             .help(format!("{why} Set enableServiceLinks: false in the spec of the pod, or give the Service another name."))
             .key(variable.as_str());
-        out.push(finding);
+        out.push(finding.harm(Damage::Stops(by_image.get(&link.image.span()).cloned().unwrap_or_default())));
     }
+}
+
+/// By the place that names the image.
+fn nodes_by_image(cx: &Context<'_>) -> HashMap<Span, Vec<NodeRef>> {
+    let mut all: HashMap<_, Vec<_>> = HashMap::default();
+    for node in &cx.model.nodes {
+        if let Some(image) = cx.image_of(node) {
+            all.entry(image.span()).or_default().push(node.at);
+        }
+    }
+    all
 }

@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 ))
                 .key("selector");
             let finding = if leads_to_controllers(node, name) {
-                finding.key("controller.listener.names")
+                finding.key("controller.listener.names").breaks(&[FoundingCheck::ControllerPort])
             } else {
                 finding
             };

@@ -17,20 +17,8 @@ use crate::base::prelude::*;
 
 const KEYS: &[&str] = &["node.id", "broker.id"];
 
-pub(crate) const CHECK: Founding = Founding {
-    check: FoundingCheck::NodeIds,
-    judge,
-    is_broken_by,
-    relies_on: Reliance::on(KEYS, Members::All),
-};
-
-fn is_broken_by(finding: &Finding) -> bool {
-    match finding.code {
-        Code::KL101 | Code::KL102 | Code::KL103 | Code::KL115 | Code::KL608 | Code::KL851 => true,
-        Code::KL940 => KEYS.iter().any(|key| finding.has_key(key)),
-        _ => false,
-    }
-}
+pub(crate) const CHECK: Founding =
+    Founding { check: FoundingCheck::NodeIds, judge, relies_on: Reliance::on(KEYS, Members::All) };
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let by_id = nodes_by_id(cx);

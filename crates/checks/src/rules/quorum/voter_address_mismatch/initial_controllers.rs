@@ -1,99 +1,141 @@
-//! KL117: the entry of a controller in `--initial-controllers` has another id or another port than the controller.
+//! KL117, KL119, KL120: an entry of `--initial-controllers` that does not lead to its controller.
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::base::lookups::formats;
+use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool::{self, InitialController};
-use model::connections::{Route, on_port};
-use model::quorum::has_static_voters;
+use model::links::{Barrier, Link, Way};
 
 const ONLY_AT_FIRST: &str = "The list only counts when an empty directory is formatted.";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let found: Vec<_> =
-        cx.members().filter(|n| n.is_controller()).filter_map(|node| finding(cx, node)).collect();
-    // Only several controllers whose entries are all wrong failed on each release.
-    let wrong = found.len();
-    let mut rated = Vec::new();
-    for (finding, entries) in found {
-        let is_certain = entries > 1 && wrong >= entries;
-        rated.push(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }));
+    // The entry in a controller's own list is nearest to its settings.
+    let mut links = Vec::from_iter(&cx.links.initial);
+    links.order_by_key(|link| (link.to.map(|to| to.at), link.to != Some(link.from)));
+
+    let can_elect = cx.links.initial.chunk_by(|one, next| one.from == next.from).any(may_win);
+    let severity = if can_elect { Severity::Warning } else { Severity::Error };
+    let blocking = |finding: Finding| finding.harm(Harm::BlocksLink).severity(severity);
+
+    let mut reported = HashSet::default();
+    let mut found = Vec::new();
+    for link in links {
+        let (node, finding) = if let Some(node) = at_own_address(cx, link)
+            && let Some(finding) = wrong_id(link, node)
+        {
+            (node, blocking(finding))
+        } else if let Some(node) = link.to.filter(|node| link.is_identified && !reported.contains(&node.at))
+            && let Some(finding) = wrong_address(cx, link, node)
+        {
+            // Once there is a leader, the voters tell it their real addresses.
+            let heals = can_elect && !matches!(link.barrier(), Some(Barrier::NoSharedNetwork));
+            (node, if heals { founders::outlived(finding) } else { blocking(finding) })
+        } else {
+            continue;
+        };
+
+        if reported.insert(node.at) {
+            found.push(finding.node(node).key("listeners").advise(ONLY_AT_FIRST));
+        }
     }
-    out.extend(formats::name_assumption(cx.model, rated));
+    out.extend(formats::name_assumption(cx.model, found));
 }
 
-/// What is wrong with the entry for this node, and how many entries the list has.
-fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<(Finding, usize)> {
-    // With several lists, the files do not say which one formats this node.
-    let mut lists = formats::likely(cx.model, node).iter().filter_map(|f| f.initial_controllers.as_ref());
-    let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
-    if has_static_voters(node) != Some(false) {
-        return None;
-    }
-
-    let entries = storage_tool::initial_controllers(list.slice()).ok()?;
-    // The ids of directories are often read or drawn by the script, and do not matter here.
-    if entries.iter().any(|entry| entry.id.is_none() || entry.address.is_none()) {
-        return None;
-    }
-
-    let here: Vec<&InitialController<'_>> =
-        entries.iter().filter(|e| e.address.is_some_and(|(host, _)| is_own(cx, node, host))).collect();
-    let id = node.id()?;
-    let finding = match here.iter().find(|e| e.id == Some(id)) {
-        Some(own) if is_for_clients(node, own) => wrong_port(node, own),
-        _ => wrong_id(node, id, &here),
+/// Can the node with this list ask a majority for their votes?
+fn may_win(list: &[Link<'_>]) -> bool {
+    let may_vote = |link: &&Link<'_>| {
+        let has_id = link.to.and_then(Node::id).is_none_or(|id| Some(id) == link.asked.id);
+        let is_blocked = link.barrier().is_some_and(|barrier| {
+            !matches!(barrier, Barrier::Firewall(_) | Barrier::AtOtherAddress(_) | Barrier::BoundElsewhere(_))
+        });
+        link.asked.id == link.from.id() || has_id && !is_blocked
     };
-    Some((finding?.node(node).key("listeners"), entries.len()))
+    list.len() == 1 || 2 * list.iter().filter(may_vote).count() > list.len()
 }
 
-/// Does `host` lead to the node itself, with no published port on the way?
-fn is_own(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
+fn wrong_address(cx: &OneCluster<'_>, link: &Link<'_>, node: &Node) -> Option<Finding> {
+    let listener = *node.controller_listeners()?.first()?;
+    let (host, port, right) = (link.asked.host()?, link.asked.port()?, listener.port()?);
+    let at = |why: String| format!("at {host}, but {why}");
+
+    let barrier = link.barrier()?;
+    let (code, wrong) = match barrier {
+        Barrier::WrongPort { through: None, .. } if port != right => {
+            (Code::KL117, format!("on port {port}, but its controller listener is on {right}"))
+        }
+        // If it cannot be reached at any port, another rule says so.
+        Barrier::WrongPort { .. } | Barrier::Unpublished if is_reached(cx, node) => {
+            (Code::KL117, format!("on port {port}, which does not lead to its controller listener"))
+        }
+        // KL136 reports an address that is listed twice.
+        Barrier::OtherNode(other) if !is_listed_twice(cx, link) => {
+            (Code::KL117, at(format!("that is {}", other.title())))
+        }
+        Barrier::UnknownName => (Code::KL119, at("nothing in this project has that name".to_owned())),
+        Barrier::NoSharedNetwork => {
+            (Code::KL119, at(format!("{} is on no network with that name", link.from)))
+        }
+        Barrier::Localhost => (Code::KL120, at(format!("to {} that means itself", link.from))),
+        _ => return None,
+    };
+    let change = match (barrier, cx.process_of(node)) {
+        (Barrier::WrongPort { through: None, .. }, _) => format!("Change the port to {right}"),
+        (Barrier::UnknownName, Some(process)) => format!("Change the host to {}", process.name),
+        _ => "Write an address at which the others reach it".to_owned(),
+    };
+
+    let finding =
+        Finding::at(code, link.asked.entry, format!("the initial controllers have {} {wrong}", node.title()))
+            .label("where the other controllers look for it")
+            .related_value(listener.entry, "the controller listener")
+            .help("In the first election, the others cannot ask this controller for its vote.")
+            .advise(format!("{change} in the list of every controller."));
+    Some(if barrier.is_about_host() { finding.breaks(&[FoundingCheck::Voters]) } else { finding })
+}
+
+fn is_reached(cx: &OneCluster<'_>, node: &Node) -> bool {
+    cx.links.listed_on(node).iter().any(|link| link.to == Some(node) && matches!(link.way, Way::Reaches(_)))
+}
+
+/// The node that has the list, if only this entry has the host and the port of its controller listener.
+fn at_own_address<'m>(cx: &OneCluster<'m>, link: &Link<'m>) -> Option<&'m Node> {
+    let (node, host) = (link.from, link.asked.host()?);
     let is_on_host = !matches!(node.stack, Stack::Container | Stack::Unknown | Stack::Of(_));
-    match cx.model.resolve(node, host) {
+    let has_host = match cx.model.resolve(node, host) {
         Resolved::Own => is_on_host || !address::is_loopback(host),
         Resolved::Outside(host) => is_on_host && cx.model.claims(node, &host),
         Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+    };
+    if !has_host
+        || link.asked.id == node.id()
+        || node.controller_listeners()?.first()?.port() != link.asked.port()
+    {
+        return None;
     }
+    let has_right_entry = list_of(cx, node).any(|own| own.asked.id == node.id() && own.barrier().is_none());
+    let is_stray_localhost = has_right_entry && address::is_loopback(host);
+    (!is_stray_localhost && !is_listed_twice(cx, link)).then_some(node)
 }
 
-fn port_of(entry: &InitialController<'_>) -> Option<u16> {
-    entry.address.map(|(_, port)| port)
+fn list_of<'c, 'm>(cx: &'c OneCluster<'m>, node: &'c Node) -> impl Iterator<Item = &'c Link<'m>> {
+    cx.links.initial.iter().filter(move |link| link.from == node)
 }
 
-fn is_for_clients(node: &Node, entry: &InitialController<'_>) -> bool {
-    port_of(entry).is_some_and(|port| matches!(on_port(node, port), Route::Broker(_)))
+fn is_listed_twice(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
+    let address = (link.asked.host(), link.asked.port());
+    list_of(cx, link.from).filter(|other| (other.asked.host(), other.asked.port()) == address).count() > 1
 }
 
-fn wrong_port(node: &Node, own: &InitialController<'_>) -> Option<Finding> {
-    let listener = *node.controller_listeners()?.first()?;
-    let (wrong, right) = (port_of(own)?, listener.port()?);
-    let message = format!(
-        "the initial controllers have {} on port {wrong}, but its controller listener is on {right}",
-        node.title()
-    );
-    (wrong != right).then(|| {
-        Finding::at(Code::KL117, own.entry, message)
-            .label("where the other controllers look for it")
-            .related_value(listener.entry, "the controller listener")
-            .help("The other controllers cannot reach this one.")
-            .advise(format!("Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"))
-    })
-}
-
-fn wrong_id(node: &Node, id: i32, here: &[&InitialController<'_>]) -> Option<Finding> {
-    let port = node.controller_listeners()?.first()?.port()?;
-    let at_listener: Vec<_> = here.iter().filter(|e| port_of(e) == Some(port)).collect();
-    let [entry] = at_listener.as_slice() else { return None };
-    let (listed, (host, _)) = (entry.id.filter(|listed| *listed != id)?, entry.address?);
+fn wrong_id(link: &Link<'_>, node: &Node) -> Option<Finding> {
+    let (id, listed) = node.id().zip(link.asked.id).filter(|(id, listed)| id != listed)?;
+    let (host, port) = link.asked.host().zip(link.asked.port())?;
     let message =
         format!("the initial controllers have node {listed} at {host}:{port}, but that is {}", node.title());
-    let finding = Finding::at(Code::KL117, entry.entry, message)
+    let finding = Finding::at(Code::KL117, link.asked.entry, message)
         .label(format!("where the other controllers look for node {listed}"))
         .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
         .help("With a wrong id, the quorum lacks this voter or may not work at all.")
-        .advise(format!("Change the id to {id} in the list of every controller. {ONLY_AT_FIRST}"))
+        .advise(format!("Change the id to {id} in the list of every controller."))
         .key("node.id");
     Some(finding)
 }

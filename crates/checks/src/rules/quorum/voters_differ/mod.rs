@@ -25,7 +25,6 @@ const MOST_SHOWN: usize = 16;
 pub(crate) const CHECK: Founding = Founding {
     check: FoundingCheck::Voters,
     judge,
-    is_broken_by,
     relies_on: Reliance::on(&[VOTERS, SERVERS, ROLES, "node.id"], Members::Controllers),
 };
 
@@ -36,17 +35,6 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
     out.extend(differing);
     Ok(outcome::Outcome::Broken)
-}
-
-fn is_broken_by(finding: &Finding) -> bool {
-    use Code::*;
-    match finding.code {
-        KL110 | KL111 | KL112 | KL113 | KL114 | KL116 | KL118 | KL119 | KL120 | KL122 | KL123 | KL124
-        | KL128 | KL136 | KL140 | KL249 => true,
-        KL940 => finding.has_key(VOTERS),
-        KL117 => !finding.has_key("listeners"),
-        _ => false,
-    }
 }
 
 /// One finding for each list that differs from the reference.
@@ -88,7 +76,8 @@ fn finding(mismatch: &Mismatch<'_>, agreeing: &str) -> Finding {
         _ => "differs from the other lists".to_owned(),
     };
 
-    Finding::at(Code::KL116, place, message).label(label).node(list.node).key(VOTERS)
+    // Whatever its effect is, the election goes by the lists.
+    Finding::at(Code::KL116, place, message).harm(Harm::BlocksLink).label(label).node(list.node).key(VOTERS)
 }
 
 fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed<'_>]) -> Finding {

@@ -77,7 +77,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     _ => finding,
                 };
             }
-            out.push(finding);
+            let why = match (relation, pair.factor) {
+                (Relation::Fails, "offsets.topic.replication.factor") => {
+                    Some("consumer groups never have enough replicas in sync")
+                }
+                (Relation::Fails, "default.replication.factor") => {
+                    Some("new topics never have enough replicas in sync")
+                }
+                _ => None,
+            };
+            out.push(Finding { own_harm: why.map(Damage::Unusable), ..finding });
         }
     }
     let topics = cx.topics();

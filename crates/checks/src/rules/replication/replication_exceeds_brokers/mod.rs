@@ -72,13 +72,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
                 }
             }
         }
-        out.extend(too_high(cx, brokers, i, &set));
+        out.extend(too_high(cx, brokers, i, &set).map(with_harm));
         if !by_default.is_empty() {
             unset.push((i, by_default));
         }
     }
 
-    out.extend(not_set(cx, brokers, &unset, || transactions::user(cx)).map(|finding| {
+    out.extend(not_set(cx, brokers, &unset, || transactions::user(cx)).map(with_harm).map(|finding| {
         let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
         if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
@@ -261,4 +261,16 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
             brokers.count
         ))
         .replacing(replicas.slice().trim(), brokers.count)
+}
+
+/// A cluster counts as usable without transactions or share groups. The broker that a client asks creates the topic.
+fn with_harm(finding: Finding) -> Finding {
+    if finding.has_key(OFFSETS) {
+        return finding
+            .harm(Damage::UnusableIfOnAll("consumer groups need more brokers than these files have"));
+    }
+    if finding.has_key(DEFAULT) {
+        return finding.harm(Damage::UnusableIfOnAll("new topics need more brokers than these files have"));
+    }
+    finding
 }

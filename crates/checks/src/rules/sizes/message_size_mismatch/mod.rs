@@ -26,15 +26,10 @@ use rejections::Rejections;
 pub(super) const CHECK: Founding = Founding {
     check: FoundingCheck::MessageSizes,
     judge,
-    is_broken_by,
     relies_on: Reliance::on(&[MESSAGE_MAX_BYTES], Members::Any),
 };
 
 const NO_LIMIT: &str = "no client is known to set a limit";
-
-fn is_broken_by(finding: &Finding) -> bool {
-    matches!(finding.code, Code::KL401 | Code::KL403 | Code::KL406 | Code::KL412)
-}
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let brokers = possible_brokers(cx, cx.cluster);
@@ -104,4 +99,17 @@ fn without_producers(
         return does_not_apply(&format!("{NO_LIMIT}; brokers accept {accepted} bytes"));
     };
     Ok(Outcome::Holds(format!("brokers accept {accepted} bytes, which fits the {meant} in their settings")))
+}
+
+/// One KL401 points to the misplaced limits of all brokers.
+pub(super) fn hide_misplaced_limits(cx: &Context<'_>, found: &mut [Finding]) {
+    let own = found.iter().filter(|one| one.code == Code::KL401 && one.severity > Severity::Info);
+    let lines =
+        HashSet::from_iter(own.flat_map(Finding::labels).map(|(label, _)| cx.sources.line(label.span)));
+
+    for misplaced in found.iter_mut().filter(|one| one.code == Code::KL506) {
+        if lines.contains(&cx.sources.line(misplaced.primary.span)) {
+            misplaced.hidden_by = Some(Code::KL401);
+        }
+    }
 }

@@ -20,7 +20,6 @@ const BY_PROTOCOL: &str = "security.inter.broker.protocol";
 pub(crate) const CHECK: Founding = Founding {
     check: FoundingCheck::ControllerListener,
     judge,
-    is_broken_by: |finding| matches!(finding.code, Code::KL210 | Code::KL216),
     relies_on: Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any),
 };
 

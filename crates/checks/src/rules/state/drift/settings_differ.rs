@@ -117,6 +117,11 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
         finding = finding
             .precaution("If other nodes share this line or file, keep their values, or they may lose data.");
     }
+    match first.key {
+        "node.id" | "broker.id" => finding = finding.breaks(&[FoundingCheck::NodeIds]),
+        "controller.quorum.voters" => finding = finding.breaks(&[FoundingCheck::Voters]),
+        _ => {}
+    }
     let finding = finding.related(first.evidence, format!("{} runs with this", first.node));
     Some(
         finding

@@ -2,7 +2,6 @@
 
 use crate::base::diagnostic::{Blamed, Label};
 use crate::base::prelude::*;
-use crate::run::founding::answers::is_founding;
 
 /// The rule's own primary label stays as a related one, so that comments and baselines still know the finding.
 pub(super) fn move_label(cx: &Context<'_>, finding: &mut Finding) {
@@ -31,6 +30,6 @@ pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> Option<Box<Blamed>> 
     Some(Box::new(Blamed {
         causes: blame.causes.clone(),
         nodes: nodes.collect(),
-        is_founding: is_founding(finding),
+        is_founding: finding.is_founding(),
     }))
 }

@@ -8,7 +8,6 @@ pub(crate) mod repeats;
 use super::merge::{Fault, numbered_node};
 use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
-use crate::run::founding::answers::is_founding;
 use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
@@ -42,7 +41,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         help::complete(cx, &mut fault, has_same_help);
 
         let finding = &mut fault.first;
-        if finding.blame.is_some() || is_founding(finding) {
+        if finding.blame.is_some() || finding.is_founding() {
             host_variables.take_fixes(cx, finding);
         }
         match variants.first() {

@@ -165,7 +165,7 @@ fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option
         .label("more copies than brokers")
         .help("Strimzi neither creates nor changes the cluster.")
         .advise(lowered.advice_after("Unless you add brokers,"))
-        .stopping_cluster()
+        .harm(Harm::Rejected)
         .key(key.as_str());
     for (_, value) in others {
         finding = finding.related_text(value, "the same here");

@@ -51,7 +51,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     {
         let wanted = Wanted::of(cluster, cx.settings_in(cluster.name.file()).kafka_version);
         let found = by_kafka(cluster, wanted.as_ref()).or_else(|| by_operator(cluster, wanted.as_ref()));
-        out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.stopping_cluster())));
+        out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.harm(Harm::Rejected))));
     }
 }
 

@@ -1,10 +1,22 @@
-//! A firewall on the machine of a controller that keeps its peers out.
+//! A firewall on the machine of a node that keeps its peers out.
 
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use model::firewall::{Action, Loss, Manager, Wall};
 
-pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+pub(super) fn before_controller(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+    let why = "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \
+               the cluster does not form.";
+    finding(Code::KL240, node, ("controller", port), wall, why)
+        .related_if(controller_port(node).map(|(_, place)| place), "the controller listener")
+}
+
+pub(super) fn before_broker(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+    let why = "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated.";
+    finding(Code::KL241, node, ("inter-broker", port), wall, why)
+}
+
+fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, why: &'static str) -> Finding {
     let Wall { rule, firewall, caller, .. } = wall;
     let mut for_port = firewall.incoming.iter().filter(|rule| rule.ports.contains(&port));
     let callers = match caller {
@@ -15,7 +27,7 @@ pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
         }
         _ => "its peers".to_owned(),
     };
-    let message = format!("the firewall of {node} does not let {callers} reach the controller port {port}");
+    let message = format!("the firewall of {node} does not let {callers} reach the {kind} port {port}");
 
     let label = match (rule.action, firewall.manager) {
         (Action::Deny, _) => "blocks it",
@@ -46,14 +58,10 @@ pub(super) fn finding(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
         format!("If this script sets up its host, {edit}: {line}")
     };
 
-    Finding::new(Code::KL240, rule.place, message)
+    Finding::new(code, rule.place, message)
         .severity(Severity::Warning)
         .label(label)
-        .related_if(controller_port(node).map(|(_, place)| place), "the controller listener")
-        .help(
-            "Nodes on other hosts cannot connect to this controller, and without a majority of \
-             controllers the cluster does not form.",
-        )
+        .help(why)
         .advise(advice)
         .node(node)
         .key("firewall")

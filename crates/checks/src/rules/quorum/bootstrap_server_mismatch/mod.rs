@@ -2,7 +2,10 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
+pub(super) mod no_way_to_founder;
+
 use crate::base::lookups::dynamic_quorum::has_other_port;
+use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use knowledge::kafka::voter;
 use model::links::{Barrier, Link};
@@ -59,6 +62,7 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         .related_value(listed.place(), "not used to find the leader")
         .help(help)
         .node(node)
+        .breaks(&[FoundingCheck::Voters])
         .key(KEY);
     Some(finding)
 }
@@ -104,16 +108,17 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let entries: Vec<&str> = wrong.iter().map(|(link, _)| link.asked.entry.as_str()).collect();
     let message =
         format!("{} looks for the controllers at {}, which is {what}", node.title(), join_names(&entries));
-    let mut finding = Finding::at(Code::KL124, first.asked.entry, message)
-        .label("not a controller listener")
-        .severity(if all { Severity::Error } else { Severity::Warning })
-        .help(match all {
-            true => "The node never finds the leader and shuts down.",
-            false => "The node finds the leader only through the other entries.",
-        })
-        .advise(USE_CONTROLLER_LISTENERS)
-        .node(node)
-        .keys([KEY, "listeners"]);
+    let finding = Finding::at(Code::KL124, first.asked.entry, message).label("not a controller listener");
+    let finding = if founders::is_founder(cx.model, node) == Some(true) {
+        founders::outlived(finding)
+            .help("As an initial voter, the node only needs these servers once it has lost its disk.")
+    } else if all {
+        finding.help("The node never finds the leader and shuts down.")
+    } else {
+        finding.severity(Severity::Warning).help("The node finds the leader only through the other entries.")
+    };
+
+    let mut finding = finding.advise(USE_CONTROLLER_LISTENERS).node(node).keys([KEY, "listeners"]);
     if let Some(Barrier::WrongPort { listener: Some(listener), .. }) = first.barrier() {
         finding = finding.related_value(listener.entry, "for clients and brokers");
     }

@@ -2,13 +2,14 @@
 //!
 //! Source: booted clusters of 3.9.0, 3.9.2, 4.1.0 and 4.3.1; the entrypoints of the images.
 
+mod lists;
+
 use std::sync::LazyLock;
 
-use super::format_command::has_open_choice;
 use crate::base::lookups::dynamic_quorum::image_needs_voters;
 use crate::base::lookups::formats;
+use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
 use model::quorum::has_static_voters;
 
@@ -127,7 +128,7 @@ fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Fi
         .node(node)
         .key("controller.quorum.voters");
     Some(if standalone.is_some() && several {
-        finding.effect(Effect::DataAtRisk, None)
+        finding.effect(Effect::DataAtRisk, None).harm(Harm::SplitsQuorum)
     } else {
         finding.severity(Severity::Info).effect(Effect::Misbehaves, None)
     })
@@ -166,37 +167,28 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
             Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.initial_controllers.as_ref())?))
         })
         .collect();
-    let (first, own) = lists.first()?;
-    let key = |text: &reading::text::Text| voters_of(text);
-    let own = (key(own)?, *own);
-    let other = lists.iter().find(|(_, l)| key(l).is_some_and(|k| k != own.0))?;
-    let message = format!("{first} and {} are formatted with different initial controllers", other.0);
-    let finding = Finding::at(Code::KL128, other.1.slice(), message)
-    .label("differs from the list of the other controllers")
-    .help(
-        "Nodes with different initial controllers form separate quorums: all look healthy, but their topics and data diverge. \
-         Format every controller with the same --initial-controllers list, each in an empty directory.",
-    );
-    Some(spread(
-        finding,
-        [(*first, own.1.place(), "the other list"), (other.0, other.1.place(), "")].into_iter(),
-    ))
+    if let [(node, span)] = alone.as_slice()
+        && let Some((other, list)) = lists.iter().find(|(other, _)| other != node && !has_open_choice(other))
+    {
+        return Some(beside_standalone((node, *span), (other, list)));
+    }
+    lists::differ(cx, &lists)
+}
+
+fn beside_standalone((node, span): (&Node, Span), (other, list): (&Node, &Text)) -> Finding {
+    let message =
+        format!("{node} is formatted as the only voter, but {other} with a list of initial controllers");
+    let finding = Finding::new(Code::KL128, span, message)
+        .label("--standalone makes a one-node quorum")
+        .help("The node leads a quorum of its own, whose topics and data diverge from those of the others.")
+        .advise("Format each listed controller with the same --initial-controllers, in an empty directory.");
+    spread(finding.node(node), [(other, list.place(), "the voters of the others")].into_iter())
 }
 
 /// Adds the nodes and the places where their quorums come from.
 fn spread<'n>(finding: Finding, places: impl Iterator<Item = (&'n Node, Span, &'static str)>) -> Finding {
     let finding = finding.key("controller.quorum.bootstrap.servers");
     places.fold(finding, |finding, (node, span, message)| finding.node(node).related(span, message))
-}
-
-/// The entries of the list, sorted. `None` if a part is unknown or the tool refuses it.
-fn voters_of(list: &reading::text::Text) -> Option<Vec<String>> {
-    list.known()?;
-    let controllers = storage_tool::initial_controllers(list.slice()).ok()?;
-    let mut entries: Vec<String> =
-        controllers.iter().map(|c| c.entry.as_str().trim_end_matches('=').to_owned()).collect();
-    entries.order();
-    Some(entries)
 }
 
 /// KL126: every controller waits to be added, but no voter exists that could add it.
@@ -221,6 +213,7 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
          or all of them with the same --initial-controllers list, each in an empty directory.",
     )
     .key("controller.quorum.bootstrap.servers")
+    .harm(Harm::NoLeader)
     .effect(Effect::CannotJoin, None);
     Some(nodes.iter().fold(finding, |f, n| f.node(n)))
 }

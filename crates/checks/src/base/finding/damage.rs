@@ -1,0 +1,33 @@
+//! What one finding does to its cluster, where that depends on the case.
+
+use crate::base::diagnostic::traits::Harm;
+use model::NodeRef;
+
+#[derive(Debug, Clone)]
+pub(crate) enum Damage {
+    /// As if its page said so.
+    Like(Harm),
+    /// These nodes do not run, whichever the finding names.
+    Stops(Vec<NodeRef>),
+    /// The server turns the caller away for its protocol or its login.
+    Refuses { caller: NodeRef, server: NodeRef },
+    /// The two call the controller listener by different names.
+    Misnames { caller: NodeRef, server: NodeRef },
+    /// The nodes join, but this goes wrong.
+    Unusable(&'static str),
+    /// The same, unless a client can turn to a broker that the finding does not name.
+    UnusableIfOnAll(&'static str),
+}
+
+impl Damage {
+    /// Does it hold for a model with other nodes, too?
+    pub(crate) fn names_no_node(&self) -> bool {
+        matches!(self, Damage::Like(_) | Damage::Unusable(_) | Damage::UnusableIfOnAll(_))
+    }
+}
+
+impl From<Harm> for Damage {
+    fn from(harm: Harm) -> Damage {
+        Damage::Like(harm)
+    }
+}

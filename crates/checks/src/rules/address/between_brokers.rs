@@ -1,0 +1,89 @@
+//! KL226, KL227, KL241: a blocked way between brokers that no other check has reported.
+
+use super::firewall;
+use crate::base::finding::alike;
+use crate::base::prelude::*;
+use model::links::{Barrier, Link};
+
+const WHY: &str =
+    "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated.";
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let blocked = Vec::from_iter(cx.links.to_brokers.iter().filter(|link| link.barrier().is_some()));
+    if blocked.is_empty() {
+        return;
+    }
+    let about_brokers = out.iter().filter(|finding| {
+        finding.severity > Severity::Info
+            && matches!(finding.code.meta().harm, Harm::UnreachableBroker | Harm::NoReplication)
+    });
+    let reported = HashSet::from_iter(about_brokers.flat_map(|finding| finding.nodes.iter().copied()));
+
+    let mut in_scripts = Sink::new();
+    for link in blocked {
+        let Some((to, port)) = link.to.filter(|to| !reported.contains(&to.at)).zip(link.asked.port()) else {
+            continue;
+        };
+        match link.barrier() {
+            Some(Barrier::Firewall(wall)) => {
+                let finding = firewall::before_broker(to, port, wall)
+                    .related_value(link.asked.entry, "other brokers connect here");
+                if to.host.is_none() { in_scripts.push(finding) } else { out.push(finding) }
+            }
+            Some(Barrier::NoSharedNetwork) => out.push(without_network(link, to)),
+            Some(Barrier::WrongPort { through: None, listener: Some(listener) }) => {
+                out.extend(at_controller(cx, link, to, listener))
+            }
+            _ => {}
+        }
+    }
+    out.extend(alike::once_per_place(in_scripts));
+}
+
+fn without_network(link: &Link<'_>, to: &Node) -> Finding {
+    let (from, host) = (link.from, link.asked.address.host);
+    let message =
+        format!("{to} advertises {host} to the other brokers, but {from} is on no network with that name");
+    Finding::at(Code::KL227, host, message)
+        .severity(Severity::Error)
+        .effect(Effect::DataAtRisk, None)
+        .harm(Harm::NoReplication)
+        .label("not all brokers can resolve this name")
+        .related(from.anchor, "a broker that connects to it")
+        .help(WHY)
+        .advise("Put all brokers on a common network.")
+        .knows_cause()
+        .node(to)
+        .key(link.asked.setting.key())
+}
+
+/// If the nodes reach the controller at the same address, nothing forwards it to the broker.
+fn at_controller(
+    cx: &OneCluster<'_>,
+    link: &Link<'_>,
+    to: &Node,
+    controller: Listener<'_>,
+) -> Option<Finding> {
+    let asked = link.asked;
+    let own = to
+        .advertised_listeners()
+        .into_iter()
+        .find(|own| own.listener.entry.bounds() == asked.entry.bounds())?;
+    let port = own.opened.port().filter(|port| Some(*port) != asked.port())?;
+    let is_listed = cx
+        .links
+        .listed_on(to)
+        .iter()
+        .any(|other| (other.asked.host(), other.asked.port()) == (asked.host(), asked.port()));
+
+    let message =
+        format!("{} advertises {}, but that is the port of its controller listener", to.title(), asked.entry);
+    let finding = Finding::at(Code::KL226, asked.entry, message)
+        .severity(if is_listed { Severity::Error } else { Severity::Warning })
+        .label("clients and other brokers are sent here")
+        .related_value(controller.entry, "the listener that answers")
+        .help("A controller listener serves neither clients nor other brokers.")
+        .advise(format!("Advertise port {port}."))
+        .replacing(asked.address.port, port);
+    Some(finding.node(to).key(asked.setting.key()))
+}

@@ -1,0 +1,68 @@
+//! KL124: bootstrap servers that only name controllers which never hear of the quorum.
+
+use crate::base::advice::assignments::Assignments;
+use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
+use crate::base::lookups::{formats, founders};
+use crate::base::prelude::*;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let own_entries = cx.links.initial.iter().filter(|link| link.asked.id == link.from.id());
+    if own_entries.count() == cx.members().filter(|node| node.is_controller()).count() {
+        return;
+    }
+    let Some(founders) = founders::known(cx.model, cx.members()) else { return };
+
+    // A server that is not in the files may know the leader, and one that is blocked has its own finding.
+    let is_open = |node: &&Node| {
+        let links = cx.links.listed_on(node);
+        let is_known = bootstrap_servers(node).is_some_and(|setting| setting.value.known().is_some());
+        !is_known
+            || links.is_empty()
+            || links.iter().any(|link| !link.is_identified || link.barrier().is_some())
+    };
+    let knowing = cx.members().filter(is_open).chain(founders.iter().copied()).map(|node| node.at);
+    let joined = founders::spread(
+        knowing,
+        cx.links.listed.iter().filter_map(|link| Some((link.from.at, link.to?.at))),
+    );
+
+    let lost = cx.members().filter(|node| !joined.contains(&node.at));
+    let found = lost.filter_map(|node| finding(cx, node, founders.first()?)).collect();
+    out.extend(formats::name_assumption(cx.model, found));
+}
+
+fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> {
+    let setting = bootstrap_servers(node)?;
+    let format = formats::likely(cx.model, founder).iter().find(|format| format.makes_voters())?;
+    let advice = match cx
+        .links
+        .listed_on(founder)
+        .iter()
+        .find(|link| link.to == Some(founder) && link.is_identified)
+    {
+        Some(own) if own.asked.host().is_some_and(|host| !address::is_loopback(host)) => {
+            let new = Assignments::one(
+                node,
+                SERVERS,
+                format!("{},{}", own.asked.entry, setting.value.as_str().trim()),
+            );
+            Some((new.advice(), new.fix(cx)))
+        }
+        _ => None,
+    };
+    let (advice, fix) =
+        advice.unwrap_or_else(|| (format!("Add the controller address of {founder}.").into(), None));
+
+    let message =
+        format!("the bootstrap servers of {node} lead to no controller that was formatted as a voter");
+    let finding = Finding::at(Code::KL124, setting.place(), message)
+        .breaks(&[FoundingCheck::Voters])
+        .harm(Harm::BlocksLink)
+        .summary(format!("{node} has no bootstrap server that leads to {founder}"))
+        .label("none of these knows the leader")
+        .related(format.standalone.unwrap_or(format.tool), format!("makes {founder} a voter"))
+        .help("A new node only learns of the quorum through its bootstrap servers, so this one never joins.")
+        .advise(advice)
+        .fix_if(fix);
+    Some(finding.node(node).key(SERVERS))
+}

@@ -1,0 +1,113 @@
+//! What the user sees: the findings that the settings and comments leave, in words.
+
+use std::collections::BTreeSet;
+
+use super::blame::fold::{Accepted, fold};
+use super::deletions::NewLines;
+use super::directives::Suppressions;
+use super::report::print::repeats::{self, Printed};
+use super::report::{merge, print};
+use super::unparsed::Unparsed;
+use super::{ignored, suppression};
+use crate::base::context::Context;
+use crate::base::context::revision::Revision;
+use crate::base::diagnostic::layout::with_notes;
+use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
+use crate::base::finding::Sink;
+use crate::base::nested::{self, Owners};
+use crate::base::settings::Settings;
+use model::Loaded;
+
+/// What the settings leave of the findings.
+pub(super) struct Chosen {
+    pub(super) shown: Vec<Diagnostic>,
+    /// Those that a comment hides.
+    pub(super) suppressed: Vec<Diagnostic>,
+    /// The rules with an error or a warning of which the user sees nothing.
+    pub(super) switched_off: BTreeSet<Code>,
+}
+
+pub(super) fn choose(
+    mut found: Sink,
+    before: Option<&Revision>,
+    loaded: &mut Loaded,
+    settings: &Settings,
+) -> Chosen {
+    let serious = found.iter().filter(|finding| finding.severity > Severity::Info);
+    let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
+
+    let mut about_ignoring = Sink::new();
+    for file in nested::with_unknown_rules(settings) {
+        let id = loaded.sources.add(&file.name, file.text.as_str());
+        suppression::unknown_in_settings(id, file, &mut about_ignoring);
+    }
+    let cx = Context::new(loaded, settings);
+    let owners = Owners::new(settings, cx.model, cx.sources);
+
+    let needs_reason = |file| cx.settings_in(file).require_reason;
+    let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);
+    if let Some(before) = before {
+        suppressions.mark_new(cx.sources, before);
+    }
+    let new_lines = before.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
+
+    for gap in found.iter_mut().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict) {
+        gap.severity = Severity::Error;
+    }
+
+    let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
+
+    found.retain(|finding| cx.is_selected(finding));
+    let (mut suppressed, mut shown): (Vec<_>, Vec<_>) =
+        not_ignored(&cx, &owners, found).into_iter().partition(|one| {
+            suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
+        });
+    let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
+    suppressed.extend(shown.extract_if(.., |one| accepted.has_slip_of(&one.diagnostic)));
+
+    for one in &mut shown {
+        suppressions.label_malformed(&mut one.diagnostic, cx.sources);
+    }
+    suppression::check(&suppressions, &cx, &mut about_ignoring);
+    about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));
+    shown.extend(not_ignored(&cx, &owners, about_ignoring));
+    for one in &mut shown {
+        one.diagnostic.severity = severity(&one.diagnostic, owners.settings(&one.diagnostic));
+    }
+
+    let (shown, suppressed) = (finished(&cx, shown), finished(&cx, suppressed));
+    for heard in shown.iter().filter(|d| d.severity > Severity::Info).chain(&suppressed).flat_map(with_notes)
+    {
+        switched_off.remove(&heard.code);
+    }
+    Chosen { shown, suppressed, switched_off }
+}
+
+fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {
+    let is_ignored =
+        |one: &Printed<'_>| ignored::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic));
+    let (ignored, mut printed): (Vec<_>, Vec<_>) =
+        print::all(cx, merge::faults(cx, found)).into_iter().partition(is_ignored);
+
+    let accepted = Accepted::new(ignored.iter().map(|one| &one.diagnostic));
+    printed.retain(|one| !accepted.has_leader_of(&one.diagnostic));
+    printed
+}
+
+/// Repeats go last, so that ignoring a fault in one overlay leaves it in the others.
+fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
+    let (mut diagnostics, twins) = repeats::once(printed);
+    diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
+    twins.share_fingerprints(&mut diagnostics);
+    diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);
+    fold(diagnostics)
+}
+
+/// The severity from the settings, or else the finding's own.
+fn severity(d: &Diagnostic, settings: &Settings) -> Severity {
+    if d.code == Code::KL903 && d.severity == Severity::Error {
+        return Severity::Error;
+    }
+    let set = settings.severity.iter().find(|(rules, _)| rules.covers(d));
+    set.map_or(d.severity, |(_, severity)| *severity)
+}

@@ -1,0 +1,288 @@
+//! Applies the harm that a finding declares to the nodes of one cluster.
+
+use super::roster::Roster;
+use super::start;
+use super::wiring::State;
+use crate::base::lookups::calls::{Call, Side};
+use crate::base::prelude::*;
+use crate::base::wording::supply;
+use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
+use knowledge::kafka::cluster_id::IdValue;
+use reading::words::contains_any;
+
+/// A finding that matters for the verdict.
+pub(super) struct Fault<'m> {
+    pub(super) finding: &'m Finding,
+    pub(super) impact: Impact<'m>,
+    /// Otherwise it only puts the cluster at risk.
+    pub(super) is_certain: bool,
+}
+
+pub(super) enum Impact<'m> {
+    /// Nothing can form, for this reason.
+    Fatal(&'static str),
+    /// These nodes do not start, or never get to any controller.
+    Stops(Vec<&'m Node>),
+    /// Only one of these nodes runs. In a race, it is the one that starts first.
+    Clash { rivals: Vec<&'m Node>, is_race: bool },
+    /// Nodes only talk to those with the same cluster id.
+    Divides(HashMap<NodeRef, Camp>),
+    /// The `servers` turn the `callers` away.
+    Refuses { callers: HashSet<NodeRef>, servers: HashSet<NodeRef> },
+    /// The voter lists and the links show what happens.
+    Links,
+    /// The nodes join, but this goes wrong.
+    Unusable(&'static str),
+    /// It only starts on hosts that already have the image.
+    NoImage,
+    /// What follows from it cannot be worked out.
+    Unclear,
+}
+
+impl Impact<'_> {
+    /// Two controllers with one id often end in a fatal error on the rightful one, too.
+    pub(super) fn may_crash_voters(&self) -> bool {
+        let Impact::Clash { rivals, is_race: false } = self else { return false };
+        rivals.iter().filter(|node| node.is_controller()).count() > 1
+    }
+}
+
+/// The cluster id of a node.
+#[derive(PartialEq)]
+pub(super) enum Camp {
+    Written(String),
+    /// It is in a variable or a secret.
+    Unseen,
+    /// This node makes up its own.
+    Own(NodeRef),
+}
+
+/// The errors and warnings about each cluster, and the hints that would be one without a guess.
+pub(super) fn by_cluster<'f>(
+    cx: &Context<'_>,
+    found: impl Iterator<Item = &'f Finding>,
+) -> HashMap<ClusterRef, Vec<&'f Finding>> {
+    let mut all: HashMap<_, Vec<_>> = HashMap::default();
+    let mut in_projects: HashMap<FileId, &Finding> = HashMap::default();
+    for finding in found.filter(|finding| finding.severity > Severity::Info || finding.is_guessed) {
+        if stops_project(finding) {
+            in_projects.entry(finding.primary.span.file).or_insert(finding);
+            continue;
+        }
+        let nodes = finding.nodes.iter().chain(also_stopped(finding)).filter_map(|at| cx.model.node(*at));
+        for cluster in distinct(nodes.filter_map(|node| cx.cluster_of(node)).chain(finding.cluster)) {
+            all.entry(cluster).or_default().push(finding);
+        }
+    }
+
+    for (at, deployment) in cx.model.deployments.entries() {
+        let Some(finding) = deployment.files.iter().find_map(|file| in_projects.get(file)) else { continue };
+        for cluster in distinct(cx.model.nodes_of(at).filter_map(|node| cx.cluster_of(node))) {
+            all.entry(cluster).or_default().push(*finding);
+        }
+    }
+    all
+}
+
+/// If Compose rejects a file, it starts none of its services.
+fn stops_project(finding: &Finding) -> bool {
+    finding.code.meta().harm == Harm::StopsProject
+        && finding.refused_by == Some(RefusedBy::Compose)
+        && finding.severity == Severity::Error
+        && finding.nodes.is_empty()
+}
+
+/// The nodes that it stops, but may not name.
+pub(super) fn also_stopped(finding: &Finding) -> &[NodeRef] {
+    if let Some(Damage::Stops(nodes)) = &finding.own_harm { nodes } else { &[] }
+}
+
+impl<'m> Fault<'m> {
+    /// `None` if the cluster forms and serves clients all the same.
+    pub(super) fn new(finding: &'m Finding, roster: &Roster<'m>) -> Option<Fault<'m>> {
+        if finding.client.is_some() {
+            return None;
+        }
+        let nodes = roster.own(&finding.nodes);
+        let brokers = |nodes: &[&Node]| nodes.iter().filter(|node| node.is_broker()).count();
+        let rift = |caller, server, setup| {
+            Some(Impact::Refuses {
+                callers: alike(roster.get(caller)?, roster, setup),
+                servers: alike(roster.get(server)?, roster, setup),
+            })
+        };
+
+        let mut is_certain = finding.severity == Severity::Error;
+        let impact = match finding.damage() {
+            Damage::Like(harm) => impact(harm, finding, nodes, roster)?,
+            Damage::Stops(stopped) => stopping(roster.own(&stopped))?,
+            Damage::Refuses { caller, server } => rift(caller, server, security as Setup)?,
+            Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
+            Damage::Unusable(what) => Impact::Unusable(what),
+            Damage::UnusableIfOnAll(what) => {
+                is_certain = finding.severity > Severity::Info && brokers(&nodes) == brokers(&roster.nodes);
+                Impact::Unusable(what)
+            }
+        };
+        Some(Fault { finding, impact, is_certain })
+    }
+
+    /// The rule under which the user sees it.
+    pub(super) fn rule(&self) -> Code {
+        self.finding.hidden_by.unwrap_or(self.finding.code)
+    }
+
+    /// Is it about the start of the nodes or about their quorum?
+    pub(super) fn is_about_joining(&self) -> bool {
+        !matches!(self.impact, Impact::Unusable(_) | Impact::NoImage)
+    }
+
+    /// The reason in a verdict. The finding's own message may hold a secret.
+    pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
+        let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
+        let what = match (&self.impact, image, &self.finding.summary) {
+            (Impact::Unusable(what), ..) => (*what).to_owned(),
+            (Impact::NoImage, Some(image), _) => format!("the image {image} cannot be pulled"),
+            (.., Some(summary)) => summary.clone(),
+            _ => format!("it has {}", self.rule().meta().fault),
+        };
+        format!("{what} ({})", self.rule().id())
+    }
+}
+
+fn impact<'m>(
+    harm: Harm,
+    finding: &Finding,
+    nodes: Vec<&'m Node>,
+    roster: &Roster<'m>,
+) -> Option<Impact<'m>> {
+    Some(match harm {
+        Harm::None | Harm::NoTopics => return None,
+        Harm::StopsProject if stops_project(finding) => {
+            stopping(in_project(finding.primary.span.file, roster))?
+        }
+        Harm::StopsNode if nodes.is_empty() && finding.is_founding() => Impact::Unclear,
+        Harm::StopsNode | Harm::StopsProject | Harm::KeepsOut => stopping(nodes)?,
+        Harm::Clash | Harm::Race => clash(finding, nodes, harm == Harm::Race, roster)?,
+
+        Harm::Rejected => Impact::Fatal("its operator refuses it"),
+        Harm::SplitsQuorum => Impact::Fatal("its nodes make up several quorums"),
+        Harm::NoLeader => Impact::Fatal("its controllers cannot elect a leader"),
+        Harm::Divides => Impact::Divides(camps(finding, roster)),
+        // The rules of a platform know more about its names than the links do.
+        Harm::CutsOff if nodes.iter().all(|node| !has_blocked_link(roster, node)) => Impact::Stops(nodes),
+        Harm::CutsOff | Harm::BlocksLink | Harm::LacksNode => Impact::Links,
+        Harm::Refuses => Impact::Refuses {
+            callers: alike(nodes.first()?, roster, security),
+            servers: roster.controllers().map(|node| node.at).collect(),
+        },
+        Harm::Unclear => Impact::Unclear,
+
+        Harm::NoImage | Harm::NoReplication | Harm::UnreachableBroker if nodes.is_empty() => return None,
+        Harm::NoImage => Impact::NoImage,
+        Harm::NoReplication => Impact::Unusable("its brokers cannot copy data from each other"),
+        Harm::UnreachableBroker => {
+            Impact::Unusable("a broker cannot be reached at the address that it advertises")
+        }
+    })
+}
+
+fn stopping(nodes: Vec<&Node>) -> Option<Impact<'_>> {
+    (!nodes.is_empty()).then_some(Impact::Stops(nodes))
+}
+
+fn in_project<'m>(file: FileId, roster: &Roster<'m>) -> Vec<&'m Node> {
+    let model = roster.cx.model;
+    let has_file =
+        |node: &&Node| model.deployment_of(node.process).is_some_and(|own| own.files.contains(&file));
+    roster.nodes.iter().copied().filter(has_file).collect()
+}
+
+fn clash<'m>(
+    finding: &Finding,
+    mut rivals: Vec<&'m Node>,
+    is_race: bool,
+    roster: &Roster<'m>,
+) -> Option<Impact<'m>> {
+    match *rivals {
+        [] => return None,
+        [copy] if !is_race => rivals = roster.cx.model.siblings(copy),
+        // Its rival is another program, or itself.
+        [_] => return Some(Impact::Unclear),
+        // Other things being equal, the node that has to change loses.
+        _ => match &finding.blame {
+            Some(blame) => rivals.sort_by_cached_key(|node| blame.nodes.contains(&node.at)),
+            None if !is_race => rivals.rotate_left(1),
+            None => {}
+        },
+    }
+    Some(Impact::Clash { rivals, is_race })
+}
+
+fn has_blocked_link(roster: &Roster<'_>, node: &Node) -> bool {
+    roster.wiring.listed_on(node).iter().any(|wire| wire.state == State::Blocked)
+}
+
+fn camps(finding: &Finding, roster: &Roster<'_>) -> HashMap<NodeRef, Camp> {
+    let named: HashSet<&NodeRef> = finding.nodes.iter().collect();
+    let mut camps = HashMap::default();
+    for node in &roster.nodes {
+        let id = effective(node);
+        let is_unseen =
+            id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.first_id().is_none();
+        let in_secret = || Some(as_stored(supply::secret_cluster_id(roster.cx, node)?.1, node.versions));
+        let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
+            Some(value) => Camp::Written(value),
+            None if !named.contains(&node.at) => continue,
+            None if is_unseen => Camp::Unseen,
+            None => Camp::Own(node.at),
+        };
+        camps.insert(node.at, camp);
+    }
+    camps
+}
+
+/// What a rule has compared between two nodes.
+type Setup = fn(&Node) -> Vec<String>;
+
+/// A rule about protocols or logins names one pair of nodes. All that are set up like `node` fare the same.
+fn alike(node: &Node, roster: &Roster<'_>, setup: Setup) -> HashSet<NodeRef> {
+    let own = setup(node);
+    roster.nodes.iter().filter(|other| setup(other) == own).map(|other| other.at).collect()
+}
+
+fn listener_name(node: &Node) -> Vec<String> {
+    Call::of(Side::Controllers, node)
+        .map_or(Vec::new(), |call| vec![call.listener, node.is_controller().to_string()])
+}
+
+fn security(node: &Node) -> Vec<String> {
+    const PARTS: [&str; 6] =
+        ["sasl.", "ssl.client.auth", "ssl.enabled", "authorizer", "super.users", "allow.everyone"];
+    let Some(call) = Call::of(Side::Controllers, node) else { return Vec::new() };
+
+    let mut all = vec![call.protocol.to_owned()];
+    all.extend(node.jaas.iter().map(|file| file.text().as_str().to_owned()));
+    for setting in node.settings.iter() {
+        if contains_any(setting.key(), &PARTS) {
+            all.push(format!("{}={}", setting.key(), setting.value.as_str()));
+        } else if setting.key().contains("ssl.keystore") {
+            all.push(setting.key().to_owned());
+        }
+    }
+    distinct(all)
+}
+
+/// The nodes that certainly do not start.
+pub(super) fn refused(faults: &[Fault<'_>], roster: &Roster<'_>) -> HashSet<NodeRef> {
+    let mut refused = HashSet::default();
+    for fault in
+        faults.iter().filter(|fault| fault.is_certain && fault.finding.effect == Effect::RefusesStart)
+    {
+        if let Impact::Stops(nodes) = &fault.impact {
+            refused.extend(nodes.iter().map(|node| node.at));
+        }
+    }
+    refused.extend(start::waiting_for(roster, &refused));
+    refused
+}

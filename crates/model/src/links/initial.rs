@@ -1,0 +1,37 @@
+//! The links along which the first voters of a dynamic quorum ask each other for their votes.
+
+use super::{Asked, Source};
+use crate::quorum::has_static_voters;
+use crate::scripted::Scripted;
+use crate::{Model, Node};
+use knowledge::kafka::{address, storage_tool};
+use knowledge::script::Format;
+use reading::text::Text;
+
+/// The commands that format the node, or the one that is assumed to.
+pub fn likely_formats<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {
+    Scripted::of(model, node.at).format.as_ref().map_or(&node.formats, std::slice::from_ref)
+}
+
+/// The `--initial-controllers` of a controller. With several lists, the files do not say which one counts.
+fn list<'m>(model: &'m Model, node: &'m Node) -> Option<&'m Text> {
+    let mut lists =
+        likely_formats(model, node).iter().filter_map(|format| format.initial_controllers.as_ref());
+    let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
+    (node.is_controller() && has_static_voters(node) == Some(false)).then_some(list)
+}
+
+/// Its entries, as voters. `None` if an id or an address is unknown; the ids of directories often are.
+pub fn entries<'m>(model: &'m Model, node: &'m Node) -> Option<Vec<Asked<'m>>> {
+    let list = list(model, node)?;
+    let (setting, _) = node.controller_names()?;
+
+    let mut all = Vec::new();
+    for one in storage_tool::initial_controllers(list.slice()).ok()? {
+        one.address?;
+        let (_, rest) = one.entry.split_once(b'@')?;
+        let address = address::host_port(rest.rsplit_once(b':')?.0)?;
+        all.push(Asked { source: Source::Voter, setting, entry: one.entry, id: Some(one.id?), address });
+    }
+    Some(all)
+}
