@@ -160,8 +160,8 @@ mod tests {
 Found 1 error, 1 warning, 3 hints
   kraftlint explain KL101  says more about the first finding
   --fix                    corrects 1 finding
-  --fix --unsafe-fixes     tries to correct 1 more finding, but may change
-                           what runs
+  --fix --unsafe-fixes     tries to correct 1 more finding, but may change what
+                           runs
   --hints                  shows the hints
 Checked 4 files, 1 cluster, 3 nodes, for Kafka 3.9.1
 Not everything could be checked:

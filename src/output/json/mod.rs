@@ -297,7 +297,7 @@ mod tests {
             r#""releases_from":[{"kind":"option","text":"--kafka-version","file":null,"start":null,"end":null,"versions":["3.4.0"]}],"image":null,"#,
             r#""files":["host1/compose.yml"],"cluster_id":null,"listeners":[],"voters":null,"starts":null,"#,
             r#""config":"accepted","verdicts":[{"version":"3.4.0","starts":null,"config":"accepted"}]}],"#,
-            r#""clients":[{"name":"app","kind":"service","files":[],"versions":[],"starts":true,"verdicts":[]}],"verdict":null,"answers":[]}],"#,
+            r#""clients":[{"name":"app","kind":"service","files":[],"versions":[],"starts":true,"verdicts":[]}],"verdict":null,"reason":null,"answers":[]}],"#,
             r#""diagnostics":[{"code":"KL101","name":"duplicate-node-id","severity":"error","effect":"cannot-join","#,
             r#""refused_by":null,"message":"kafka-1 and kafka-2 both have node.id 1","#,
             r#""help":"Give each node an id of its own.","#,
@@ -307,7 +307,7 @@ mod tests {
             r#""message":"kafka-1","primary":true},{"file":"host2/server.properties","start":18,"end":19,"line":2,"column":9,"#,
             r#""end_line":2,"end_column":10,"message":"kafka-2","primary":false}],"#,
             r#""fixes":[{"safety":"unsafe","message":"renumber","#,
-            r#""edits":[{"file":"host1/compose.yml","start":57,"end":58,"replacement":"2"}]}]}],"#,
+            r#""edits":[{"file":"host1/compose.yml","start":57,"end":58,"replacement":"2"}]}],"folded":[]}],"#,
             r#""unread":[],"summary":{"files":2,"clusters":1,"nodes":1,"clients":1,"errors":1,"warnings":0,"infos":0,"suppressed":0,"unread":0}}"#,
             "\n",
         );
