@@ -111,7 +111,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL124, first.asked.entry, message).label("not a controller listener");
     let finding = if founders::is_founder(cx.model, node) == Some(true) {
         founders::outlived(finding)
-            .help("As an initial voter, the node only needs these servers once it has lost its disk.")
+            .help("An initial voter finds the leader anyway, but a new node depends on this list.")
     } else if all {
         finding.help("The node never finds the leader and shuts down.")
     } else {
