@@ -115,6 +115,7 @@ fn each_step(complaints: &mut Complaints) {
         (&[("x", "ID: 4", "ID: ${ID:?}")], "unknown", "all settings of x"),
         // Which nodes start?
         (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", "without a, which does not start"),
+        (&[("abc", "image:", "volumes: ['./new:/etc/kafka']\n    image:")], "at-risk", "KL307"),
         (&[("bc", "image:", WAITS)], "fails", "needs 2 of 3 voters"),
         (&[("a", "image:", "imgae: x\n    image:")], "fails", "all of its nodes fail"),
         (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "forms without"),

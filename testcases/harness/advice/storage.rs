@@ -1,8 +1,8 @@
 //! Advice about storage gives a node another disk or directory. `changes` must stop the result, unless the data
 //! stays; and the lines with which it keeps the old place must do that.
 
-use engine::cluster::Node;
-use engine::diagnostic::{Code, Diagnostic};
+use engine::cluster::{Model, Node};
+use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::settings::Settings;
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
@@ -42,6 +42,9 @@ fn review_all(subjects: &[Subject], c: &mut Complaints) {
             });
 
             followed += results.len();
+            for after in results.iter().filter(|_| finding.code == Code::KL307) {
+                is_complete(subject, finding, after, c);
+            }
             if results.iter().any(|after| leaves_data(subject, finding, after) && !is_stopped(subject, after))
             {
                 unnoticed.push(format!("{} {}", finding.code.id(), short_name(subject)));
@@ -52,6 +55,23 @@ fn review_all(subjects: &[Subject], c: &mut Complaints) {
     unnoticed.sort();
     c.equal("advice that leaves data behind unnoticed", &String::new(), &unnoticed.join(", "));
     c.check(followed >= 70, || format!("only {followed} pieces of advice were followed"));
+}
+
+/// The advice brings no other warning, and it says so if the data must be copied.
+fn is_complete(subject: &Subject, finding: &Diagnostic, after: &MemoryFiles, c: &mut Complaints) {
+    let ((_, old_model), (report, new_model)) = (lint(subject, &subject.files), lint(subject, after));
+    for next in report.diagnostics.iter().filter(|next| next.severity != Severity::Info) {
+        let is_announced = next.code == Code::KL306 && finding.help.contains("must belong to uid");
+        c.check(is_announced, || {
+            format!("{}: next comes {}: {}", subject.name, next.code.id(), next.message)
+        });
+    }
+
+    let has_started = !finding.help.starts_with("The container does not start.");
+    if has_started && !finding.help.contains("If the node has data") {
+        let stays = old_model.nodes.iter().all(|old| keeps_data(old, &old_model, &new_model));
+        c.check(stays, || format!("{}: the data stays behind: {}", subject.name, finding.help));
+    }
 }
 
 /// The case or the example in which the advice has been followed.
@@ -84,17 +104,18 @@ fn leaves_data(subject: &Subject, finding: &Diagnostic, after: &MemoryFiles) -> 
     let ((report, old_model), (_, new_model)) = (lint(subject, &subject.files), lint(subject, after));
     let has_run =
         |old: &Node| !report.nodes().any(|node| node.name == old.name && node.starts == Some(false));
-    let keeps_data = |old: &Node| {
-        let Some(new) = new_model.nodes.iter().find(|new| new.name == old.name) else { return false };
-        let dirs = new_model.data_dirs(new);
-        old_model.data_dirs(old).iter().all(|was| {
-            dirs.iter().any(|is| {
-                (&is.disk, &is.inside) == (&was.disk, &was.inside) && (is.lasts() || is.path == was.path)
-            })
-        })
-    };
     let must_move = WRONG_PLACE.contains(&finding.code);
-    old_model.nodes.iter().any(|old| has_run(old) && (must_move || !keeps_data(old)))
+    old_model.nodes.iter().any(|old| has_run(old) && (must_move || !keeps_data(old, &old_model, &new_model)))
+}
+
+fn keeps_data(old: &Node, old_model: &Model, new_model: &Model) -> bool {
+    let Some(new) = new_model.nodes.iter().find(|new| new.name == old.name) else { return false };
+    let dirs = new_model.data_dirs(new);
+    old_model.data_dirs(old).iter().all(|was| {
+        dirs.iter().any(|is| {
+            (&is.disk, &is.inside) == (&was.disk, &was.inside) && (is.lasts() || is.path == was.path)
+        })
+    })
 }
 
 fn is_stopped(subject: &Subject, after: &MemoryFiles) -> bool {

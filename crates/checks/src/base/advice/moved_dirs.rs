@@ -14,15 +14,18 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
     let mut dirs = dirs(node).unwrap_or_default();
     let metadata = if is_set("metadata.log.dir") { dirs.pop() } else { None };
 
+    if image_facts(node).log_dirs == LogDirs::Overwritten
+        && node.entry.is_some()
+        && let Some((old, new)) = dirs.iter().find_map(|dir| Some((dir.path, new_path(dir.path)?)))
+    {
+        return move_parent(node, lead, old, &new);
+    }
+
     let mut settings = Assignments::of(node);
     if dirs.iter().any(|dir| new_path(dir.path).is_some()) {
         let paths = dirs.iter().map(|dir| new_path(dir.path).unwrap_or_else(|| dir.path.to_owned()));
         let list = Vec::from_iter(paths).join(",");
 
-        if image_facts(node).log_dirs == LogDirs::Overwritten && node.entry.is_some() {
-            let sentence = format!("{lead} set {} to {list}.", log_dirs_setting(node));
-            return capitalized(sentence.trim_start()).into();
-        }
         // log.dirs overrides log.dir, also if the image sets it.
         let has_list = node.settings.get("log.dirs").is_some() || !is_set("log.dir");
         settings.set(if has_list { "log.dirs" } else { "log.dir" }, list);
@@ -32,4 +35,13 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
         settings.set("metadata.log.dir", path);
     }
     settings.advice_after(lead)
+}
+
+/// The image adds a folder with the id of the node to its variable, so the value must not have that folder.
+fn move_parent(node: &Node, lead: &str, old: &str, new: &str) -> Advice {
+    let (variable, own) = (log_dirs_setting(node), path::file_name(old));
+    let parent = if path::file_name(new) == own { path::parent(new) } else { new };
+    let sentence =
+        format!("{lead} set {variable} to {parent}, so that the data directory is {parent}/{own}.");
+    capitalized(sentence.trim_start()).into()
 }

@@ -36,12 +36,7 @@ pub(crate) enum Advice {
 impl Advice {
     /// Lets the data in `dirs` last. `volume` is the mount that was meant for it.
     pub(crate) fn keep_disk(node: &Node, dirs: &[Dir<'_>], volume: Option<&Mount>) -> Advice {
-        let dirs = dirs.iter().map(|dir| dir.path.to_owned()).collect();
-        Advice::KeepDisk(KeepDisk {
-            node: node.at,
-            dirs,
-            volume: volume.map(|mount| mount.path().to_owned()),
-        })
+        Advice::KeepDisk(KeepDisk::new(node, dirs, volume))
     }
 
     /// Appends it to `parts`, or each of its own parts.
@@ -80,9 +75,23 @@ impl From<String> for Advice {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct KeepDisk {
     pub(crate) node: NodeRef,
+    /// None if they are unknown.
     pub(crate) dirs: Vec<String>,
     /// The path of the volume that was meant for them, if there is one.
     pub(crate) volume: Option<String>,
+    /// The image has its programs at that path, so the volume cannot stay there.
+    pub(crate) is_over_programs: bool,
+}
+
+impl KeepDisk {
+    pub(crate) fn new(node: &Node, dirs: &[Dir<'_>], volume: Option<&Mount>) -> KeepDisk {
+        KeepDisk {
+            node: node.at,
+            dirs: dirs.iter().map(|dir| dir.path.to_owned()).collect(),
+            volume: volume.map(|mount| mount.path().to_owned()),
+            is_over_programs: false,
+        }
+    }
 }
 
 /// A change to one health check of a node.

@@ -1,13 +1,13 @@
 //! KL307: a volume at the folder where the image has Kafka's programs.
 
+use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
-use crate::base::wording::keep_disk::terms;
+use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
 use knowledge::image::scripts::start_scripts;
 use model::container_files::stock_image;
+use model::storage::dirs::{Dir, dirs};
+use model::storage::disks::dir_at;
 use model::storage::volumes::volume_at;
-
-/// The directory keeps its path, so the usual precaution about moving it does not seem to apply.
-const COPY_FIRST: &str = "That volume starts empty, so copy the data directory of the stopped node into it.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -43,40 +43,29 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             ),
             _ => continue,
         };
-        let advice = match contents.data {
-            Some(data) => keep_data(cx, process, mount, data, is_filled),
-            None => "Mount only the folder that you want to keep.".to_owned(),
-        };
-        let finding = Finding::at(Code::KL307, mount.target.slice(), message)
-            .label(label)
-            .help(format!("{help} {advice}"))
-            .key("volumes");
-        out.push(finding);
+        let finding = Finding::at(Code::KL307, mount.target.slice(), message).label(label).help(help);
+        let harm = if is_filled { Harm::None } else { Harm::StopsNode };
+        out.push(keep_data(cx, mount, finding).harm(harm).key("volumes"));
     }
 }
 
-/// A volume that `is_filled` has Kafka's programs at its top, and Kafka refuses a data directory with other folders in it.
-fn keep_data(cx: &OneNode<'_>, process: &Process, mount: &Mount, data: &str, is_filled: bool) -> String {
-    let dirs = cx.model.data_dirs(cx.node);
-    let has_other_mount = |dir: &str| process.mount_at(dir).is_some_and(|other| other.path() != mount.path());
-    if !dirs.is_empty() && dirs.iter().all(|dir| dir.lasts() && has_other_mount(dir.path)) {
-        return "Remove this mount; the data is on another one.".to_owned();
+/// Says how to get rid of `mount`, and whether the data must be copied first.
+fn keep_data(cx: &OneNode<'_>, mount: &Mount, finding: Finding) -> Finding {
+    let is_on_other_disk = |dir: &Dir<'_>| {
+        let place = dir_at(cx.model, cx.node, dir.path);
+        place.lasts() && place.mount.is_some_and(|other| other.path() != mount.path())
+    };
+    let mut dirs = dirs(cx.node).unwrap_or_default();
+    if !dirs.is_empty() && dirs.iter().all(is_on_other_disk) {
+        return finding.advise("Remove this mount; the data is on another one.").keeps_data();
     }
 
-    let advice = format!("To keep the data, mount {data} instead{}", terms(cx, cx.node).below_top);
-    if dirs.iter().any(|dir| path::is_below(dir.path, mount.path()) && !path::is_below(dir.path, data)) {
-        let keys = ["log.dirs", "log.dir", "metadata.log.dir"]
-            .into_iter()
-            .filter(|key| cx.node.settings.get(key).is_some());
-        let keys = join_names(&Vec::from_iter(keys));
-        return format!("{advice}, and replace {} with {data} in {keys}.", mount.path());
+    dirs.retain(|dir| !is_on_other_disk(dir));
+    let disk = KeepDisk { is_over_programs: true, ..KeepDisk::new(cx.node, &dirs, Some(mount)) };
+    if leaves_files_in_place(cx, &disk) {
+        return finding.advise(Advice::KeepDisk(disk)).keeps_data();
     }
-    match (is_filled, dirs.iter().all(|dir| path::is_below(dir.path, data))) {
-        (true, true) => format!("{advice}, with a new volume. {COPY_FIRST}"),
-        (true, false) => format!("{advice}, with a new volume, and set log.dirs to that folder."),
-        (false, true) => format!("{advice}."),
-        (false, false) => format!("{advice}, and set log.dirs to that folder."),
-    }
+    finding.advise(Advice::KeepDisk(disk)).precaution(terms(cx, cx.node).precaution)
 }
 
 fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
@@ -92,6 +81,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
             .label("the image has docker/run here")
             .help("The container does not start. Mount a server.properties at /mnt/shared/config, and other files at /etc/kafka/secrets.")
+            .harm(Harm::StopsNode)
             .key("volumes");
     Some(finding)
 }

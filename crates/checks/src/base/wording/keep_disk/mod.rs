@@ -1,0 +1,113 @@
+//! How each platform keeps the data of a node.
+
+mod container;
+mod data;
+mod pod;
+
+use super::form::Form;
+use crate::base::finding::advice::KeepDisk;
+use crate::base::prelude::*;
+use container::in_container;
+use data::{Data, USUAL_FOLDER};
+use model::storage::disks::dir_at;
+use model::storage::volumes::is_shared;
+use pod::{in_bitnamis_values, in_pod};
+use reading::container::MountKind;
+
+/// How findings speak of data that does not last.
+pub(crate) struct Terms {
+    /// What loses it.
+    pub(crate) loss: &'static str,
+    /// What would keep it.
+    pub(crate) volume: &'static str,
+    /// Where it is if only the image asks for a volume.
+    pub(crate) unnamed: &'static str,
+    /// How to save it before the change.
+    pub(crate) precaution: &'static str,
+}
+
+pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
+    terms_in_revision(cx.model, node)
+}
+
+/// The same for a node of any revision.
+pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
+    const COPY_FILES: &str = "If the node has data, first stop it and copy the data to the new place.";
+    const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
+                               cluster, because stopping the node deletes its files.";
+
+    let is_removed = model.process_of(node).is_some_and(|process| process.switches.is_removed);
+    let mut mounts = model.data_dirs(node).into_iter().filter_map(|dir| dir.mount);
+    let is_in_memory = mounts.any(|mount| mount.kind == MountKind::Tmpfs);
+    let container = Terms {
+        loss: "replacing the container",
+        volume: "a named volume",
+        unnamed: "in an unnamed volume",
+        precaution: if is_removed || is_in_memory { COPY_TOPICS } else { COPY_FILES },
+    };
+    match Form::in_revision(model, node) {
+        Form::Compose => Terms { loss: "`docker compose down`", ..container },
+        Form::Workflow => Terms { loss: "the end of the job", precaution: "", ..container },
+        Form::DockerRun | Form::Host | Form::Ansible | Form::CpAnsible => container,
+        Form::Manifests
+        | Form::Overlay
+        | Form::Chart
+        | Form::BitnamiValues
+        | Form::Strimzi
+        | Form::ConfluentOperator => Terms {
+            loss: "replacing the pod",
+            volume: "a claim",
+            unnamed: "in the container itself",
+            precaution: COPY_TOPICS,
+        },
+    }
+}
+
+/// The edits that `disk` takes on its platform.
+pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
+    let Some(data) = Data::of(cx, disk) else { return Advice::All(Vec::new()) };
+    let (node, form) = (data.node, data.form);
+
+    let mut steps = match (form, cx.model.pod(node), cx.process_of(node)) {
+        (Form::Strimzi, ..) => vec!["Use a node pool with the storage `type: persistent-claim`.".into()],
+        (Form::ConfluentOperator, ..) => vec![data.move_below("/mnt/data/data0", "")],
+        (Form::BitnamiValues, Some(pod), _) => in_bitnamis_values(cx, &data, pod),
+        (_, Some(pod), _) => in_pod(cx, &data, pod),
+        (_, None, Some(process)) => in_container(&data, process),
+        (_, None, None) => vec![on_host(&data)],
+    };
+    if let Some(path) = data.meant.filter(|path| data.must_leave(path)) {
+        steps.insert(0, format!("Remove the mount at {path}.").into());
+    }
+    if data.meant.is_some_and(|path| is_shared(cx.model, node, path)) {
+        steps.insert(0, "Give each node a volume of its own: two cannot share a data directory.".into());
+    }
+    if steps.len() < 2 {
+        return Advice::All(steps);
+    }
+
+    let lead = match form {
+        Form::Chart => "Change the chart's template, unless it has values for this:",
+        _ => "Make these changes:",
+    };
+    Advice::from(lead).then(Advice::Steps(steps))
+}
+
+/// Do these edits leave all files where they are on their disk? Then nothing needs to be copied.
+pub(crate) fn leaves_files_in_place(cx: &Context<'_>, disk: &KeepDisk) -> bool {
+    let Some(data) = Data::of(cx, disk) else { return false };
+    let Some(process) = cx.process_of(data.node) else { return false };
+    let lasts = |dir: &String| dir_at(cx.model, data.node, dir).lasts();
+    let has_free_mounts = !matches!(data.form, Form::Strimzi | Form::ConfluentOperator | Form::BitnamiValues);
+    has_free_mounts && data.carrier(process).is_some() && data.dirs.iter().all(lasts)
+}
+
+fn on_host(data: &Data<'_>) -> Advice {
+    let lead = match data.form {
+        // Its roles create the directories.
+        Form::CpAnsible => String::new(),
+        Form::Ansible => format!("Let a task create {USUAL_FOLDER} with Kafka's user as its owner, and"),
+        _ => format!("Create {USUAL_FOLDER} for Kafka's user, and"),
+    };
+    data.move_below(USUAL_FOLDER, &lead)
+}
