@@ -130,8 +130,8 @@ pub(super) fn borrow(pieces: &mut [Piece<'_>]) {
 
         let guess = format!(
             "This assumes that the node in {} has its other settings from {}.",
-            places(&[piece]),
-            places(&[base])
+            places(&[piece.bounds()]),
+            places(&[base.bounds()])
         );
         piece.caveat.guesses.push(Doubt::assumed(About::Placed, guess));
         piece.note_settings(&lines);

@@ -21,6 +21,7 @@ mod tests;
 mod trace;
 #[cfg(any(test, target_family = "wasm"))]
 pub(crate) mod unnamed;
+mod unread;
 mod versions;
 mod yaml;
 
@@ -93,13 +94,13 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     excerpts::borrow(&mut pieces);
     versions::choose(&mut pieces);
 
-    let summary = summary::write(name, &pieces);
+    let summary = summary::write(name, &pieces, &unread::find(&lines, &pieces));
     let kept = pieces.iter().filter(|piece| piece.left_out.is_none());
     let (logs, kept): (Vec<_>, Vec<_>) = kept.partition(|piece| piece.kind == Kind::Log);
     let files = names::give(&kept).into_iter().zip(kept);
     let files = files.map(|(own, piece)| File::new(path::child(name, &own), piece)).collect();
     let logs = logs.into_iter().map(|log| Log {
-        place: format!("{} of {name}", piece::places(&[log])),
+        place: format!("{} of {name}", piece::places(&[log.bounds()])),
         text: File::new(String::new(), log).text,
     });
     Ok(Some(Paste { name: name.to_owned(), files, summary, logs: logs.collect(), content: content.clone() }))

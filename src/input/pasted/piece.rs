@@ -216,14 +216,14 @@ impl<'t> Piece<'t> {
 }
 
 /// `line 4`, or `lines 4-15, 19-30`.
-pub(super) fn places(pieces: &[&Piece<'_>]) -> String {
+pub(super) fn places(bounds: &[(usize, usize)]) -> String {
     const MOST_NAMED: usize = 8;
     let mut ranges = Vec::new();
-    for (first, last) in pieces.iter().take(MOST_NAMED).map(|piece| piece.bounds()) {
+    for (first, last) in bounds.iter().take(MOST_NAMED) {
         ranges.push(if first == last { first.to_string() } else { format!("{first}-{last}") });
     }
 
     let ranges = ranges.join(", ");
     let lines = if ranges.contains(['-', ',']) { "lines" } else { "line" };
-    format!("{lines} {ranges}{}", if pieces.len() > MOST_NAMED { ", ..." } else { "" })
+    format!("{lines} {ranges}{}", if bounds.len() > MOST_NAMED { ", ..." } else { "" })
 }

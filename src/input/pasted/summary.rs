@@ -2,25 +2,30 @@
 
 use super::file::NO_BREAK;
 use super::piece::{Kind, Piece, places};
+use super::unread::Unread;
 use super::yaml::ONLY_VARIABLES;
-use reading::sort::Groups;
+use reading::sort::{Groups, Order as _};
 
 /// Reasons for leaving out a piece that are given; the other pieces are only listed.
 const MOST_REASONS: usize = 4;
+const OTHER_REASONS: &str = "more versions and excerpts";
 
 /// One line about what is read, and one about what is left out.
-pub(super) fn write(name: &str, pieces: &[Piece<'_>]) -> Vec<String> {
+pub(super) fn write(name: &str, pieces: &[Piece<'_>], unread: &[Unread]) -> Vec<String> {
     let (mut read, mut left_out) = (Groups::default(), Groups::default());
     let mut reasons = Vec::new();
     for piece in pieces.iter().filter(|piece| piece.level != ONLY_VARIABLES) {
         let Some(why) = &piece.left_out else {
-            read.add((piece.kind, noun(piece)), piece);
+            read.add((piece.kind, noun(piece)), piece.bounds());
             continue;
         };
         if reasons.len() < MOST_REASONS && !reasons.contains(&why) {
             reasons.push(why);
         }
-        left_out.add(reasons.iter().position(|known| *known == why).unwrap_or(MOST_REASONS), piece);
+        left_out.add(if reasons.contains(&why) { why.as_str() } else { OTHER_REASONS }, piece.bounds());
+    }
+    for part in unread {
+        left_out.add(part.what, part.bounds);
     }
 
     let read = read.into_iter().map(|((_, (one, several)), all)| match all.len() {
@@ -35,11 +40,11 @@ pub(super) fn write(name: &str, pieces: &[Piece<'_>]) -> Vec<String> {
         ""
     };
     let mut lines = vec![format!("read {name} as {}{spaces}", list(read.collect()))];
-    if !reasons.is_empty() {
-        let left_out = left_out.into_iter().map(|(at, all)| {
-            format!("{} ({})", places(&all), reasons.get(at).map_or("more versions and excerpts", |why| why))
-        });
-        lines.push(format!("left out {}", list(left_out.collect())));
+    let mut left_out = Vec::from_iter(left_out);
+    left_out.order_by_key(|(_, all)| all.first().copied());
+    if !left_out.is_empty() {
+        let parts = left_out.iter().map(|(why, all)| format!("{} ({why})", places(all)));
+        lines.push(format!("left out {}", list(parts.collect())));
     }
     lines
 }

@@ -36,7 +36,7 @@ impl<'t> Node<'t> {
         Node {
             at,
             kind: piece.kind,
-            place: places(&[piece]),
+            place: places(&[piece.bounds()]),
             ids: distinct(piece.ids().iter().copied().take(MOST_ENTRIES)),
             voters: distinct(voters.map(str::trim).take(MOST_ENTRIES)),
             advertised: listeners.clone().copied().collect(),

@@ -59,6 +59,9 @@ fn excerpts() -> Vec<Trial> {
     let short = |file: &str| file.replace(NAMES, "");
     let example = "node.id=1\nprocess.roles=controller\ncontroller.quorum.voters=1@a.example.com:9093\n";
     let log = "the controller returned error DUPLICATE_BROKER_REGISTRATION\n";
+    let jaas = "KafkaServer {\n  org.apache.kafka.common.security.plain.PlainLoginModule required\n  \
+                username=\"admin\"\n  password=\"sunflower\";\n};\n";
+    let client = "$ bin/kafka-console-consumer.sh \\\n  --bootstrap-server k1:9092 --topic orders\n";
     let by_key = ["node.id=1\nnode.id=2\nnode.id=3\n", "listeners=CONTROLLER://k1:9093\n", VOTERS];
     vec![
         case(
@@ -74,6 +77,13 @@ fn excerpts() -> Vec<Trial> {
             1,
             "",
             "part of",
+        ),
+        case(
+            "what is not read is named",
+            fenced(&[&one, jaas, client]) + "Or run `kafka-topics --list`.\n",
+            1,
+            "",
+            "left out lines 12-16 (JAAS) and lines 20-21 (commands of clients)\n",
         ),
         case("dots", one.replace(NAMES, "...\n"), 1, "", "Add the whole"),
         case("only the lines to change", fenced(&[&short(&one), &short(&two)]), 2, "", "2 parts of"),
