@@ -22,6 +22,7 @@ parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--folder", required=True, help="where the tests may write")
 parser.add_argument("--name", required=True, help=r"that folder for the program, such as C:\trial")
 parser.add_argument("--share", required=True, help=r"that folder as a share, such as \\box\share")
+parser.add_argument("--without-git", action="store_true", help="the program cannot start git, as in a new Wine")
 parser.add_argument("program", nargs="+")
 ARGUMENTS = parser.parse_args()
 
@@ -57,6 +58,18 @@ class Paths(unittest.TestCase):
 
     def write(self, name: str, text: str) -> None:
         (self.folder / name).write_bytes(text.encode())
+
+    def commit(self, *paths: str) -> None:
+        """Commits `paths` as git on Windows does: with CRLF on the disk, and LF in the commit."""
+        if ARGUMENTS.without_git:
+            self.skipTest("needs a git for Windows")
+        for file in self.folder.glob("k/*/compose.yml"):
+            file.write_text(file.read_text(encoding="utf-8"), encoding="utf-8", newline="\r\n")
+
+        settings = {"core.autocrlf": "true", "user.name": "test", "user.email": "test@example.com"}
+        commands = [["config", name, value] for name, value in settings.items()]
+        for words in [["init"], *commands, ["add", *paths], ["commit", "--message=start"]]:
+            subprocess.run(["git", *words], cwd=self.folder, capture_output=True, check=True)
 
     def kraftlint(self, *words: str, stdin: str = "") -> str:
         # Wine's server would keep a pipe open for seconds.
@@ -120,7 +133,7 @@ class Paths(unittest.TestCase):
             self.assertEqual(self.check("--baseline", "a.json", path), (3, []), path)
 
     def test_fix_leaves_excluded_files_alone(self) -> None:
-        for pattern in [".\\k\\host3\\", r"k\host3"]:
+        for pattern in [".\\k\\host3\\", r"k\host3", r"K\Host3", rf"{self.top}\k\host3".swapcase()]:
             self.assertEqual(self.check("--fix", "--unsafe-fixes", "--exclude", pattern)[0], 2, pattern)
         self.write("kraftlint.toml", 'exclude = ["k/host3"]')
         for path in [*self.spellings(), rf"{self.share}\k"]:
@@ -168,6 +181,18 @@ class Paths(unittest.TestCase):
     def test_wildcards(self) -> None:
         for path in [r"k\host*", rf"{self.top}\k\HOST?\*.yml"]:
             self.assertEqual(self.check(path), (3, ERRORS), path)
+
+    def test_since_a_revision(self) -> None:
+        self.commit("k")
+        self.assertEqual(json.loads(self.kraftlint("changes", "--format", "json"))["verdict"], "nothing")
+        self.write("k/host3/compose.yml", self.host3.replace("NODE_ID: 2", "NODE_ID: 3").replace("\n", "\r\n"))
+        for path in self.spellings():
+            self.assertEqual(self.check("--since", "HEAD", path), (3, ["KL975"]), path)
+
+    def test_only_tracked_files(self) -> None:
+        self.commit("k/host1", "k/host2")
+        for path in self.spellings():
+            self.assertEqual(self.check("--tracked", path)[0], 2, path)
 
     def test_an_editor_with_two_folders(self) -> None:
         (self.folder / "first").mkdir()

@@ -12,7 +12,7 @@ use engine::nested::{self, Extended, Surroundings};
 use engine::path_base::PathBase;
 use engine::settings::{Detail, Renderer, Settings};
 use reading::compose;
-use reading::source::{Excluded, Glob, fs, native, path};
+use reading::source::{Excluded, fs, native, path};
 
 /// The options that say which settings files count, or that win over them.
 #[derive(Default)]
@@ -49,12 +49,11 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
     let path_base = path_base(config.file.as_ref().map(|f| f.name.as_str()), roots);
     let mut excluded = Excluded::new(&path_base.working_directory);
     excluded.add(&path_base.folder, config.exclude);
-    // In a shell, `./host3` is in the working directory.
-    let patterns = overrides
-        .exclude
-        .iter()
-        .map(|pattern| pattern.strip_prefix('.').filter(|p| p.starts_with('/')).unwrap_or(pattern));
-    excluded.add(&path_base.working_directory, patterns.map(glob).collect::<Result<Vec<_>, _>>()?);
+    for pattern in &overrides.exclude {
+        let (folder, glob) = native::typed_glob(pattern, &path_base.working_directory)
+            .map_err(|why| Failure(format!("--exclude: `{pattern}`: {why}")))?;
+        excluded.add(folder, [glob]);
+    }
     let mut settings = Settings {
         detail: Detail::Verdicts,
         kafka_version,
@@ -145,8 +144,4 @@ fn name_root(roots: &[String]) -> Option<String> {
     let roots = Vec::from_iter(roots.iter().map(|root| path::normalise(root)));
     let common = roots.iter().map(String::as_str).reduce(path::common)?;
     Some(native::from_system(&paths::folder_of(common)?))
-}
-
-fn glob(pattern: &str) -> Result<Glob, Failure> {
-    Glob::new(pattern).map_err(|why| Failure(format!("--exclude: `{pattern}`: {why}")))
 }

@@ -95,6 +95,22 @@ pub fn expand(name: &str) -> Vec<String> {
     found
 }
 
+/// A pattern that the user has typed `here`, and the folder to which it is relative. On Windows it may be a whole
+/// path, in any case. Patterns in files keep their case, because all systems share them.
+///
+/// # Errors
+/// Why it is not valid, in one line.
+pub fn typed_glob<'a>(pattern: &'a str, here: &'a str) -> Result<(&'a str, Glob), String> {
+    let root = path::root(pattern);
+    let (folder, rest) = match pattern.strip_prefix(root.trim_end_matches('/')) {
+        Some(rest) if root.len() > 1 => (root, rest),
+        // In a shell, `./host3` is in the working directory.
+        _ => (here, pattern.strip_prefix('.').filter(|rest| rest.starts_with('/')).unwrap_or(pattern)),
+    };
+    let glob = Glob::new(rest)?;
+    Ok((folder, if is_windows() { glob.in_any_case() } else { glob }))
+}
+
 /// The share or device that a path is on. Even a look at it makes Windows connect to its server.
 pub(super) fn share(name: &str) -> Option<String> {
     let is_remote = is_windows() && matches!(name.as_bytes(), [b'/' | b'\\', b'/' | b'\\', ..]);
@@ -137,6 +153,26 @@ mod tests {
         let mut excluded = Excluded::new("C:/p");
         excluded.add("C:/p", Glob::new("k/host3"));
         assert!(excluded.covers("C:/p/k", "C:/p/k/host3/compose.yml"));
+    }
+
+    #[test]
+    fn a_typed_pattern_fits_as_a_typed_path_does() {
+        let excludes = |typed: &str, here: &str| {
+            let (pattern, mut excluded) = (with_slashes(typed), Excluded::new(here));
+            let (folder, glob) = typed_glob(&pattern, here).unwrap();
+            excluded.add(folder, [glob]);
+            excluded.covers("", "k/host3/compose.yml")
+        };
+
+        path::IS_WINDOWS.set(true);
+        for typed in [r".\K\Host3\", "HOST3", "*.YML", r"c:\P\k\host3"] {
+            assert!(excludes(typed, "C:/p"), "{typed}");
+        }
+        assert!(excludes(r"\\box\share\p\k\host*", "//box/share/p"));
+        assert!(!excludes(r"C:\q\k\host3", "C:/p") && !excludes(r".\host3", "C:/p"));
+
+        path::IS_WINDOWS.set(false);
+        assert!(excludes("./k/host3", "/p") && excludes("/k/host3", "/p") && !excludes("HOST3", "/p"));
     }
 
     #[test]
