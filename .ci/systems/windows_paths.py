@@ -17,12 +17,26 @@ from typing import IO, Any
 EXAMPLE = Path(__file__).resolve().parents[2] / "examples/three-hosts"
 ERRORS = ["KL101", "KL130", "KL240"]
 TIMEOUT = 60
+POD = """apiVersion: v1
+kind: Pod
+metadata: {name: bus}
+spec:
+  containers:
+    - name: kafka
+      image: apache/kafka:4.1.0
+      env:
+        - {name: KAFKA_NODE_ID, value: one}
+        - {name: KAFKA_PROCESS_ROLES, value: controller}
+        - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@localhost:9093"}
+        - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
+        - {name: KAFKA_LISTENERS, value: "CONTROLLER://:9093"}
+"""
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--folder", required=True, help="where the tests may write")
 parser.add_argument("--name", required=True, help=r"that folder for the program, such as C:\trial")
 parser.add_argument("--share", required=True, help=r"that folder as a share, such as \\box\share")
-parser.add_argument("--without-git", action="store_true", help="the program cannot start git, as in a new Wine")
+parser.add_argument("--without", action="append", default=[], choices=["git", "kustomize"], help="skips its tests")
 parser.add_argument("program", nargs="+")
 ARGUMENTS = parser.parse_args()
 
@@ -57,12 +71,16 @@ class Paths(unittest.TestCase):
         return (self.folder / name).read_text(encoding="utf-8")
 
     def write(self, name: str, text: str) -> None:
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
         (self.folder / name).write_bytes(text.encode())
+
+    def needs(self, tool: str) -> None:
+        if tool in ARGUMENTS.without:
+            self.skipTest(f"needs {tool}.exe")
 
     def commit(self, *paths: str) -> None:
         """Commits `paths` as git on Windows does: with CRLF on the disk, and LF in the commit."""
-        if ARGUMENTS.without_git:
-            self.skipTest("needs a git for Windows")
+        self.needs("git")
         for file in self.folder.glob("k/*/compose.yml"):
             file.write_text(file.read_text(encoding="utf-8"), encoding="utf-8", newline="\r\n")
 
@@ -193,6 +211,20 @@ class Paths(unittest.TestCase):
         self.commit("k/host1", "k/host2")
         for path in self.spellings():
             self.assertEqual(self.check("--tracked", path)[0], 2, path)
+
+    def rendered(self, resources: str) -> str:
+        """The findings for an overlay with these `resources`."""
+        self.needs("kustomize")
+        self.write("o/base/pod.yaml", POD)
+        self.write("o/base/kustomization.yaml", "resources: [pod.yaml]")
+        self.write("o/prod/kustomization.yaml", f"namePrefix: a-\nresources: [{resources}]")
+        return self.kraftlint("--render", "--format", "concise", "o")
+
+    def test_an_overlay_leads_back_to_its_base(self) -> None:
+        self.assertIn("o/base/pod.yaml:9:40: error", self.rendered("../base"))
+
+    def test_an_error_of_kustomize_names_the_users_file(self) -> None:
+        self.assertIn(r"'.\o\base\pod.yaml'", self.rendered("../base/pod.yaml"))
 
     def test_an_editor_with_two_folders(self) -> None:
         (self.folder / "first").mkdir()

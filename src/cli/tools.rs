@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::hash::BuildHasher as _;
 use std::io::{self, Read, Write as _};
 use std::num::NonZero;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Component, MAIN_SEPARATOR_STR, Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError, mpsc};
@@ -16,7 +16,7 @@ use tempfile::TempDir;
 use super::signals;
 use engine::settings::{Call, Job, Renderer};
 use reading::hash::HashMap;
-use reading::source::SIZE_LIMIT;
+use reading::source::{SIZE_LIMIT, native};
 
 /// The variable that stands for `--render`.
 const SWITCH: &str = "KRAFTLINT_RENDER";
@@ -100,14 +100,14 @@ fn run(job: &Job) -> Outcome {
     // Without the user's home there is no plugin and no kubeconfig, and without PATH no git.
     command.current_dir(&copy).env_clear().env("HOME", &home).env("USERPROFILE", &home);
     command.envs(env::var_os("SYSTEMROOT").map(|root| ("SYSTEMROOT", root)));
+    output(tool, &mut command, TIME_LIMIT).map_err(|message| shortened(&without_copy(&message, copy)))
+}
+
+/// `message` with the user's own paths in place of those in the `copy`.
+fn without_copy(message: &str, copy: PathBuf) -> String {
     let real = fs::canonicalize(&copy).unwrap_or(copy);
-    output(tool, &mut command, TIME_LIMIT).map_err(|message| {
-        shortened(
-            &message
-                .replace(&*real.join("files").to_string_lossy(), ".")
-                .replace(&*real.to_string_lossy(), "."),
-        )
-    })
+    let printed = |folder: &Path| native::from_system(folder).replace('/', MAIN_SEPARATOR_STR);
+    message.replace(&printed(&real.join("files")), ".").replace(&printed(&real), ".")
 }
 
 /// Charts have passwords, so only the user may look inside. It is removed when it is dropped.

@@ -11,6 +11,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use crate::shared::value::Value;
 use model::{Variant, VariantKind};
+use reading::source::native;
 
 /// The annotation in which Kustomize names the file of an object.
 const ORIGIN: &str = "config.kubernetes.io/origin";
@@ -116,5 +117,5 @@ fn read(reader: &mut Reader<'_>, overlay: &Overlay, own: FileId, output: &str) -
 fn origin(object: &str, files: &HashMap<String, FileId>) -> Option<FileId> {
     let (_, annotation) = object.rsplit_once(ORIGIN)?;
     let mut values = annotation.lines().skip(1).take(2).filter_map(|line| line.split_once(": "));
-    values.find_map(|(_, place)| files.get(place.trim_matches(['"', '\''])).copied())
+    values.find_map(|(_, place)| files.get(&native::with_slashes(place.trim_matches(['"', '\'']))).copied())
 }
