@@ -19,7 +19,16 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         trial(format!("starts::{}", case.name), move |complaints| compare(&case, complaints))
     };
     let (changes, others): (Vec<&Case>, Vec<&Case>) = cases.iter().partition(|case| case.is_change());
-    [changes, others].into_iter().flat_map(|cases| sample::of(cases.into_iter().map(one))).collect()
+    let sampled = [changes, others].into_iter().flat_map(|cases| sample::of(cases.into_iter().map(one)));
+    sampled.chain([trial("starts::beside a folder without nodes", without_nodes)]).collect()
+}
+
+/// Then no folder is the setup of a script, and it counts for all files.
+fn without_nodes(complaints: &mut Complaints) {
+    let path = "../rules/KL863-registry-login-missing/near-login-added-by-a-script";
+    let ran = run::run(&case::root().join("testcases/harness"), &["--format", "concise", path]);
+    complaints.equal("findings", &"", &ran.out.as_str());
+    complaints.has(&ran.err, &["2 clients"]);
 }
 
 /// Where the program starts, and how it is given its paths.

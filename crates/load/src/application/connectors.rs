@@ -170,8 +170,9 @@ fn edits(script: &Script) -> Vec<Edit> {
 fn may_send(reader: &Reader<'_>, model: &Model, script: &ScriptFile, file: FileId) -> bool {
     let name = reader.sources.name(file);
     let mut words = script.actions.commands.iter().flat_map(|command| &command.words).map(|word| &word.text);
+    let setup = model.setup(reader.sources.name(script.file));
     script.file == file
-        || path::is_below(name, model.setup(reader.sources.name(script.file)))
+        || (setup.is_empty() || path::is_below(name, setup))
             && (script.actions.mentions_any(&[path::file_name(name), "*.json"])
                 || words.any(|word| word.known().is_none() && word.as_str().ends_with(".json")))
 }
