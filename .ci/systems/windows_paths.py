@@ -3,6 +3,8 @@
 Each test works at the top of a new repository, in which `k` is a copy of examples/three-hosts.
 """
 
+from __future__ import annotations
+
 import argparse
 import json
 import shutil
@@ -82,7 +84,7 @@ class Paths(unittest.TestCase):
         """Commits `paths` as git on Windows does: with CRLF on the disk, and LF in the commit."""
         self.needs("git")
         for file in self.folder.glob("k/*/compose.yml"):
-            file.write_text(file.read_text(encoding="utf-8"), encoding="utf-8", newline="\r\n")
+            file.write_bytes(file.read_text(encoding="utf-8").replace("\n", "\r\n").encode())
 
         settings = {"core.autocrlf": "true", "user.name": "test", "user.email": "test@example.com"}
         commands = [["config", name, value] for name, value in settings.items()]
@@ -176,6 +178,11 @@ class Paths(unittest.TestCase):
             self.write("k/host3/compose.yml", text.replace("KAFKA_NODE_ID: 2", ""))
             self.write("k/kraftlint.toml", f"extend = '{top}/b.toml'")
             self.assertEqual(self.check("k"), (3, ["KL130"]))
+
+    def test_a_path_in_a_container_has_no_drive(self) -> None:
+        text = self.host3.replace("data:/", "d:/").replace("  data:", "  d:")
+        self.write("k/host3/compose.yml", text)
+        self.assertIn("Compose takes d: for a drive", self.kraftlint("--format", "concise", "k"))
 
     def test_sarif_has_uris(self) -> None:
         uri = f'"file:///{slashes(self.top)}/k/host3/compose.yml"'

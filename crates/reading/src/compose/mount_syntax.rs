@@ -40,7 +40,7 @@ const VOLUME: MountKind = MountKind::Volume(Some("volume"));
 
 /// Go's `path.Clean`, which decides whether two targets are the same.
 pub(super) fn clean(target: &str) -> String {
-    let normal = path::normalise(target);
+    let normal = path::normalise_for_linux(target);
     if normal.is_empty() { ".".to_owned() } else { normal }
 }
 

@@ -148,6 +148,7 @@ mod tests {
         assert_eq!(Vec::from_iter(path::upwards("C:/p/k")), ["C:/p/k", "C:/p", "C:/"]);
         assert_eq!(Vec::from_iter(path::upwards("//box/share/k")), ["//box/share/k", "//box/share"]);
         assert_eq!(["C:/p/k", "D:/p/k"].map(|name| path::relative(name, "C:/p")), ["k", "D:/p/k"]);
+        assert_eq!(["d:/data/", "//Var/Lib"].map(path::normalise_for_linux), ["d:/data", "/Var/Lib"]);
         assert!(path::is_below("C:/p", "C:/") && !path::is_below("C:/p", ""));
 
         let mut excluded = Excluded::new("C:/p");

@@ -84,6 +84,12 @@ pub fn normalise(path: &str) -> String {
             if root.starts_with('/') { root.to_lowercase() } else { root.to_uppercase().replace('\\', "/") };
         return resolve(&root, &below_root(path).replace('\\', "/"));
     }
+    normalise_for_linux(path)
+}
+
+/// The same for a path in a container, which has no drives and shares on any system.
+pub(crate) fn normalise_for_linux(path: &str) -> String {
+    let root = if path.starts_with('/') { "/" } else { "" };
     if is_normal(path) { path.to_owned() } else { resolve(root, path) }
 }
 

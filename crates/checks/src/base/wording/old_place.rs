@@ -93,7 +93,7 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
         // The compose file may have moved, and a checkout does not take the data along.
         (MountSource::Bind(written, Some(folder)), _) if is_compose && written.as_str().starts_with('.') => {
             let folder = seen_from(&cx.model.deployment_of(pair.new.process)?.folder, folder);
-            let start = if folder.starts_with("../") || folder.starts_with('/') { "" } else { "./" };
+            let start = if folder.starts_with("../") || path::is_absolute(&folder) { "" } else { "./" };
             format!("Mount the old folder: `{start}{folder}:{target}`.")
         }
         (MountSource::Bind(written, _), _) => {

@@ -43,8 +43,8 @@ pub(super) fn compose_options(
 
 /// The path that leads from `folder` to `target`, also if they have no folder in common.
 pub(super) fn seen_from(folder: &str, target: &str) -> String {
-    if target.starts_with('/') {
-        return if folder.starts_with('/') { path::relative(target, folder) } else { target.to_owned() };
+    if path::is_absolute(target) {
+        return if path::is_absolute(folder) { path::relative(target, folder) } else { target.to_owned() };
     }
     path::relative(&format!("./{target}"), &format!("./{folder}"))
 }
