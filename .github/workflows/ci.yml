@@ -27,16 +27,20 @@ jobs:
       # It installs Helm and Kustomize with the conda of the runner.
       - run: .ci/run
 
+  # As users install it: with our oldest Rust, and without the features that only the dependencies of tests turn on.
   linux:
     runs-on: ubuntu-24.04
     permissions:
       contents: read
+    env:
+      RUSTUP_TOOLCHAIN: 1.89.0
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal
-      - run: cargo build --locked && .ci/systems/examples target/debug/kraftlint >linux.txt
+      - run: cargo install --locked --debug --path . --root target/installed
+      - run: .ci/systems/examples target/installed/bin/kraftlint >linux.txt
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: linux
