@@ -75,7 +75,7 @@ impl From<String> for Advice {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct KeepDisk {
     pub(crate) node: NodeRef,
-    /// None if they are unknown.
+    /// Empty if they are unknown.
     pub(crate) dirs: Vec<String>,
     /// The path of the volume that was meant for them, if there is one.
     pub(crate) volume: Option<String>,

@@ -79,7 +79,7 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
     if let Some(path) = data.meant.filter(|path| data.must_leave(path)) {
         steps.insert(0, format!("Remove the mount at {path}.").into());
     }
-    if data.meant.is_some_and(|path| is_shared(cx.model, node, path)) {
+    if needs_own_volume(cx, &data) {
         steps.insert(0, "Give each node a volume of its own: two cannot share a data directory.".into());
     }
     if steps.len() < 2 {
@@ -99,7 +99,12 @@ pub(crate) fn leaves_files_in_place(cx: &Context<'_>, disk: &KeepDisk) -> bool {
     let Some(process) = cx.process_of(data.node) else { return false };
     let lasts = |dir: &String| dir_at(cx.model, data.node, dir).lasts();
     let has_free_mounts = !matches!(data.form, Form::Strimzi | Form::ConfluentOperator | Form::BitnamiValues);
-    has_free_mounts && data.carrier(process).is_some() && data.dirs.iter().all(lasts)
+    let keeps_volume = data.carrier(process).is_some() && !needs_own_volume(cx, &data);
+    has_free_mounts && keeps_volume && data.dirs.iter().all(lasts)
+}
+
+fn needs_own_volume(cx: &Context<'_>, data: &Data<'_>) -> bool {
+    data.meant.is_some_and(|path| is_shared(cx.model, data.node, path))
 }
 
 fn on_host(data: &Data<'_>) -> Advice {
