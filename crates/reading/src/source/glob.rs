@@ -9,7 +9,10 @@ use gix_glob::wildmatch::Mode;
 
 /// One pattern.
 #[derive(Debug, Clone)]
-pub struct Glob(Pattern, Case);
+pub struct Glob {
+    pattern: Pattern,
+    ignores_case: bool,
+}
 
 impl Glob {
     /// Parses a pattern.
@@ -20,19 +23,22 @@ impl Glob {
         classes(pattern)?;
         // Excludes comments, blank lines and negations.
         match gix_ignore::parse(pattern.as_bytes(), false).next() {
-            Some((pattern, _, _)) if !pattern.is_negative() => Ok(Glob(pattern, Case::Sensitive)),
+            Some((pattern, _, _)) if !pattern.is_negative() => Ok(Glob { pattern, ignores_case: false }),
             _ => Err("it matches nothing".to_owned()),
         }
     }
 
-    /// The same pattern, to which `A` and `a` are one letter.
-    pub(super) fn in_any_case(self) -> Glob {
-        Glob(self.0, Case::Fold)
+    /// A pattern to which `Ä` and `ä` are one letter. git's own way only knows ASCII.
+    pub(super) fn in_any_case(pattern: &str) -> Result<Glob, String> {
+        Ok(Glob { ignores_case: true, ..Glob::new(&pattern.to_lowercase())? })
     }
 
-    /// Does it match this very file or folder? `path` is relative to the folder of the pattern.
+    /// Does it match this very file or folder?
     pub(super) fn fits(&self, path: &str, is_dir: bool) -> bool {
-        fits_named(&self.0, self.1, path, name_start(path), is_dir)
+        if self.ignores_case {
+            return fits(&self.pattern, &path.to_lowercase(), is_dir);
+        }
+        fits(&self.pattern, path, is_dir)
     }
 
     /// Does it match the file at `path`, or a folder that contains it? Absolute paths and paths that lead
@@ -83,20 +89,25 @@ fn class(rest: &mut Chars<'_>) -> Result<(), String> {
     }
 }
 
+/// Does `pattern` match this file or folder itself? `path` is relative to the folder of the pattern.
+fn fits(pattern: &Pattern, path: &str, is_dir: bool) -> bool {
+    fits_named(pattern, path, name_start(path), is_dir)
+}
+
 /// Where the file name in a path starts, unless the whole path is a name.
 pub(super) fn name_start(path: &str) -> Option<usize> {
     path.rfind('/').map(|slash| slash + 1)
 }
 
-/// Like [`Glob::fits`], for a path whose file name starts at `name`.
-pub(super) fn fits_named(
-    pattern: &Pattern,
-    case: Case,
-    path: &str,
-    name: Option<usize>,
-    is_dir: bool,
-) -> bool {
-    pattern.matches_repo_relative_path(path.into(), name, Some(is_dir), case, Mode::NO_MATCH_SLASH_LITERAL)
+/// Like [`fits`], for a path whose file name starts at `name`.
+pub(super) fn fits_named(pattern: &Pattern, path: &str, name: Option<usize>, is_dir: bool) -> bool {
+    pattern.matches_repo_relative_path(
+        path.into(),
+        name,
+        Some(is_dir),
+        Case::Sensitive,
+        Mode::NO_MATCH_SLASH_LITERAL,
+    )
 }
 
 #[cfg(test)]

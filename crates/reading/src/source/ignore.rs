@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use gix_glob::Pattern;
-use gix_glob::pattern::Case;
 
 use super::{glob, path};
 
@@ -27,11 +26,7 @@ pub(super) fn verdict(patterns: &[Pattern], path: &str, is_dir: bool) -> Option<
         return None;
     }
     let name = glob::name_start(path);
-    patterns
-        .iter()
-        .rev()
-        .find(|p| glob::fits_named(p, Case::Sensitive, path, name, is_dir))
-        .map(|p| !p.is_negative())
+    patterns.iter().rev().find(|p| glob::fits_named(p, path, name, is_dir)).map(|p| !p.is_negative())
 }
 
 /// Does git ignore the file at `path`, or a folder that contains it? `look` reads the ignore files of a folder.

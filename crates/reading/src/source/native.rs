@@ -79,14 +79,14 @@ pub fn expand(name: &str) -> Vec<String> {
     }
 
     let name = name.trim_end_matches('/');
-    let pattern = format!("/{}", path::file_name(name).to_lowercase().replace('[', r"\["));
-    let Ok(glob) = Glob::new(&pattern) else { return Vec::new() };
+    let pattern = format!("/{}", path::file_name(name).replace('[', r"\["));
+    let Ok(glob) = Glob::in_any_case(&pattern) else { return Vec::new() };
     let mut found = Vec::new();
     for folder in expand(path::parent(name)) {
         for entry in fs::read_dir(super::names::local(&folder)).into_iter().flatten().flatten() {
             let own = entry.file_name().to_string_lossy().into_owned();
             let is_hidden = own.starts_with('.') && !pattern.starts_with("/.");
-            if !is_hidden && glob.matches(&own.to_lowercase()) {
+            if !is_hidden && glob.matches(&own) {
                 found.push(path::child(&folder, &own));
             }
         }
@@ -107,8 +107,7 @@ pub fn typed_glob<'a>(pattern: &'a str, here: &'a str) -> Result<(&'a str, Glob)
         // In a shell, `./host3` is in the working directory.
         _ => (here, pattern.strip_prefix('.').filter(|rest| rest.starts_with('/')).unwrap_or(pattern)),
     };
-    let glob = Glob::new(rest)?;
-    Ok((folder, if is_windows() { glob.in_any_case() } else { glob }))
+    Ok((folder, if is_windows() { Glob::in_any_case(rest) } else { Glob::new(rest) }?))
 }
 
 /// The share or device that a path is on. Even a look at it makes Windows connect to its server.
@@ -169,6 +168,7 @@ mod tests {
         for typed in [r".\K\Host3\", "HOST3", "*.YML", r"c:\P\k\host3"] {
             assert!(excludes(typed, "C:/p"), "{typed}");
         }
+        assert!(excludes(r"C:\BÜRO\k", "C:/Büro"));
         assert!(excludes(r"\\box\share\p\k\host*", "//box/share/p"));
         assert!(!excludes(r"C:\q\k\host3", "C:/p") && !excludes(r".\host3", "C:/p"));
 
