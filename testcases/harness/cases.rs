@@ -121,10 +121,34 @@ fn judge(case: &Case, json: &View, terminal: impl FnOnce() -> String, complaints
         complaints.check(!case.clean, || "`clean` means nothing outside of a rule's folder".to_owned());
     }
     if !complaints.0.is_empty() {
+        name_what_hides(case, json, complaints);
         complaints.add(format!("{}\n{}", case.about, json.list()));
         return;
     }
     snapshot::compare(case, json, terminal, exit_code(case, json));
+}
+
+/// A rule that is not selected hides nothing, so the selection shows why an expected finding is missing.
+fn name_what_hides(case: &Case, json: &View, complaints: &mut Complaints) {
+    let own = case.rule.filter(|_| !case.clean).map(|rule| rule.id().to_owned());
+    let milder = case.warnings.iter().chain(&case.infos).flatten();
+    let expected = BTreeSet::from_iter(case.errors.iter().chain(milder).chain(&own));
+
+    for missing in expected.into_iter().filter(|code| !json.has(code)) {
+        if !is_found_beside(case, missing, missing) {
+            continue;
+        }
+        let mut causes =
+            BTreeSet::from_iter(json.diagnostics().iter().filter_map(|one| one["code"].as_str()));
+        causes.retain(|cause| !is_found_beside(case, missing, cause));
+        complaints.add(format!("{missing} is found, but hidden by {causes:?}"));
+    }
+}
+
+fn is_found_beside(case: &Case, rule: &str, other: &str) -> bool {
+    let mut case = case.clone();
+    case.args.insert(0, format!("--select={rule},{other}"));
+    View::parse(&run::case(&case, "json").out).is_some_and(|json| json.has(rule))
 }
 
 /// The exit code that the case or its findings require.

@@ -33,9 +33,6 @@ pub(super) fn choose(
     loaded: &mut Loaded,
     settings: &Settings,
 ) -> Chosen {
-    let serious = found.iter().filter(|finding| finding.severity > Severity::Info);
-    let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
-
     let mut about_ignoring = Sink::new();
     for file in nested::with_unknown_rules(settings) {
         let id = loaded.sources.add(&file.name, file.text.as_str());
@@ -43,6 +40,10 @@ pub(super) fn choose(
     }
     let cx = Context::new(loaded, settings);
     let owners = Owners::new(settings, cx.model, cx.sources);
+
+    found.retain(|finding| !cx.is_hidden(finding));
+    let serious = found.iter().filter(|finding| finding.severity > Severity::Info);
+    let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
 
     let needs_reason = |file| cx.settings_in(file).require_reason;
     let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);

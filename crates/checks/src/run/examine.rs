@@ -1,21 +1,21 @@
 //! One run of all rules: from what was loaded to the report.
 
-use super::blame::{self, typos};
+use super::assess::{Assessed, assess};
 use super::choose::{Chosen, choose};
-use super::founding::answers::{self, Faults};
+use super::consequences::{self, garbled};
+use super::founding::answers;
 use super::founding::judgements::Judgements;
 use super::passed_secrets::hide_passed_secrets;
 use super::report::{clusters, odd_ones};
 use super::search::{self, Searched};
 use super::table::CHECKS;
-use super::unparsed::Unparsed;
 use super::verdict::{self, wiring::Wiring};
-use super::{consequences, deletions, filled_in, stakes, unfilled, views, weigh};
+use super::{deletions, stakes, unfilled, views};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code};
-use crate::base::finding::{Sink, refusal};
+use crate::base::finding::Sink;
 use crate::base::report::{self, Report, Suppressed};
 use crate::base::settings::{Detail, Settings};
 use crate::rules::changes;
@@ -46,15 +46,14 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
 
-    // Blame comes first: doubts add to its advice, and what hides a finding depends on its slip.
-    run.blame();
-    let mut weighed = run.weigh();
+    let cx = Context::new(&run.loaded, settings);
+    let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
-    run.judge(&weighed);
-    run.tidy(weighed.hidden);
+    run.judge(&assessed);
+    run.tidy();
     // A change says nothing about the files alone, so it comes after the verdict.
-    run.compare(&mut weighed.health);
-    run.report(weighed.health)
+    run.compare(&mut assessed.health);
+    run.report(assessed.health)
 }
 
 struct Run<'r> {
@@ -68,69 +67,27 @@ struct Run<'r> {
     wirings: Vec<Wiring>,
 }
 
-/// What weighing has learnt, and what it has taken out.
-struct Weighed {
-    health: Health,
-    /// The broken founding checks, before any doubt.
-    suspected: Faults,
-    unparsed: Unparsed,
-    /// The findings that only follow from others.
-    hidden: Sink,
-}
-
 impl<'r> Run<'r> {
     /// Runs the checks.
     fn find(before: Option<&'r Revision>, mut loaded: Loaded, settings: &'r Settings) -> Run<'r> {
-        let Searched { mut found, judgements, wirings } = search::search(&CHECKS, &loaded, settings);
+        let Searched { found, judgements, wirings } = search::search(&CHECKS, &loaded, settings);
         let clusters = clusters::clusters(&loaded, &found, settings.detail);
         let is_compared = before.is_some() || !settings.states.is_empty();
         if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
             hide_passed_secrets(&loaded.model, &mut loaded.sources);
         }
-
-        refusal::settle(&mut found, &loaded.model);
-        found.retain(|finding| !finding.quiet);
-        if let Some(before) = before {
-            changes::kept_volumes::forget_owners(&mut found, before, &loaded.model);
-        }
         Run { before, settings, loaded, found, clusters, judgements, wirings }
     }
 
-    /// Ties findings to the slips that they follow from.
-    fn blame(&mut self) {
-        blame::assign(&mut self.found, &Context::new(&self.loaded, self.settings), &self.loaded.clusters);
-    }
-
-    /// Decides how sure each finding is, and takes out those that only follow from others.
-    fn weigh(&mut self) -> Weighed {
-        let Run { found, loaded, settings, .. } = self;
-        let cx = Context::new(loaded, settings);
-        weigh::parked::lower(found, &cx);
-        let suspected = Faults::among(&cx, found);
-        let unparsed = Unparsed::among(found, cx.sources);
-        unparsed.silence(found, &cx, &loaded.clusters);
-        weigh::findings(found, &cx, &loaded.clusters);
-
-        let health = Health::of(found, cx.model, cx.sources);
-        search::review(&CHECKS, &cx, found);
-        let mut hidden = consequences::silence(found, cx.sources);
-        filled_in::silence(found, cx.model, cx.sources);
-        filled_in::silence(&mut hidden, cx.model, cx.sources);
-
-        let mut health = health.with_causes(found, cx.sources);
-        health.unparsed = unparsed.names(cx.sources);
-        Weighed { health, suspected, unparsed, hidden }
-    }
-
     /// Adds what saved nodes and states show, and gives each cluster its six answers and its verdict.
-    fn judge(&mut self, weighed: &Weighed) {
+    fn judge(&mut self, assessed: &Assessed) {
         let Run { before, settings, loaded, found, clusters, judgements, wirings } = self;
         let by_source = views::judge(loaded, settings, found);
         let cx = Context::new(loaded, settings);
         // A state may be old, so its findings hide no others.
         found.extend(search::search_states(&CHECKS, *before, &cx, &loaded.clusters));
 
-        let Weighed { suspected, unparsed, hidden, .. } = weighed;
+        let Assessed { suspected, unparsed, .. } = assessed;
         let judgements = std::mem::take(judgements);
         let answers = answers::of(&cx, &loaded.clusters, judgements, found, suspected, &by_source, unparsed);
         for (cluster, answers) in clusters.iter_mut().zip(answers) {
@@ -140,18 +97,14 @@ impl<'r> Run<'r> {
         }
 
         odd_ones::find(found, cx.model, cx.sources);
-        verdict::add(clusters, &cx, &loaded.clusters, wirings, found, hidden);
+        verdict::add(clusters, &cx, &loaded.clusters, wirings, found);
     }
 
     /// Leaves one finding for each typo and placeholder, and makes hints of those that cost nothing here.
-    fn tidy(&mut self, hidden: Sink) {
+    fn tidy(&mut self) {
         let Run { found, loaded, settings, .. } = self;
         let cx = Context::new(loaded, settings);
-        let mut uncovered = consequences::uncover(hidden, found, &cx);
-        odd_ones::find(&mut uncovered, cx.model, cx.sources);
-        found.append(&mut uncovered);
-
-        typos::gather(found, &cx);
+        garbled::mark_typos(found, &cx);
         stakes::lower(found, &cx, &loaded.clusters);
         unfilled::gather(found, &cx);
     }
@@ -165,8 +118,7 @@ impl<'r> Run<'r> {
         changes::cluster_id_changed::advise_earlier_id(found, &of_change);
         health.add_change(&of_change, &loaded.model);
 
-        let hidden = consequences::silence(&mut of_change, &loaded.sources);
-        found.extend(consequences::uncover(hidden, &of_change, &Context::new(loaded, settings)));
+        consequences::mark(&mut of_change, &loaded.sources);
         found.append(&mut of_change);
     }
 

@@ -2,6 +2,7 @@
 //!
 //! Start with `examine`.
 
+mod assess;
 mod blame;
 pub(crate) mod changes;
 mod choose;
@@ -12,7 +13,6 @@ pub(crate) mod examine;
 pub(crate) mod filled_in;
 pub(crate) mod founding;
 mod ignored;
-mod joined_lines;
 pub mod log;
 pub(crate) mod passed_secrets;
 pub(crate) mod report;

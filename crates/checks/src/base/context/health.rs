@@ -33,7 +33,7 @@ pub struct Health {
 
 impl Health {
     pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> Health {
-        let mut health = Health { all: count(found, sources), ..Health::default() };
+        let mut health = Health { all: count(found.iter(), sources), ..Health::default() };
         for d in found.iter().filter(|d| d.severity >= Severity::Warning) {
             health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
             if d.effect == Effect::RefusesStart {
@@ -80,7 +80,7 @@ impl Health {
 
     /// Records what is left of the findings without the consequences.
     pub(crate) fn with_causes(self, found: &[Finding], sources: &Sources) -> Health {
-        Health { causes: count(found, sources), ..self }
+        Health { causes: count(found.iter().filter(|one| !one.is_consequence()), sources), ..self }
     }
 
     /// Records the findings about the change since an earlier revision.
@@ -128,10 +128,10 @@ fn leaves_unread(finding: &Finding) -> bool {
     }
 }
 
-fn count(found: &[Finding], sources: &Sources) -> Counts {
+fn count<'f>(found: impl Iterator<Item = &'f Finding>, sources: &Sources) -> Counts {
     let mut counts = Counts::new();
-    for least in [Severity::Warning, Severity::Error] {
-        for d in found.iter().filter(|d| d.severity >= least) {
+    for d in found {
+        for least in [Severity::Warning, Severity::Error].into_iter().filter(|least| d.severity >= *least) {
             *counts.entry((least, d.code, sources.name(d.primary.span.file).to_owned())).or_default() += 1;
         }
     }

@@ -90,6 +90,11 @@ impl<'m> Context<'m> {
         finding.policy.is_some() || self.settings_for(finding).wants(finding.code)
     }
 
+    /// Does a selected rule report its cause?
+    pub(crate) fn is_hidden(&self, finding: &Finding) -> bool {
+        finding.hidden_by.iter().any(|cause| self.settings_for(finding).wants(*cause))
+    }
+
     /// A cluster has one purpose, so it is enough that the settings of one node say so.
     pub(crate) fn is_production(&self, cluster: &'m Cluster) -> bool {
         if nested::folders(self.settings).values().is_empty() {

@@ -47,8 +47,8 @@ pub(crate) struct Finding {
     /// In place of the `harm` and the `breaks` on its page.
     pub(crate) own_harm: Option<Damage>,
     pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
-    /// The rule of the finding that it only follows from.
-    pub(crate) hidden_by: Option<Code>,
+    /// The rules of the findings that it only follows from. It is not reported if one of them is selected.
+    pub(crate) hidden_by: Vec<Code>,
     /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
     /// It is only a hint because of a guess. Whether the cluster forms is still open.
@@ -56,13 +56,11 @@ pub(crate) struct Finding {
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
-    /// It takes the place of the other findings about its keys; see `run/blame/typos.rs`.
-    pub(crate) is_typo: bool,
+    /// What Kafka misreads because of this fault. Other findings about that only follow from it.
+    pub(crate) garbles: Option<Garbled>,
     /// It is never blamed on an outlier, although other findings of its rule are.
     pub(crate) knows_cause: bool,
     pub(crate) blame: Option<Box<Blame>>,
-    /// It follows from a finding whose rule is not selected. Verdicts and answers go by that one.
-    pub(crate) is_uncovered: bool,
     /// The fault in a few words, for verdicts and answers.
     pub(crate) summary: Option<String>,
     /// What correcting the line would do, if the rule knows that.
@@ -86,14 +84,21 @@ pub(crate) struct Finding {
     pub(crate) compared: Vec<(NodeRef, Span)>,
     pub(crate) keys: Vec<String>,
     pub(crate) policy: Option<String>,
-    /// A place in a rendered line that a template has spoilt. This finding explains all others there.
-    pub(crate) joined_line: Option<Span>,
     /// The places that its value is made of, if a variable has brought a placeholder into it.
     pub(crate) unfilled_parts: Vec<Span>,
     pub(crate) fixes: Vec<Fix>,
     pub(crate) fingerprint_file: Option<FileId>,
     /// With one, a check gives a place in the earlier revision as the only label.
     pub(crate) deletion: Option<Box<Deletion>>,
+}
+
+/// What a mistake in the syntax makes unreadable.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Garbled {
+    /// One wrong character makes the values of its keys invalid.
+    Values,
+    /// The line at this place is joined to the next, or cut short. That affects its keys, and all else on the line.
+    Line(Span),
 }
 
 /// What a label can point at.
@@ -138,15 +143,14 @@ impl Finding {
             refused_in: VersionSet::NONE,
             own_harm: None,
             own_breaks: None,
-            hidden_by: None,
+            hidden_by: Vec::new(),
             is_tolerated: false,
             is_guessed: false,
             counts_brokers: false,
             quiet: false,
-            is_typo: false,
+            garbles: None,
             knows_cause: false,
             blame: None,
-            is_uncovered: false,
             summary: None,
             correction: None,
             only_in: None,
@@ -165,7 +169,6 @@ impl Finding {
             compared: Vec::new(),
             keys: Vec::new(),
             policy: None,
-            joined_line: None,
             unfilled_parts: Vec::new(),
             fixes: Vec::new(),
             fingerprint_file: None,
@@ -307,9 +310,18 @@ impl Finding {
         Finding { correction: Some(Correction::Advertises { listeners, works_for }), ..self }
     }
 
-    /// Says that one wrong sign spoils the setting with its keys.
+    /// Says that one wrong character makes the values of its keys invalid.
     pub(crate) fn typo(self) -> Finding {
-        Finding { is_typo: true, ..self }
+        Finding { garbles: Some(Garbled::Values), ..self }
+    }
+
+    pub(crate) fn is_typo(&self) -> bool {
+        self.garbles == Some(Garbled::Values)
+    }
+
+    /// Does it only follow from another finding? The user's selection of rules does not matter for that.
+    pub(crate) fn is_consequence(&self) -> bool {
+        !self.hidden_by.is_empty()
     }
 
     /// Keeps its label and its advice, whatever the peers of its node have.

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use super::known_keys::is_known;
+use crate::base::finding::Garbled;
 use crate::base::prelude::*;
 use model::DocumentKind;
 use reading::source::File;
@@ -109,7 +110,7 @@ fn joined(cx: &OneFile<'_>, first: &Entry, second: &Entry) -> Option<Finding> {
         .related(second.span, "ends up on the line before it")
         .help(cause.help);
     finding.keys.extend(first.key.iter().chain(&second.key).cloned());
-    finding.joined_line = Some(second.span);
+    finding.garbles = Some(Garbled::Line(second.span));
     Some(finding)
 }
 

@@ -1,6 +1,7 @@
 //! KL014: a list that a template prints with Python's brackets and quotes.
 
 use super::known_keys::is_known;
+use crate::base::finding::Garbled;
 use crate::base::prelude::*;
 use model::DocumentKind;
 
@@ -30,6 +31,6 @@ fn finding(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
         .help("Kafka expects only commas between the items. End the expression with | join(',').")
         .precaution(if key.contains("log.dir") { MOVE_DATA } else { "" })
         .key(key);
-    finding.joined_line = Some(list);
+    finding.garbles = Some(Garbled::Line(list));
     Some(finding)
 }

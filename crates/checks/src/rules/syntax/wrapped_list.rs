@@ -2,6 +2,7 @@
 //! the address for a separator, so that line becomes a setting.
 
 use super::known_keys::is_known;
+use crate::base::finding::Garbled;
 use crate::base::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 use reading::properties::Property;
@@ -67,6 +68,6 @@ fn finding(list: &Property, wrapped: &[Property]) -> Option<Finding> {
         .key(key)
         .fix(Fix { safety: Safety::Unsafe, message: "join the lines".to_owned(), edits });
     finding.keys.extend(wrapped.iter().map(|line| line.key.as_str().to_owned()));
-    finding.joined_line = Some(list.line);
+    finding.garbles = Some(Garbled::Line(list.line));
     Some(finding)
 }

@@ -7,7 +7,6 @@
 pub(crate) mod fold;
 mod matching;
 mod repair;
-pub(crate) mod typos;
 
 use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS};
 use crate::base::diagnostic::traits::Mistake;
@@ -25,7 +24,7 @@ pub(super) fn assign(found: &mut [Finding], cx: &Context<'_>, clusters: &Cluster
     let mut by_cluster = Groups::default();
     for finding in found
         .iter_mut()
-        .filter(|one| !one.code.meta().follows_from.is_empty() && !one.is_typo && !one.knows_cause)
+        .filter(|one| !one.code.meta().follows_from.is_empty() && !one.is_typo() && !one.knows_cause)
     {
         let of_node = finding.nodes.first().and_then(|at| cx.cluster_of(cx.model.node(*at)?));
         if let Some(at) = finding.cluster.or(of_node) {

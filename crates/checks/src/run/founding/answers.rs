@@ -46,9 +46,9 @@ struct Fault {
 }
 
 impl Faults {
-    pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> Faults {
+    pub(crate) fn among<'f>(cx: &Context<'_>, found: impl Iterator<Item = &'f Finding>) -> Faults {
         let mut faults: HashMap<_, Vec<_>> = HashMap::default();
-        for finding in found.iter().filter(|finding| finding.severity > Severity::Info) {
+        for finding in found.filter(|finding| finding.severity > Severity::Info) {
             let place = finding.causes().first().copied().unwrap_or(finding.primary.span);
             for check in finding.broken_checks() {
                 for cluster in clusters_of(cx, finding) {
@@ -92,7 +92,7 @@ pub(crate) fn of(
 ) -> Vec<Answers> {
     let judge = Judge {
         cx,
-        faults: Faults::among(cx, found),
+        faults: Faults::among(cx, found.iter().filter(|finding| !finding.is_consequence())),
         suspected,
         shown,
         unparsed,

@@ -129,7 +129,7 @@ impl<'m> Fault<'m> {
 
     /// The rule under which the user sees it.
     pub(super) fn rule(&self) -> Code {
-        self.finding.hidden_by.unwrap_or(self.finding.code)
+        self.finding.hidden_by.first().copied().unwrap_or(self.finding.code)
     }
 
     /// Is it about the start of the nodes or about their quorum?

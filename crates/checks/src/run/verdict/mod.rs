@@ -40,23 +40,23 @@ pub(crate) fn add(
     clusters: &Clusters,
     wirings: &[Wiring],
     found: &[Finding],
-    hidden: &[Finding],
 ) {
     // A hidden error still stops its node. How many brokers there are is not certain beside its cause.
-    let hidden = hidden.iter().filter(|one| one.severity == Severity::Error && !one.counts_brokers);
-    let mut findings = fault::by_cluster(cx, found.iter().chain(hidden));
+    let counts =
+        |one: &&Finding| !one.is_consequence() || one.severity == Severity::Error && !one.counts_brokers;
+    let mut findings = fault::by_cluster(cx, found.iter().filter(counts));
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
         if cluster.nodes.is_empty() {
             continue;
         }
         let roster = Roster::new(cx, cluster, wiring, reported.complete);
         let own = findings.remove(&at).unwrap_or_default();
-        let shown = HashSet::from_iter(own.iter().filter(|one| one.hidden_by.is_none()).map(|one| one.code));
+        let shown = HashSet::from_iter(own.iter().filter(|one| !one.is_consequence()).map(|one| one.code));
         let mut faults = Vec::from_iter(own.into_iter().filter_map(|finding| Fault::new(finding, &roster)));
         faults.order_by_key(|fault| {
             (
                 !fault.is_certain,
-                fault.finding.hidden_by.is_some(),
+                fault.finding.is_consequence(),
                 Reverse(fault.finding.severity),
                 fault.finding.code,
             )
@@ -194,12 +194,13 @@ fn once_formed(
 fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -> Vec<Obstacle> {
     // The cause of a hidden finding stands for it, unless that is an obstacle anyway.
     let listed =
-        HashSet::from_iter(faults.iter().filter(|one| one.finding.hidden_by.is_none()).map(Fault::rule));
+        HashSet::from_iter(faults.iter().filter(|one| !one.finding.is_consequence()).map(Fault::rule));
     let is_needed = |fault: &&Fault<'_>| {
         fault
             .finding
             .hidden_by
-            .is_none_or(|cause| !listed.contains(&cause) && (shown.contains(&cause) || listed.is_empty()))
+            .first()
+            .is_none_or(|cause| !listed.contains(cause) && (shown.contains(cause) || listed.is_empty()))
     };
 
     let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();

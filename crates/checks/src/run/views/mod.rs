@@ -5,12 +5,12 @@
 
 mod transfer;
 
+use super::assess::assess;
 use super::passed_secrets::hide_passed_secrets;
 use super::search::Searched;
 use super::table::CHECKS;
-use super::{blame, consequences, filled_in, weigh};
+use super::weigh;
 use crate::base::context::Context;
-use crate::base::finding::refusal;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::run::founding::judgements::Judgements;
@@ -35,6 +35,7 @@ pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
         hide_passed_secrets(&other.model, &mut other.sources);
 
         let cx = Context::new(&other, settings);
+        assess(&mut faults, &cx, &other.clusters, None);
         keep_faults(&mut faults, view, &cx, &other.clusters);
         drop_repeats(&mut faults, &other.sources, found, &loaded.sources);
         odd_ones::find(&mut faults, &other.model, &other.sources);
@@ -86,15 +87,7 @@ fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
 
 /// Keeps the errors and founding faults that the rest of the files cannot refute.
 fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Clusters) {
-    refusal::settle(found, cx.model);
-    found.retain(|finding| !finding.quiet);
-    blame::assign(found, cx, clusters);
-    weigh::parked::lower(found, cx);
-    weigh::findings(found, cx, clusters);
-    search::review(&CHECKS, cx, found);
-    consequences::silence(found, cx.sources);
-    filled_in::silence(found, cx.model, cx.sources);
-
+    found.retain(|finding| !finding.is_consequence());
     found.retain(|finding| {
         let least = if finding.is_founding() { Severity::Warning } else { Severity::Error };
         if finding.severity < least || finding.code == Code::KL903 || finding.policy.is_some() {
@@ -129,7 +122,7 @@ fn misses_host(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool
 /// Of two findings of one rule on one line, the more severe one stays, or else the one that was `found` first.
 fn drop_repeats(new: &mut Sink, new_sources: &Sources, found: &mut Sink, sources: &Sources) {
     let mut known = HashMap::default();
-    for finding in found.iter() {
+    for finding in found.iter().filter(|finding| !finding.is_consequence()) {
         for (label, _) in finding.labels() {
             let worst = known.entry((finding.code, line(label.span, sources))).or_insert(finding.severity);
             *worst = finding.severity.max(*worst);

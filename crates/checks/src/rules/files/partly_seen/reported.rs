@@ -11,9 +11,8 @@ pub(crate) struct Reported(HashSet<(FileId, usize)>);
 impl Reported {
     pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> Reported {
         let mut reported = Reported::default();
-        for finding in
-            found.iter().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict)
-        {
+        let gaps = found.iter().filter(|finding| finding.fails_strict() && !finding.is_consequence());
+        for finding in gaps.filter(|gap| cx.settings_for(gap).strict) {
             let labels = [&finding.primary].into_iter().chain(&finding.related);
             labels.for_each(|label| _ = reported.add(cx, label.span));
 

@@ -1,47 +1,21 @@
-//! Cause and consequence: hides findings that only follow from another one, as `hidden-by` on their rules' pages says.
+//! Cause and consequence: marks the findings that only follow from another one. They stay in the list until `choose.rs` hides them.
 
-use super::joined_lines;
+pub(super) mod garbled;
+
 use crate::base::diagnostic::code::{Cause, Code, Near};
 use crate::base::prelude::*;
 use reading::source::Sources;
 
-/// Takes out the findings that only follow from others, and returns them.
-pub(crate) fn silence(found: &mut Sink, sources: &Sources) -> Sink {
-    let mut hidden = Sink::new();
+/// Marks what `hidden-by` on the pages of the rules says.
+pub(crate) fn mark(found: &mut [Finding], sources: &Sources) {
     // A finding never hides a more severe one: that would turn a failing check into a passing one.
     for severity in [Severity::Info, Severity::Warning, Severity::Error] {
-        hidden.extend(hide(found, sources, severity));
+        mark_severity(found, sources, severity);
     }
-    hidden.extend(found.extract_if(.., |finding| finding.hidden_by.is_some()));
-    joined_lines::keep_causes(found, sources);
-    hidden
 }
 
-/// Those of the `hidden` findings that no selected rule hides.
-pub(crate) fn uncover(mut hidden: Sink, found: &[Finding], cx: &Context<'_>) -> Sink {
-    if found.iter().all(|finding| cx.is_selected(finding)) {
-        return Sink::new();
-    }
-    hidden.retain(|one| {
-        cx.is_selected(one) && one.hidden_by.is_some_and(|cause| !cx.settings_for(one).wants(cause))
-    });
-    if hidden.is_empty() {
-        return hidden;
-    }
-
-    let mut selected = Vec::from_iter(found.iter().filter(|finding| cx.is_selected(finding)).cloned());
-    selected.extend(hidden.into_iter().map(|finding| Finding {
-        is_uncovered: true,
-        hidden_by: None,
-        ..finding
-    }));
-    silence(&mut selected, cx.sources);
-    selected.retain(|finding| finding.is_uncovered);
-    selected
-}
-
-/// Takes out the findings of this severity that follow from one that is at least as severe.
-fn hide(found: &mut Sink, sources: &Sources, severity: Severity) -> Sink {
+/// Marks the findings of this severity that follow from one that is at least as severe.
+fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
     // Only the findings that can hide another one matter.
     let causes = found.iter().filter(|d| d.severity == severity).flat_map(|d| d.code.meta().hidden_by);
     let causes = HashSet::from_iter(causes.map(|cause| cause.code));
@@ -74,11 +48,11 @@ fn hide(found: &mut Sink, sources: &Sources, severity: Severity) -> Sink {
             finding.causes().iter().all(|slip| known.contains_key(&(code, Place::Slip(*slip))));
         has_same_slips || !is_far && there.any(|slips| slips.contains(&None))
     };
-    let is_hidden = |finding: &mut Finding| {
-        let cause = finding.code.meta().hidden_by.iter().find(|cause| follows(finding, cause));
-        cause.inspect(|cause| finding.hidden_by = Some(cause.code)).is_some()
-    };
-    found.extract_if(.., |finding| finding.severity == severity && is_hidden(finding)).collect()
+    for finding in found.iter_mut().filter(|finding| finding.severity == severity) {
+        let causes = finding.code.meta().hidden_by.iter().filter(|cause| follows(finding, cause));
+        let rules = Vec::from_iter(causes.map(|cause| cause.code));
+        finding.hidden_by.splice(..0, rules);
+    }
 }
 
 /// What two findings can have in common.
@@ -105,13 +79,13 @@ fn places(finding: &Finding, near: Near, sources: &Sources) -> Vec<Place> {
 
 /// Whose key it is.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Owner {
+enum Owner {
     Node(NodeRef),
     File(FileId),
 }
 
 /// The nodes of a finding, or its file if it is about a client.
-pub(super) fn owners(d: &Finding) -> impl Iterator<Item = Owner> {
+fn owners(d: &Finding) -> impl Iterator<Item = Owner> {
     let file = d.nodes.is_empty().then_some(Owner::File(d.primary.span.file));
     d.nodes.iter().copied().map(Owner::Node).chain(file)
 }
