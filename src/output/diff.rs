@@ -110,7 +110,9 @@ impl Patch {
             let text = side.text(side.bytes(line..line + 1), hidden);
             // Tabs may be the reason for a fix.
             let parts: Vec<_> = text.trim_end_matches(['\n', '\r']).split('\t').map(plain).collect();
-            self.text.push_str(&format!("{sign}{}\n", parts.join("\t")));
+            // Without its CR, a line does not match that of the file.
+            let end = if text.ends_with("\r\n") { "\r\n" } else { "\n" };
+            self.text.push_str(&format!("{sign}{}{end}", parts.join("\t")));
             if !text.ends_with('\n') {
                 self.text.push_str("\\ No newline at end of file\n");
             }
@@ -178,6 +180,11 @@ impl<'v> Side<'v> {
         })
     }
 
+    fn is_in_remark(&self, word: &Range<usize>) -> bool {
+        let line = self.starts.partition_point(|start| *start <= word.start).saturating_sub(1);
+        mask::ends_in_remark(&self.view.file.text(self.bytes(line..line).start..word.end))
+    }
+
     /// What to hide in the changed `lines`, for which the `other` side has `theirs`. A fix may repair the key of a value, so what one side
     /// knows about a word holds for both.
     fn hidden(&self, lines: &Range<usize>, other: &Side<'_>, theirs: &Range<usize>) -> Vec<Range<usize>> {
@@ -192,8 +199,9 @@ impl<'v> Side<'v> {
         }
         let is_shown = |word: &Range<usize>| {
             // An ordinary word that the fix replaces is what the finding is about.
-            let may_differ =
-                lines.len() == theirs.len() && mask::is_ordinary(&self.view.file.text(word.clone()));
+            let may_differ = lines.len() == theirs.len()
+                && mask::is_ordinary(&self.view.file.text(word.clone()))
+                && !self.is_in_remark(word);
             self.runs(word.clone())
                 .all(|(_, run)| !unknown.contains(run) && (may_differ || harmless.contains(run)))
         };

@@ -56,6 +56,7 @@ mod quoted_lines;
 mod quoted_markers;
 mod recorded;
 mod recorded_states;
+mod remarks;
 mod render;
 mod rollouts;
 mod run;
@@ -136,6 +137,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(layers::trials());
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
+    trials.extend(sample::of(remarks::trials()));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
     trials.extend(last_node::trials());

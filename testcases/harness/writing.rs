@@ -14,7 +14,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("one of three files cannot be written", one_of_three),
         ("a file stays whose it is", owner),
         ("two names of one file", two_names),
-        ("a diff shows line ends as text", diff_line_ends),
+        ("a diff has the line ends of its file", diff_line_ends),
         ("fixes repair a cluster", repaired),
         ("a fix that brings an error is left out", left_out),
     ];
@@ -152,7 +152,5 @@ fn diff_line_ends(c: &mut Complaints) {
     let folder = empty("writing-diff");
     fs::write(folder.join("server.properties"), SERVER.replace('\n', "\r\n")).unwrap();
     let ran = run::run(&folder, &["--diff"]);
-    c.check(ran.out.contains("\n+num.partitions=1\n") && !ran.out.contains('\r'), || {
-        format!("{:?}", ran.out)
-    });
+    c.check(ran.out.contains("\r\n-Num.Partitions=1\r\n+num.partitions=1\r\n"), || format!("{:?}", ran.out));
 }

@@ -17,6 +17,7 @@ mod operators;
 mod outputs;
 mod repositories;
 mod review;
+mod second_faults;
 mod settings;
 mod since;
 mod steps;
@@ -46,6 +47,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         operators::TESTS,
         understanding::TESTS,
         repositories::TESTS,
+        second_faults::TESTS,
         differences::TESTS,
         deletions::TESTS,
         deployed::TESTS,

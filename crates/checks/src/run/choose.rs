@@ -59,10 +59,18 @@ pub(super) fn choose(
     let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
 
     found.retain(|finding| cx.is_selected(finding));
-    let (mut suppressed, mut shown): (Vec<_>, Vec<_>) =
-        not_ignored(&cx, &owners, found).into_iter().partition(|one| {
-            suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
-        });
+    let mut printed = not_ignored(&cx, &owners, found);
+    if let Some(Revision { model, report, .. }) = before {
+        diagnostic::hide_earlier_remarks(
+            printed.iter_mut().map(|one| &mut one.diagnostic),
+            model,
+            &report.sources,
+        );
+    }
+    suppressions.note_warnings(printed.iter().map(|one| &one.diagnostic), cx.sources);
+    let (mut suppressed, mut shown): (Vec<_>, Vec<_>) = printed.into_iter().partition(|one| {
+        suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
+    });
     let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
     suppressed.extend(shown.extract_if(.., |one| accepted.has_slip_of(&one.diagnostic)));
 

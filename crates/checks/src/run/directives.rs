@@ -1,14 +1,15 @@
 //! Findings that a comment ignores: `# kraftlint: ignore[KL101] reason`.
 //!
 //! At the end of a line, the comment applies to that line; on its own line, it applies to the next one. It
-//! works at any label of a finding, but only excuses one of the nodes that share an id.
+//! works at any label of a finding, but only excuses one of the nodes that share an id. And one that accepts a warning
+//! on its own line does not also accept the error of another node.
 //! The parsers find the comments and pass their spans. For `--ignore`, see the
 //! settings.
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::{Code, Diagnostic, Label};
+use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
 use crate::base::settings::Pattern;
 use model::Model;
 use model::inferred::Inferred;
@@ -60,6 +61,28 @@ pub(crate) struct Named {
     pub(crate) rules: Pattern,
     /// It suppressed a finding.
     pub(crate) is_used: bool,
+    /// The nodes for which it accepts a warning on its own line.
+    warned: HashSet<String>,
+}
+
+impl Named {
+    fn new(span: Span, name: &str) -> Named {
+        Named { span, rules: Pattern::new(name), is_used: false, warned: HashSet::default() }
+    }
+
+    /// Was it written for a warning, while this is the error of another node?
+    fn is_for_other_node(&self, finding: &Diagnostic) -> bool {
+        let is_foreign = culprits(finding).iter().any(|node| !self.warned.contains(node));
+        finding.severity == Severity::Error && !self.warned.is_empty() && is_foreign
+    }
+}
+
+/// The nodes to change.
+fn culprits(finding: &Diagnostic) -> &[String] {
+    match &finding.help_layout.blamed {
+        Some(blamed) => &blamed.nodes,
+        None => finding.nodes.get(..1).unwrap_or_default(),
+    }
 }
 
 impl Suppressions {
@@ -107,13 +130,32 @@ impl Suppressions {
         }
     }
 
+    /// Finds out which comments accept a warning on their own line. It comes before [`Suppressions::cover`].
+    pub(crate) fn note_warnings<'d>(
+        &mut self,
+        findings: impl Iterator<Item = &'d Diagnostic>,
+        sources: &Sources,
+    ) {
+        if self.all.is_empty() {
+            return;
+        }
+        for warning in findings.filter(|finding| finding.severity == Severity::Warning) {
+            for i in self.by_line.get(&line_of(&warning.primary, sources)).into_iter().flatten() {
+                let Some(comment) = self.all.get_mut(*i) else { continue };
+                for named in comment.rules.iter_mut().filter(|named| named.rules.covers(warning)) {
+                    named.warned.extend(culprits(warning).iter().cloned());
+                }
+            }
+        }
+    }
+
     /// Do the comments at its labels suppress `finding`? Marks each that names its rule as used.
     pub(crate) fn cover(&mut self, finding: &Diagnostic, model: &Model, sources: &Sources) -> bool {
         if self.all.is_empty() {
             return false;
         }
 
-        let mut lines = HashSet::default();
+        let (mut lines, own_line) = (HashSet::default(), line_of(&finding.primary, sources));
         for (label, _) in finding.labels() {
             let line = line_of(label, sources);
             for i in self.by_line.get(&line).into_iter().flatten() {
@@ -129,6 +171,9 @@ impl Suppressions {
                 }
 
                 for named in comment.rules.iter_mut().filter(|named| named.rules.covers(finding)) {
+                    if line != own_line && named.is_for_other_node(finding) {
+                        continue;
+                    }
                     named.is_used = true;
                     lines.insert(line);
                 }
@@ -222,7 +267,7 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
         let name = part.trim();
         let start = comment.range().start + at + (part.len() - part.trim_start().len());
         let span = Span::new(comment.file, start..start + name.len());
-        rules.push(Named { span, rules: Pattern::new(name), is_used: false });
+        rules.push(Named::new(span, name));
         at += part.len() + 1;
     }
     Some(Suppression { has_reason: !behind.trim().is_empty(), ..Suppression::new(comment, rules) })
@@ -244,11 +289,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
     let mut rules = Vec::new();
     for piece in rest.split_inclusive(is_separator) {
         let name = piece.trim_end_matches(is_separator);
-        let named = Named {
-            span: Span::new(comment.file, start..start + name.len()),
-            rules: Pattern::new(name),
-            is_used: false,
-        };
+        let named = Named::new(Span::new(comment.file, start..start + name.len()), name);
         if !named.rules.codes().is_empty() {
             rules.push(named);
         }
@@ -256,11 +297,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
     }
     if rules.is_empty() {
         // Other linters take that for all rules.
-        rules.push(Named {
-            span: Span { end: comment.start, ..comment },
-            rules: Pattern::new("KL"),
-            is_used: false,
-        });
+        rules.push(Named::new(Span { end: comment.start, ..comment }, "KL"));
     }
     Some(Suppression { is_malformed: true, ..Suppression::new(comment, rules) })
 }

@@ -33,6 +33,7 @@ use reading::source::{FileId, Sources, Span, path};
 pub use reading::text::Edit;
 use reading::text::{Slice, Text};
 pub use secrets::Secrets;
+pub(crate) use secrets::hide_earlier_remarks;
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.

@@ -9,9 +9,10 @@ use std::ops::Range;
 
 use super::{Diagnostic, Remedy, mask};
 use knowledge::kafka::catalog::{self, Scope};
+use model::Model;
 use model::mention::unmarked;
 use reading::hash::HashSet;
-use reading::sort::Order as _;
+use reading::sort::{Order as _, distinct};
 use reading::source::{FileId, Sources, Span};
 
 /// How far from a label to look for secrets that a text may quote.
@@ -91,6 +92,9 @@ impl<'s> Secrets<'s> {
 
             // A text may quote a whole value, although it is about one of its options.
             let line = file.text(from..to);
+            if let Some((written, shown)) = mask::remark(&line) {
+                near.remarks.extend(spellings(written).map(|quoted| (quoted, shown.clone())));
+            }
             for token in mask::tokens(&line).into_iter().take(SECRETS_PER_LABEL) {
                 let is_subject = (from + token.start..from + token.end).contains(&range.start);
                 if !is_subject {
@@ -112,11 +116,19 @@ impl<'s> Secrets<'s> {
         }
         users.iter().flat_map(|user| words(user)).for_each(|word| _ = near.words.remove(word));
 
+        near.whole = near.whole.iter().flat_map(|secret| spellings(secret)).collect();
         // The longest first: replacing part of a secret would prevent the whole from being found.
         near.whole.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         near.whole.dedup();
         near
     }
+}
+
+/// A message may have a value in lower or upper case, or read as Latin-1, as Kafka does.
+fn spellings(written: &str) -> impl Iterator<Item = String> + use<> {
+    let forms = [written.to_owned(), written.bytes().map(char::from).collect()];
+    let cases = |form: String| [form.to_lowercase(), form.to_uppercase(), form.to_ascii_lowercase(), form];
+    distinct(forms.into_iter().flat_map(cases)).into_iter()
 }
 
 /// The secret parts of a secret value: all of it, except in a login, where only the values of secret options
@@ -153,6 +165,8 @@ pub struct Near {
     words: HashSet<String>,
     /// One of these secrets is a number, which YAML and Compose can write in many ways.
     is_number: bool,
+    /// What stands behind the values on these lines, each with the form in which it may be shown.
+    remarks: Vec<(String, String)>,
 }
 
 impl Near {
@@ -190,6 +204,16 @@ impl Near {
 
     /// `text` with its secrets hidden. If it is about a secret itself, `instead`.
     pub fn clean<'t>(&self, text: &'t str, names: &[String], instead: &'t str) -> Cow<'t, str> {
+        let mut quoted =
+            self.remarks.iter().filter(|(written, _)| text.contains(written.as_str())).peekable();
+        if quoted.peek().is_none() {
+            return self.without_secrets(text, names, instead);
+        }
+        let shown = quoted.fold(text.to_owned(), |text, (written, shown)| text.replace(written, shown));
+        self.without_secrets(&shown, names, instead).into_owned().into()
+    }
+
+    fn without_secrets<'t>(&self, text: &'t str, names: &[String], instead: &'t str) -> Cow<'t, str> {
         if self.is_told_by(text, names) {
             return instead.into();
         }
@@ -271,6 +295,29 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
         let key = std::mem::replace(key, mask::HIDDEN.to_owned());
         former = (i == 0).then_some(key).or(former);
     }
+    clean_texts(d, &near);
+    former
+}
+
+/// Findings about a change quote the values of the `earlier` revision, although no label points there.
+pub(crate) fn hide_earlier_remarks<'d>(
+    findings: impl Iterator<Item = &'d mut Diagnostic>,
+    earlier: &Model,
+    sources: &Sources,
+) {
+    let settings = earlier.nodes.iter().flat_map(|node| node.settings.iter());
+    let with_remark = settings.filter(|setting| mask::has_remark(setting.key(), setting.value.as_str()));
+    let places = distinct(with_remark.flat_map(|setting| setting.value.slice().spans()));
+    if places.is_empty() {
+        return;
+    }
+
+    let Near { whole, remarks, .. } = Secrets::new(sources).near(places);
+    let near = Near { whole, remarks: distinct(remarks), ..Near::default() };
+    findings.filter(|finding| finding.code.is_about_change()).for_each(|finding| clean_texts(finding, &near));
+}
+
+fn clean_texts(d: &mut Diagnostic, near: &Near) {
     let names: Vec<String> = d.keys.iter().chain(&d.nodes).filter(|n| n.len() > 1).cloned().collect();
     let clean = |text: &str, instead: &str| near.clean_marked(text, &names, instead);
     let meta = d.code.meta();
@@ -314,7 +361,6 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
             fix.message = new;
         }
     }
-    former
 }
 
 #[cfg(test)]

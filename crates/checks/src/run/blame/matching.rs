@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use crate::base::diagnostic::traits::Mistake;
-use crate::base::lookups::outliers::outlier::Outlier;
+use crate::base::diagnostic::traits::{FoundingCheck, Harm, Mistake};
+use crate::base::lookups::outliers::outlier::{Change, Outlier};
 use crate::base::prelude::*;
 use reading::source::Sources;
 
@@ -58,11 +58,15 @@ struct Index<'s> {
     sources: &'s Sources,
     by_line: HashMap<(FileId, usize), Vec<(Span, Match)>>,
     by_node: HashMap<NodeRef, Vec<Match>>,
+    /// For each outlier, the places of the voters that stay as they are when it is repaired.
+    kept: Vec<Vec<Span>>,
 }
 
 impl<'s> Index<'s> {
     fn new(outliers: &[Outlier<'_>], sources: &'s Sources) -> Index<'s> {
-        let mut index = Index { sources, by_line: HashMap::default(), by_node: HashMap::default() };
+        let kept =
+            outliers.iter().map(|outlier| outlier.changes.iter().flat_map(kept_voters).collect()).collect();
+        let mut index = Index { sources, kept, by_line: HashMap::default(), by_node: HashMap::default() };
         for (position, outlier) in outliers.iter().enumerate() {
             let node = outlier.node.at;
             for change in &outlier.changes {
@@ -89,6 +93,11 @@ impl<'s> Index<'s> {
         }
     }
 
+    fn stays(&self, place: Span, found: Match) -> bool {
+        let mut kept = self.kept.get(found.outlier).into_iter().flatten();
+        found.mistake == Mistake::Voters && kept.any(|voter| voter.contains(place))
+    }
+
     /// Each outlier once, the best first.
     fn matches(&self, finding: &Finding) -> Vec<Match> {
         let subject = finding.nodes.first().copied();
@@ -98,6 +107,10 @@ impl<'s> Index<'s> {
             for &(_, found) in
                 near.filter(|(span, _)| span.start < label.span.end && label.span.start < span.end)
             {
+                // A missing voter does not explain why another one cannot be reached.
+                if is_about_one_address(finding) && self.stays(label.span, found) {
+                    continue;
+                }
                 let is_best = is_primary && found.tie == Tie::RelatedLabel;
                 all.push(if is_best { Match { tie: Tie::PrimaryLabel, ..found } } else { found });
             }
@@ -114,6 +127,24 @@ impl<'s> Index<'s> {
         };
         all.into_iter().skip_while(is_compared).collect()
     }
+}
+
+fn kept_voters(change: &Change<'_>) -> Vec<Span> {
+    let (Mistake::Voters, Some(written)) = (change.mistake, change.written) else { return Vec::new() };
+    let meant = HashSet::from_iter(change.meant.split(',').map(str::trim));
+
+    let mut places = Vec::new();
+    for voter in list::filled(written).filter(|voter| meant.contains(voter.as_str())) {
+        places.push(voter.span());
+        places.extend(voter.uses().map(|usage| usage.span));
+    }
+    places
+}
+
+/// Other findings are about a list as a whole, even if they point to one entry.
+fn is_about_one_address(finding: &Finding) -> bool {
+    let page = finding.code.meta();
+    page.harm == Harm::CutsOff || page.breaks.contains(&FoundingCheck::ControllerPort)
 }
 
 fn lines(span: Span, sources: &Sources) -> impl Iterator<Item = (FileId, usize)> + use<> {

@@ -2,6 +2,7 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
+use crate::base::diagnostic::mask;
 use crate::base::prelude::*;
 use crate::base::report::{self, Config, Verdict};
 use crate::base::settings::Detail;
@@ -207,7 +208,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         releases_from: node.evidence.iter().map(evidence).collect(),
         image: image_facts(node).name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
-            IdValue::Known(text) => text.known().map(str::to_owned),
+            IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
             _ => None,
         }),
         listeners: entries(node, "listeners").or_else(|| match node.lookup("listeners") {
@@ -229,7 +230,8 @@ fn voters(node: &Node) -> Option<Vec<String>> {
 /// The entries of a list; `None` if it is not set, or a part is unknown.
 fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
     let value = node.settings.get(key)?.value.slice();
-    (!value.has_hole()).then(|| list::filled(value).map(|entry| entry.as_str().to_owned()).collect())
+    let shown = Text::decoded(mask::only_harmless(key, value.known()?), value.span());
+    Some(list::filled(shown.slice()).map(|entry| entry.as_str().to_owned()).collect())
 }
 
 fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {

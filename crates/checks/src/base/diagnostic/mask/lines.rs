@@ -73,6 +73,7 @@ pub fn touching(secrets: &[Range<usize>], range: Range<usize>) -> &[Range<usize>
 pub fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     super::manifests::secrets(text, &mut found);
+    super::remarks::secrets(text, &mut found);
     if !may_show_secret(text) {
         urls(text, &mut found);
         return merge(found);

@@ -1,7 +1,7 @@
 //! Secrets: hides them in files, values and messages.
 //!
 //! Text is shown only if it is known to be harmless (`harmless`, `unknown`), or if a finding is about it or the user asks for it. Even
-//! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`). Only keys and the form of the text decide, so this works
+//! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`, `remarks`). Only keys and the form of the text decide, so this works
 //! for files that could not be parsed. For secrets that findings quote, see `secrets`; for what other programs write, `message`.
 
 mod harmless;
@@ -9,6 +9,7 @@ mod lines;
 mod manifests;
 pub(crate) mod message;
 mod phrases;
+mod remarks;
 mod unknown;
 
 use std::borrow::Cow;
@@ -48,6 +49,23 @@ pub(super) fn tokens(line: &str) -> Vec<Range<usize>> {
         if line.contains('=') { unknown::in_value("", line, Trust::Ordinary) } else { Vec::new() };
     words.retain(|word| line.get(..word.start).is_some_and(|before| before.ends_with('=')));
     words
+}
+
+/// Does a comment or the like stand behind this `value` of `key`?
+pub(super) fn has_remark(key: &str, value: &str) -> bool {
+    remarks::start(key, value).is_some()
+}
+
+/// Has a comment or the like begun behind the value, in this start of a line?
+pub fn ends_in_remark(line: &str) -> bool {
+    remarks::in_line(line).is_some()
+}
+
+/// The remark behind the value in `line`: as it is written, and as a message may quote it.
+pub(super) fn remark(line: &str) -> Option<(&str, String)> {
+    let written = line.get(remarks::in_line(line)?)?;
+    let hidden = unknown::in_remark(written);
+    (!hidden.is_empty()).then(|| (written, star(written, &hidden).into_owned()))
 }
 
 /// The text of a file or of a part of it, with `*` for every character of a secret. Lines and columns stay the

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use super::harmless::{Trust, is_name_part, is_option, is_ordinary, is_setting, speaks_for_itself, trust};
 use super::lines::{merge, text_of};
+use super::remarks;
 use crate::base::diagnostic::deletion::real_name;
 use reading::source::{File, path};
 use reading::{by_name, jinja};
@@ -96,11 +97,22 @@ fn is_variable(text: &str, word: &Range<usize>) -> bool {
 
 /// The same for the value of `key`, of which every word gets at `least` this trust.
 pub(super) fn in_value(key: &str, value: &str, least: Trust) -> Vec<Range<usize>> {
+    let end = remarks::start(key, value).unwrap_or(value.len());
+    let (value, remark) = value.split_at(end);
+
     let least = least.max(trust(key));
-    if least == Trust::Everything || is_cluster_id(key, value) {
-        return Vec::new();
-    }
-    WordScanner { least, ..WordScanner::default() }.read(value)
+    let is_harmless = least == Trust::Everything || is_cluster_id(key, value);
+    let mut found =
+        if is_harmless { Vec::new() } else { WordScanner { least, ..WordScanner::default() }.read(value) };
+    found.extend(in_remark(remark).into_iter().map(|word| end + word.start..end + word.end));
+    found
+}
+
+/// The same for what stands behind a value, for which no key vouches.
+pub(super) fn in_remark(remark: &str) -> Vec<Range<usize>> {
+    let mut found = WordScanner::default().read(remark);
+    remarks::passwords(remark, 0, &mut found);
+    merge(found)
 }
 
 fn is_cluster_id(key: &str, word: &str) -> bool {
