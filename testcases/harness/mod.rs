@@ -58,6 +58,7 @@ mod recorded;
 mod recorded_states;
 mod remarks;
 mod render;
+mod reversed;
 mod rollouts;
 mod run;
 pub(crate) mod sample;
@@ -137,6 +138,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(layers::trials());
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
+    trials.extend(reversed::trials(&subjects));
     trials.extend(sample::of(remarks::trials()));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));

@@ -55,6 +55,12 @@ pub fn concerns_controllers(key: &str) -> bool {
     FOR_CONTROLLERS.split(' ').any(|start| key.starts_with(start))
 }
 
+/// `[1, 3, 0]` for `1.3.0` and `1.3.0-rc1`.
+fn numbers(name: &str) -> Option<[u32; 3]> {
+    let mut parts = name.split(['.', '-']).map(|part| part.parse().ok());
+    Some([parts.next()??, parts.next()??, parts.next()??])
+}
+
 impl Release {
     /// All that are known, oldest first.
     pub fn all() -> impl Iterator<Item = Release> {
@@ -64,6 +70,17 @@ impl Release {
     /// The one with exactly this name.
     pub fn named(name: &str) -> Option<Release> {
         Release::all().find(|release| release.name == name)
+    }
+
+    /// The newest known one that is not newer than `name`. What it has dropped does not come back.
+    pub fn up_to(name: &str) -> Option<Release> {
+        let wanted = numbers(name)?;
+        Release::all().take_while(|release| numbers(release.name) <= Some(wanted)).last()
+    }
+
+    /// Is this release of Kafka older than all that it runs?
+    pub fn has_dropped(self, kafka: &str) -> bool {
+        numbers(kafka).is_some_and(|kafka| self.kafka().all(|own| Some(kafka) < numbers(own)))
     }
 
     /// The releases of Kafka that it runs, oldest first. The last one is its default.

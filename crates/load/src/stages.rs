@@ -93,6 +93,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
     release::share(&mut model.nodes, &clusters);
     setup_scripts::formats::share(&mut reader, &mut model, &clusters);
+    setup_scripts::directory_ids::find(&reader.sources, &mut model);
 
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 

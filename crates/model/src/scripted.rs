@@ -13,8 +13,23 @@ pub struct Scripted {
     pub format: Option<Format>,
     /// Its cluster id, if a script draws another one for the next node.
     pub drawn_id: Option<DrawnId>,
+    /// The same for the directory ids of its initial controllers. They are no guess if the format command names the node.
+    pub drawn_directories: Option<DrawnDirectories>,
     /// The firewalls of its machine. Machines that run the same commands share them.
     pub firewalls: Option<Arc<[Firewall]>>,
+}
+
+/// A list of initial controllers that has a new id for each directory.
+#[derive(Debug)]
+pub struct DrawnDirectories {
+    /// Where the first id is drawn.
+    pub place: Span,
+    /// The whole list.
+    pub list: Span,
+    /// The format command.
+    pub command: Span,
+    /// That command runs on the node itself: at its start, or in the script for each host.
+    pub runs_on_node: bool,
 }
 
 /// A cluster id that is new for each node.

@@ -252,7 +252,8 @@ impl StrimziDetails {
 impl Scripted {
     /// That of a node.
     pub fn of(model: &Model, node: NodeRef) -> &Scripted {
-        static NOTHING: Scripted = Scripted { format: None, drawn_id: None, firewalls: None };
+        static NOTHING: Scripted =
+            Scripted { format: None, drawn_id: None, drawn_directories: None, firewalls: None };
         model.inferred.scripted.get(&node).unwrap_or(&NOTHING)
     }
 

@@ -11,9 +11,10 @@ use std::collections::BTreeSet;
 use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::scopes::{Scope, Scopes};
 use super::view::{self, Entry, QuorumView, Token};
-use super::{side_by_side, strays};
+use super::{founding_formats, side_by_side, strays};
 use crate::options::Options;
 use crate::select::Selected;
+use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use knowledge::kafka::list;
 use model::{Cluster, Clusters, Table, quorum};
@@ -23,6 +24,7 @@ pub(crate) fn group(
     model: &Model,
     sources: &Sources,
     options: &Options<'_>,
+    scripts: &[ScriptFile],
     selected: &Selected,
     root_name: &str,
 ) -> (Clusters, Vec<NodeRef>) {
@@ -50,7 +52,7 @@ pub(crate) fn group(
     }
     let member = |n: &NodeRef| model.nodes.get(*n)?.member.as_deref();
     let (operated, free): (Vec<NodeRef>, Vec<NodeRef>) = free.into_iter().partition(|n| member(n).is_some());
-    let views = view::views(model);
+    let views = view::views(model, &founding_formats::find(model, sources, scripts));
     let mut grouper = Grouper::new(&model.nodes, &views, sources);
     let mut joined = Vec::new();
     for stage in setups(model, free, sources, options).flat_map(|nodes| stages(model, nodes, selected)) {
@@ -423,10 +425,10 @@ impl<'m> Grouper<'m> {
             let mut behind = Vec::new();
             for group in rest {
                 let clash = group.iter().any(|n| all.id(*n).is_some_and(|id| crowd.has_id(id)));
+                let says_where = |n: &NodeRef| all.views.get(*n).is_some_and(|c| !c.hosts.is_empty());
                 let mut is_double = |n: NodeRef| {
-                    let says_where = all.views.get(n).is_some_and(|c| !c.hosts.is_empty());
-                    says_where
-                        && doubles.of(all, n).any(|other| {
+                    says_where(&n)
+                        && doubles.of(all, n).filter(says_where).any(|other| {
                             let copies = copies.get_or_insert_with(|| Copies::among(all, &part));
                             !copies.has(all, n, other)
                         })

@@ -8,8 +8,12 @@ pub(crate) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
     let mut migrations: HashMap<_, (_, HashSet<&str>, HashSet<_>)> = HashMap::default();
     for node in model.nodes.iter().filter(|node| migrates(node)) {
         let Some(place) = place(node) else { continue };
-        let (_, folders, ids) =
+        let (first, folders, ids) =
             migrations.entry(place).or_insert_with(|| (node, HashSet::default(), HashSet::default()));
+        // The controllers are a complete cluster by themselves, which only the brokers that name them join.
+        if first.is_controller() && !node.is_controller() {
+            *first = node;
+        }
         folders.insert(&node.folder);
         ids.insert(node.id());
     }

@@ -1,6 +1,7 @@
 //! Which nodes form a cluster, and what belongs to it.
 
 pub(crate) mod assign;
+mod founding_formats;
 pub(crate) mod grouping;
 mod members;
 mod migrations;
@@ -31,7 +32,7 @@ pub(crate) fn clusters(
     let root_name = path::file_name(reader.names.root);
     let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
     let (mut clusters, side_by_side) =
-        grouping::group(model, &reader.sources, &reader.options, selected, root_name);
+        grouping::group(model, &reader.sources, &reader.options, scripts, selected, root_name);
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
     Inferred::of_mut(model).doubts.add(guess, side_by_side.into_iter().map(Target::Node));

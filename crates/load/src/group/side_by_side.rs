@@ -127,9 +127,12 @@ fn to_join(
         && quorum::addresses(member).is_some()
     {
         let cluster = clusters.get(home)?;
-        let fitting = Vec::from_iter(
-            loose.iter().filter(|(_, node)| fits(model, cluster, member, node)).map(|(at, _)| *at),
-        );
+        // A broker is like another broker, even if a controller comes first.
+        let broker = nodes(model, cluster).find(|node| !is_loose(node) && node.is_broker());
+        let controller = nodes(model, cluster).find(|node| !is_loose(node) && node.is_controller());
+        let members = [Some(member), broker, controller].into_iter().flatten();
+        let fits_one = |node: &Node| members.clone().any(|member| fits(model, cluster, member, node));
+        let fitting = Vec::from_iter(loose.iter().filter(|(_, node)| fits_one(node)).map(|(at, _)| *at));
         if !fitting.is_empty() {
             return Some((home, fitting));
         }

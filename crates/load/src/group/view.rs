@@ -6,6 +6,7 @@
 
 use std::borrow::Cow;
 
+use super::founding_formats::ByNode;
 use super::migrations::{self, migrates};
 use super::misspelt;
 use crate::shared::likeness;
@@ -133,8 +134,8 @@ impl<'m> Numbers<'m> {
 }
 
 /// The views of all nodes.
-pub(crate) fn views(model: &Model) -> Table<NodeRef, QuorumView> {
-    let mut viewer = Viewer { model, numbers: Numbers::default(), asked: HashMap::default() };
+pub(super) fn views<'m>(model: &'m Model, formats: &'m ByNode<'m>) -> Table<NodeRef, QuorumView> {
+    let mut viewer = Viewer { model, formats, numbers: Numbers::default(), asked: HashMap::default() };
     viewer.numbers.0.reserve(4 * model.nodes.len());
     let mut views: Table<_, _> = model.nodes.iter().map(|node| viewer.view(node)).collect();
     for (broker, node) in migrations::left_out(model) {
@@ -151,6 +152,7 @@ pub(crate) fn views(model: &Model) -> Table<NodeRef, QuorumView> {
 
 struct Viewer<'m> {
     model: &'m Model,
+    formats: &'m ByNode<'m>,
     numbers: Numbers<'m>,
     /// Outside hosts that nodes refer to: the number of the address for each port.
     asked: HashMap<Cow<'m, str>, HashMap<Option<u16>, u32>>,
@@ -230,7 +232,8 @@ impl<'m> Viewer<'m> {
         }
 
         // Bootstrap servers need not name all controllers.
-        let voters = initial::entries(self.model, node).unwrap_or_default();
+        let in_scripts = self.formats.get(&node.at).into_iter().flatten().copied();
+        let voters = initial::entries_in(node, node.formats.iter().chain(in_scripts)).unwrap_or_default();
         if voters.len() > view.entries.len() {
             view.entries =
                 voters.iter().map(|one| self.entry(node, one.id, one.host(), one.port())).collect();

@@ -14,16 +14,23 @@ pub fn likely_formats<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {
 }
 
 /// The `--initial-controllers` of a controller. With several lists, the files do not say which one counts.
-fn list<'m>(model: &'m Model, node: &'m Node) -> Option<&'m Text> {
-    let mut lists =
-        likely_formats(model, node).iter().filter_map(|format| format.initial_controllers.as_ref());
+fn list<'m>(node: &Node, formats: impl IntoIterator<Item = &'m Format>) -> Option<&'m Text> {
+    let mut lists = formats.into_iter().filter_map(|format| format.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
     (node.is_controller() && has_static_voters(node) == Some(false)).then_some(list)
 }
 
 /// Its entries, as voters. `None` if an id or an address is unknown; the ids of directories often are.
 pub fn entries<'m>(model: &'m Model, node: &'m Node) -> Option<Vec<Asked<'m>>> {
-    let list = list(model, node)?;
+    entries_in(node, likely_formats(model, node))
+}
+
+/// The same if these commands format the node.
+pub fn entries_in<'m>(
+    node: &'m Node,
+    formats: impl IntoIterator<Item = &'m Format>,
+) -> Option<Vec<Asked<'m>>> {
+    let list = list(node, formats)?;
     let (setting, _) = node.controller_names()?;
 
     let mut all = Vec::new();

@@ -2,6 +2,7 @@
 
 use crate::base::prelude::*;
 use model::storage::dirs::{Dir, dirs};
+use model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
@@ -81,8 +82,14 @@ fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
 
     let is_mounted =
         |dir: &Dir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
-    let is_new = !dirs(node)?.iter().any(is_mounted) && !may_format(cx, node, node.anchor.file);
-    is_new.then(|| in_container(cx, node, start))
+    let is_new = !dirs(node)?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process);
+    (is_new && !may_format(cx, node, node.anchor.file)).then(|| in_container(cx, node, start))
+}
+
+/// An `emptyDir` or a `tmpfs` has nothing at the start, unless an init container fills it.
+fn has_only_empty_volumes(cx: &WholeRun<'_>, node: &Node, process: &Process) -> bool {
+    let dirs = cx.model.data_dirs(node);
+    process.preparations.is_empty() && dirs.iter().all(|dir| dir.disk == Disk::Temporary && !dir.may_last())
 }
 
 fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
@@ -92,7 +99,7 @@ fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
              format --ignore-formatted -t ID -c FILE` before it starts Kafka.",
         Tools::of(cx, node).program("storage")
     ));
-    cx.about(node, finding)
+    cx.about(node, finding.summary(format!("nothing formats the storage of {node}")))
 }
 
 /// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.

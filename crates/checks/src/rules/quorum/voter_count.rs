@@ -1,12 +1,11 @@
 //! KL121, KL141: an even number of voters, or a single one for several brokers.
 
+use crate::base::lookups::outliers::reference;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let Some(list) = cx.listed().iter().find(|l| l.node.is_controller()).or(cx.listed().first()) else {
-        return;
-    };
+    let Some(list) = usual_list(cx) else { return };
     if list.voters.incomplete || list.voters.faults().next().is_some() {
         return;
     }
@@ -17,6 +16,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         _ => None,
     };
     out.extend(finding.map(|f| f.node(list.node).key(list.setting.key())));
+}
+
+/// The first one with the number of voters that was meant, if possible that of a controller.
+fn usual_list<'c, 'm>(cx: &'c OneCluster<'m>) -> Option<&'c Listed<'m>> {
+    let mut lists = Vec::from_iter(cx.listed());
+    if let Some(meant) = reference::choose(cx, &lists) {
+        lists.retain(|list| list.voters.len() == meant.voters.len());
+    }
+    lists.into_iter().min_by_key(|list| !list.node.is_controller())
 }
 
 fn even(list: &Listed<'_>, count: usize, matters: bool) -> Finding {

@@ -7,6 +7,8 @@ use crate::base::lookups::scram_users;
 use crate::base::prelude::*;
 use knowledge::image::Formatting;
 use knowledge::kafka::placeholder;
+use knowledge::script::formatted_users;
+use model::quorum::may_be_controller;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
@@ -57,9 +59,50 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
     let several = cx.members().filter(|n| n.is_broker()).count() > 1;
     let mut found = cx.calls(Side::Controllers).iter().find_map(|call| refused(cx, call));
     if found.is_none() && several {
-        found = cx.calls(Side::Brokers).iter().find_map(|call| refused(cx, call));
+        let calls = cx.calls(Side::Brokers);
+        found =
+            calls.iter().find_map(|call| refused(cx, call)).or_else(|| only_on_brokers(cx, calls.first()?));
     }
     out.extend(found);
+}
+
+/// The first leader takes the users from its own directory. What a broker is formatted with is never read.
+fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
+    let (mechanism, by) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
+    let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
+        cx.members().partition(|node| may_be_controller(node));
+    let is_known = |node: &&Node| !node.formats.is_empty() && node.formats.iter().all(|format| !format.open);
+    if !cx.cluster.complete
+        || !controllers.iter().all(is_known)
+        || cx.is_in_doubt(Aspect::Settings, mechanism)
+    {
+        return None;
+    }
+
+    let user = call.login()?.user;
+    let created = Vec::from_iter(scram_users::creating(cx, &user).map(|one| one.span));
+    let unread = &formatted_in(&brokers) - &formatted_in(&controllers);
+    if !created.iter().all(|place| unread.contains(place)) {
+        return None;
+    }
+
+    let controller = controllers.first()?;
+    let message = format!(
+        "the brokers log in to each other as `{user}`, but no controller is formatted with that user"
+    );
+    let finding = Finding::new(Code::KL710, controller.formats.first()?.span, message)
+        .label(format!("formats {controller} without the user"))
+        .related(*created.first()?, "has no effect on a broker")
+        .help("Only the format commands of the controllers create users, so the brokers cannot log in to each other.")
+        .advise(create_user(&Tools::of_cluster(cx, call.node), mechanism, Some(&user)))
+        .harm(Harm::NoReplication);
+    Some(finding.node(controller).key(by?.key()))
+}
+
+/// The places of the users in the format commands of these nodes.
+fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
+    let formats = nodes.iter().flat_map(|node| &node.formats);
+    formats.flat_map(formatted_users).map(|user| user.span).collect()
 }
 
 fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
@@ -115,7 +158,7 @@ fn create_user(tools: &Tools, mechanism: &str, user: Option<&str>) -> Advice {
         "If the cluster has data, first create the user: while the nodes still have their earlier login,";
     let name = user.unwrap_or("USER");
     tools.run_after(lead, scram_users::create(Some(mechanism), user)).then(format!(
-        "For a new cluster, add --add-scram '{mechanism}=[name={name},password=…]' to the format commands."
+        "For a new cluster, add --add-scram '{mechanism}=[name={name},password=…]' to each format command."
     ))
 }
 

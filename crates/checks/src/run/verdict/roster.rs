@@ -10,7 +10,7 @@ pub(super) struct Roster<'m> {
     /// In the order of the model.
     pub(super) nodes: Vec<&'m Node>,
     pub(super) wiring: &'m Wiring,
-    /// The nodes name no controller that is not in the files.
+    /// The nodes name no voter that is not in the files.
     pub(super) is_whole: bool,
 }
 
@@ -26,8 +26,15 @@ impl<'m> Roster<'m> {
         let finds_all = !wiring.listed.is_empty()
             && wiring.listed.iter().all(|wire| wire.id.is_some() && wire.to.is_some())
             && nodes.iter().all(|node| node.voter_ids().is_some_and(|ids| ids.len() <= nodes.len()));
+        // A further bootstrap server is no voter.
+        let finds_founders =
+            !wiring.initial.is_empty() && wiring.initial.iter().all(|wire| wire.is_identified);
 
-        let is_whole = has_every_voter || cluster.declared || finds_all || nodes.iter().all(names_nobody);
+        let is_whole = has_every_voter
+            || finds_founders
+            || cluster.declared
+            || finds_all
+            || nodes.iter().all(names_nobody);
         Roster { cx, cluster, nodes, wiring, is_whole }
     }
 

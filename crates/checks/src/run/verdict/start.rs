@@ -10,6 +10,10 @@ pub(super) fn losers(roster: &Roster<'_>, mut rivals: Vec<&Node>, is_unlucky: bo
         let mut wires = roster.wiring.listed_on(node).iter().chain(roster.wiring.initial_on(node));
         wires.any(|wire| wire.to == Some(node.at) && wire.id == node.id())
     };
+    // Among equals, either may win.
+    if is_unlucky {
+        rivals.reverse();
+    }
     rivals.order_by_key(|node| {
         (
             node.is_controller() == is_unlucky,

@@ -573,9 +573,14 @@ impl<'m> Near<'m> {
 
         let may_answer =
             |node: &&Node| !self.model.is_pod(node) && !matches!(self.model.through(node, port), Through::No);
-        let mut found = nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer);
-        let only = found.next()?;
-        if !self.model.is_machine_port(only, port) || found.next().is_some() {
+        let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
+        // Servers elsewhere have the same port.
+        if found.iter().any(|node| advertises_localhost(node, port)) {
+            found.retain(|node| advertises_localhost(node, port) || !has_own_machine(node));
+        }
+
+        let [only] = found.as_slice() else { return None };
+        if !self.model.is_machine_port(only, port) {
             return None;
         }
         self.cluster_of.get(only.at).copied().flatten()
@@ -596,6 +601,21 @@ impl<'m> Near<'m> {
         let mut up = path::upwards(folder).take_while(|f| f.len() >= home.len());
         one(&up.find_map(|f| self.by_folder.get(f))?.clusters)
     }
+}
+
+fn advertises_localhost(node: &Node, port: u16) -> bool {
+    let mut advertised = node.advertised_listeners().into_iter().map(|one| one.listener);
+    advertised.any(|one| one.port() == Some(port) && one.host().is_some_and(address::is_loopback))
+}
+
+/// Do its files put it on some host, and not just in a container with a name?
+fn has_own_machine(node: &Node) -> bool {
+    let is_of_machine = |host: &str| node.process.is_none() || !address::is_plain(host);
+    let has_remote_voters = model::quorum::addresses(node)
+        .into_iter()
+        .flatten()
+        .any(|one| !address::stays_on_machine(&one.host) && is_of_machine(&one.host));
+    node.host.is_some() || has_remote_voters || model::machine::address(node).is_some_and(is_of_machine)
 }
 
 fn one(clusters: &[ClusterRef]) -> Option<ClusterRef> {

@@ -128,7 +128,7 @@ pub(super) fn without_domain(host: &str) -> &str {
 }
 
 /// A name may stand for any IP address, and may lack its domain.
-pub(super) fn may_be_one_host(one: &str, other: &str) -> bool {
+pub(crate) fn may_be_one_host(one: &str, other: &str) -> bool {
     let is_name = |host: &str| !address::is_ip(host) && host.contains(char::is_alphabetic);
     is_name(one) != is_name(other) || without_domain(one) == other || without_domain(other) == one
 }

@@ -4,7 +4,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
 use model::connections::way_in;
-use model::{Answer, Login, Misfit};
+use model::{Answer, Login, Misfit, Through, is_local};
 
 pub(super) enum Loss<'m> {
     Listener,
@@ -16,6 +16,8 @@ pub(super) enum Loss<'m> {
         was: u16,
         is: u16,
     },
+    /// Its container no longer publishes the port that it advertises, or only on the loopback address.
+    Unpublished(u16),
     Protocol {
         was: &'static str,
         is: &'static str,
@@ -67,6 +69,9 @@ pub(super) fn of<'m>(
     {
         losses.push(Lost { loss: Loss::Host(is), place: new.listener.entry });
     }
+    if let Some(port) = unpublished_port(cx, pair, old, new) {
+        losses.push(Lost { loss: Loss::Unpublished(port), place: new.listener.entry });
+    }
     if is == "SSL" && pair.old.is_complete() && pair.old.requires_certificate(old_name).is_none() {
         let required = pair.new.requires_certificate(name);
         losses.extend(required.map(|setting| Lost { loss: Loss::Certificate, place: setting.place() }));
@@ -93,6 +98,33 @@ fn has_same_port(
     let Some(port) = old.opened.port() else { return old.opened.name == new.opened.name };
     let outside = way_in(&cx.before.model, pair.old, port).zip(way_in(cx.model, pair.new, port));
     new.opened.port() == Some(port) && outside.is_none_or(|(was, is)| was.port == is.port)
+}
+
+/// The port of the machine to which the listener still sends its clients, although it no longer leads to the container.
+fn unpublished_port(
+    cx: &OneChange<'_>,
+    pair: Pair<'_>,
+    old: &AdvertisedListener<'_>,
+    new: &AdvertisedListener<'_>,
+) -> Option<u16> {
+    let (host, port) = (new.listener.host.as_str(), new.listener.port()?);
+    let Through::To(earlier, _) = cx.before.model.through(pair.old, port) else { return None };
+    let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.is_called(host);
+    if old.listener.host.as_str() != host
+        || is_of_container
+        || model::links::is_forwarded(cx.model, pair.new, port)
+    {
+        return None;
+    }
+
+    let is_closed = match cx.model.through(pair.new, port) {
+        Through::No => true,
+        Through::To(entry, _) => {
+            is_local(entry) && !is_local(earlier) && !address::stays_on_machine(new.listener.host()?)
+        }
+        Through::Direct | Through::Unknown => false,
+    };
+    is_closed.then_some(port)
 }
 
 fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]) -> Option<Lost<'m>> {

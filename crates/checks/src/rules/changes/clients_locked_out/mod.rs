@@ -79,7 +79,7 @@ impl<'m> Judge<'_, 'm> {
                 Loss::Protocol { was, .. } => own.protocol.known() == Some(was),
                 Loss::Mechanism { name, .. } => own.mechanism.known() == Some(name),
                 Loss::User(user) | Loss::Password(user) => own.user.known() == Some(user),
-                Loss::Host(_) | Loss::Certificate => false,
+                Loss::Host(_) | Loss::Unpublished(_) | Loss::Certificate => false,
             }
         };
         Some(self.clients.iter().find(needs_it)?.caller)

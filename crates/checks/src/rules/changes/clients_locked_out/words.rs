@@ -11,6 +11,7 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
         Loss::Host(host) => format!("now advertises {host}"),
         Loss::Port { was, is } => format!("moves from port {was} to {is}"),
         Loss::Protocol { was, is } => format!("changes from {was} to {is}"),
+        Loss::Unpublished(port) => format!("loses its published port {port}"),
         Loss::Certificate => "now requires a certificate".to_owned(),
         Loss::Mechanism { name, .. } => format!("no longer accepts {name}"),
         Loss::User(user) => format!("no longer has the user {user}"),
@@ -23,6 +24,7 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
             "Add a second listener with a name and a port of its own, move the clients to it, and only then \
              remove this one."
         }
+        Loss::Unpublished(_) => "Publish the port as before, until no client uses this listener.",
         Loss::Certificate => "Give every client a certificate first.",
         Loss::Mechanism { .. } => "Keep it enabled until all clients use another mechanism.",
         Loss::User(_) => "Keep the user until no client needs it.",
@@ -39,6 +41,10 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
         Loss::Host(_) => {
             ("clients on other machines", "The brokers send each client back to its own machine.")
         }
+        Loss::Unpublished(_) => (
+            "clients outside of Docker",
+            "They are still sent to this address, so they cannot reach the partitions that this broker leads.",
+        ),
         _ => (
             "any client with the old settings",
             "Until such a client gets new settings, it cannot connect to the brokers that have restarted.",

@@ -17,16 +17,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(cx.members().find_map(|node| in_workflow(cx, node)));
     out.extend(
         asked_by_client(cx)
-            .and_then(|(value, port)| cx.members().find_map(|node| on_loopback(cx, node, value, port))),
+            .and_then(|(value, port)| cx.members().find_map(|node| on_loopback(cx, node, value, HOST, port))),
     );
     let mut links = cx
         .links
         .listed
         .iter()
-        .filter(|link| link.asked.host() == Some(HOST) && is_prepared_for_linux(cx, link.from));
-    out.extend(
-        links.find_map(|link| on_loopback(cx, link.to?, &link.asked.setting.value, link.asked.port()?)),
-    );
+        .filter(|link| link.asked.host().is_some_and(|host| is_gateway(cx, link.from, host)));
+    out.extend(links.find_map(|link| {
+        on_loopback(cx, link.to?, &link.asked.setting.value, link.asked.host()?, link.asked.port()?)
+    }));
     let sent = cx.connections().iter().filter_map(|connection| {
         let (Place::Container(at), answer) = (connection.place, connection.answer()?) else { return None };
         let (setting, advertised) = answer.node.advertised()?;
@@ -80,14 +80,15 @@ fn asked_by_client<'m>(cx: &OneCluster<'m>) -> Option<(&'m Text, u16)> {
 }
 
 /// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
-fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, port: u16) -> Option<Finding> {
+fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, host: &str, port: u16) -> Option<Finding> {
     let process = cx.model.process(node.process?)?;
     let published = process.instance.ports.iter().filter(|p| p.publishes(port));
     let all: Vec<&Port> = published.collect();
     let [entry] = all.as_slice() else { return None };
     entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
-    let message = format!("on Linux, containers do not reach port {port} of {node} through {HOST}");
+    let message = format!("on Linux, containers do not reach port {port} of {node} through {host}");
     let finding = Finding::at(Code::KL248, entry.text.slice(), message)
+                .summary(format!("{node} only publishes port {port} on the loopback address"))
                 .label("only published on the loopback address")
                 .related_text(value, "a container connects to it here")
                 .help(format!(
@@ -127,7 +128,9 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
     Some(finding)
 }
 
-fn is_prepared_for_linux(cx: &Context<'_>, node: &Node) -> bool {
+/// Does the container of `node` have this name for the gateway to its machine, as it needs on Linux?
+fn is_gateway(cx: &Context<'_>, node: &Node, host: &str) -> bool {
     let mut added = cx.process_of(node).into_iter().flat_map(|process| &process.instance.extra_hosts);
-    added.any(|(name, address)| name.as_str() == HOST && address.as_str() == "host-gateway")
+    added
+        .any(|(name, address)| name.as_str().eq_ignore_ascii_case(host) && address.as_str() == "host-gateway")
 }

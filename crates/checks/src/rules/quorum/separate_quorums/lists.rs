@@ -7,7 +7,8 @@ use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use knowledge::kafka::storage_tool::{self, InitialController};
 
-const KEEP_DIRECTORIES: &str = "If the cluster has data, only correct the command, and keep the directories.";
+pub(super) const KEEP_DIRECTORIES: &str =
+    "If the cluster has data, only correct the command, and keep the directories.";
 
 /// A list, and the nodes that have it.
 struct List<'m> {

@@ -2,6 +2,7 @@
 //!
 //! Source: booted clusters of 3.9.0, 3.9.2, 4.1.0 and 4.3.1; the entrypoints of the images.
 
+mod drawn;
 mod lists;
 
 use std::sync::LazyLock;
@@ -172,7 +173,8 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     {
         return Some(beside_standalone((node, *span), (other, list)));
     }
-    lists::differ(cx, &lists)
+    let founders = Vec::from_iter(lists.iter().map(|(node, _)| *node));
+    lists::differ(cx, &lists).or_else(|| drawn::directory_ids(cx, &founders))
 }
 
 fn beside_standalone((node, span): (&Node, Span), (other, list): (&Node, &Text)) -> Finding {

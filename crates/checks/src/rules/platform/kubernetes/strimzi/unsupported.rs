@@ -31,6 +31,13 @@ impl<'m> Wanted<'m> {
         Some(Wanted { name: place.to_string(), place, target: None })
     }
 
+    fn is_dropped_by(&self, release: Release) -> bool {
+        match self.target {
+            Some(target) => target.iter().all(|kafka| release.has_dropped(kafka.name())),
+            None => release.has_dropped(self.place.as_str()),
+        }
+    }
+
     fn runs_on(&self, release: Release) -> bool {
         match self.target {
             Some(target) => target.iter().any(|kafka| release.runs(kafka.name())),
@@ -69,14 +76,17 @@ fn by_kafka(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Fin
 /// Another release than the one in the files may run, so this is a warning.
 fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Finding> {
     let named = cluster.operator.as_ref()?;
-    let release = Release::named(named.as_str())?;
+    let release = Release::up_to(named.as_str())?;
     let who = format!("Strimzi {named}");
-    let finding = refusal(cluster, [release].into_iter(), &who).or_else(|| lacks_kafka(release, wanted?))?;
+    let finding = refusal(cluster, [release].into_iter(), &who)
+        .or_else(|| lacks_kafka(named.as_str(), release, wanted?))?;
     Some(finding.related_text(named, "the release that is installed").severity(Severity::Warning))
 }
 
-fn lacks_kafka(release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
-    if wanted.runs_on(release) {
+/// The `installed` Strimzi may be newer than the known `release`. Then it may also run a newer Kafka.
+fn lacks_kafka(installed: &str, release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
+    let is_known = installed == release.name;
+    if wanted.runs_on(release) || !is_known && !wanted.is_dropped_by(release) {
         return None;
     }
 
@@ -93,8 +103,11 @@ fn lacks_kafka(release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
         ),
     };
 
-    let supported = join_all(&Vec::from_iter(release.kafka()));
-    let message = format!("Strimzi {} does not support Kafka {version}", release.name);
+    let supported = match is_known {
+        true => join_all(&Vec::from_iter(release.kafka())),
+        false => format!("{} or later", release.kafka().next()?),
+    };
+    let message = format!("Strimzi {installed} does not support Kafka {version}");
     let finding = Finding::at(Code::KL676, wanted.place.slice(), message)
         .label("not supported")
         .help(format!(

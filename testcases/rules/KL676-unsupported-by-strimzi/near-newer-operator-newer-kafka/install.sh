@@ -1,0 +1,1 @@
+helm install strimzi strimzi/strimzi-kafka-operator --version 1.40.1

@@ -1,0 +1,1 @@
+kafka-storage.sh format -t Jw1VvHcIRz-lwnPSJmuXaQ -c server.properties --standalone

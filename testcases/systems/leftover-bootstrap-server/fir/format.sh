@@ -1,0 +1,1 @@
+kafka-storage.sh format -t rN4mB0oQTk2kq0a7hQx1Yw -c server.properties --initial-controllers "1@elm.lan:9093:Jw1VvHcIRz-lwnPSJmuXaQ,2@fir.lan:9093:rN4mB0oQTk2kq0a7hQx1Yw,3@oak.lan:9093:MkU3OEVBNTcwNTJENDM2Qg"
