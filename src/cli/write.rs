@@ -4,7 +4,7 @@
 //! mounted into a container by itself.
 
 use std::fs::{self, File, OpenOptions};
-use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
+use std::io::{self, Read as _, Write as _};
 
 use super::Failure;
 
@@ -68,10 +68,9 @@ fn undone(opened: &mut [Opened<'_>], path: &str, why: &str, all: usize) -> Failu
     Failure(format!("cannot write {path}: {why}{others}"))
 }
 
-/// A file that can be written, with its contents before.
+/// A file that can be written, with its contents before. It is closed in between, since a process may only have a few hundred open.
 struct Opened<'a> {
     path: &'a str,
-    file: File,
     before: Before,
 }
 
@@ -82,11 +81,11 @@ enum Before {
     Untouched,
     Held(Vec<u8>),
     /// A pipe or a device (`/dev/stderr`), which cannot be restored.
-    Stream,
+    Stream(File),
 }
 
 impl<'a> Opened<'a> {
-    /// Opens a file without changing it, or says why that is not possible.
+    /// Tries to open a file without changing it, or says why that is not possible.
     fn new(change: &Change<'a>) -> Result<Opened<'a>, String> {
         let path = change.path;
         let say = |e: io::Error| match e.kind() {
@@ -96,14 +95,14 @@ impl<'a> Opened<'a> {
         let meta = match fs::metadata(path) {
             Ok(meta) => meta,
             Err(e) if e.kind() == io::ErrorKind::NotFound && change.old.is_none() => {
-                let file = OpenOptions::new().write(true).create_new(true).open(path).map_err(say)?;
-                return Ok(Opened { path, file, before: Before::Missing });
+                OpenOptions::new().write(true).create_new(true).open(path).map_err(say)?;
+                return Ok(Opened { path, before: Before::Missing });
             }
             Err(e) => return Err(e.to_string()),
         };
         if !meta.is_file() && !meta.is_dir() {
             let file = OpenOptions::new().write(true).open(path).map_err(say)?;
-            return Ok(Opened { path, file, before: Before::Stream });
+            return Ok(Opened { path, before: Before::Stream(file) });
         }
         // root could write it anyway.
         if meta.is_file() && meta.permissions().readonly() {
@@ -117,34 +116,30 @@ impl<'a> Opened<'a> {
                 return Err("it has changed since it was read".to_owned());
             }
         }
-        Ok(Opened { path, file, before: Before::Untouched })
+        Ok(Opened { path, before: Before::Untouched })
     }
 
     fn write(&mut self, new: &[u8]) -> io::Result<()> {
-        if matches!(self.before, Before::Stream) {
-            return self.file.write_all(new);
+        match &mut self.before {
+            Before::Stream(stream) => return stream.write_all(new),
+            Before::Untouched => self.before = Before::Held(fs::read(self.path)?),
+            Before::Missing | Before::Held(_) => {}
         }
-        if matches!(self.before, Before::Untouched) {
-            let mut old = Vec::new();
-            self.file.seek(SeekFrom::Start(0))?;
-            self.file.read_to_end(&mut old)?;
-            self.before = Before::Held(old);
-        }
-        fill(&mut self.file, new)
+        fill(self.path, new)
     }
 
     fn undo(&mut self) -> io::Result<()> {
         match &self.before {
             Before::Missing => fs::remove_file(self.path),
-            Before::Held(old) => fill(&mut self.file, old),
-            Before::Untouched | Before::Stream => Ok(()),
+            Before::Held(old) => fill(self.path, old),
+            Before::Untouched | Before::Stream(_) => Ok(()),
         }
     }
 }
 
 /// Overwrites the contents, then cuts the file to length, so that it is never empty in between.
-fn fill(file: &mut File, bytes: &[u8]) -> io::Result<()> {
-    file.seek(SeekFrom::Start(0))?;
+fn fill(path: &str, bytes: &[u8]) -> io::Result<()> {
+    let mut file = OpenOptions::new().write(true).open(path)?;
     file.write_all(bytes)?;
     file.set_len(u64::try_from(bytes.len()).unwrap_or(u64::MAX))?;
     file.sync_all()

@@ -1,10 +1,11 @@
 //! `--fix` and `--diff`: applies fixes in memory until none is left, and checks the files again after each step.
 //!
 //! A fix that makes things worse, or does not cure its finding, is left out. To find it among many that are
-//! applied together, they are halved.
+//! applied together, they are halved. Those of many clusters are first tried in each cluster by itself.
 
 use std::collections::BTreeMap;
 
+use super::parts::Parts;
 use crate::fix::{self, Plan, cure};
 use crate::input::Input;
 use crate::output;
@@ -15,10 +16,13 @@ use engine::fixes::{self, Harm};
 use engine::report::Report;
 use engine::rules::Health;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Files, Overlay, Sources, fs};
+use reading::source::{Files, Filtered, Overlay, Sources, fs};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
+
+/// Halving the fixes of this many clusters takes longer than checking each by itself.
+const MANY_CLUSTERS: usize = 8;
 
 /// Files with fixes, still in memory.
 pub(crate) struct Mended {
@@ -160,11 +164,56 @@ impl<'i> Mender<'i> {
 
     /// Applies the harmless fixes of these findings, which all have this `severity`.
     fn accept(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) {
+        if self.try_together(findings, severity, allow_unsafe) {
+            return;
+        }
+        self.refused.extend(self.refused_in_parts(findings, severity, allow_unsafe));
+        let rest = Vec::from_iter(findings.iter().copied().filter(|one| !self.refused.contains_key(one)));
+        self.accept_halves(&rest, severity, allow_unsafe);
+    }
+
+    fn accept_halves(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) {
+        let (first, second) = findings.split_at(findings.len() / 2);
+        for half in [first, second] {
+            if !self.try_together(half, severity, allow_unsafe) {
+                self.accept_halves(half, severity, allow_unsafe);
+            }
+        }
+    }
+
+    /// The fixes that already do harm in their own cluster. The others still have to be tried with all files.
+    fn refused_in_parts(
+        &self,
+        findings: &[u64],
+        severity: Severity,
+        allow_unsafe: bool,
+    ) -> HashMap<u64, Harm> {
+        let mut refused = HashMap::default();
+        let parts = Parts::new(&self.mended.report, &self.mended.model, &findings.iter().copied().collect());
+        if parts.all.len() < MANY_CLUSTERS {
+            return refused;
+        }
+
+        let texts = self.mended.texts().map(|(name, _, new)| (name.to_owned(), new.to_vec()));
+        let so_far = Overlay::new(self.files, texts.collect());
+        for part in &parts.all {
+            let files = Filtered::new(&so_far, |file| parts.needs(part, file));
+            let mut alone = Mender::new(self.input, &files);
+            if !alone.try_together(&part.findings, severity, allow_unsafe) {
+                alone.accept_halves(&part.findings, severity, allow_unsafe);
+            }
+            refused.extend(alone.refused);
+        }
+        refused
+    }
+
+    /// Applies all of these fixes or none. Returns false if they do harm, and it is open which of them.
+    fn try_together(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) -> bool {
         let wanted: HashSet<u64> = findings.iter().copied().collect();
         let is_wanted = |d: &Diagnostic| wanted.contains(&d.fingerprint) && self.may_change(d);
         let plan = fix::plan_for(&self.mended.report, allow_unsafe, is_wanted);
         if plan.applied == 0 || self.trials_left == 0 {
-            return;
+            return true;
         }
         self.trials_left -= 1;
 
@@ -183,13 +232,9 @@ impl<'i> Mender<'i> {
         match (harm, findings) {
             (None, _) => self.mended = next,
             (Some(harm), [one]) => drop(self.refused.insert(*one, harm)),
-            (Some(_), _) => {
-                drop(next);
-                let (first, second) = findings.split_at(findings.len() / 2);
-                self.accept(first, severity, allow_unsafe);
-                self.accept(second, severity, allow_unsafe);
-            }
+            (Some(_), _) => return false,
         }
+        true
     }
 
     /// With standard input, only that text can be changed.

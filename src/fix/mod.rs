@@ -5,6 +5,7 @@
 
 pub(crate) mod cure;
 pub(crate) mod mend;
+mod parts;
 pub(crate) mod promise;
 pub(crate) mod review;
 

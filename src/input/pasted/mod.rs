@@ -76,14 +76,15 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     let lines = lines::read(&text);
     let blocks::Found { pieces, has_too_many } = blocks::find(&text, &lines);
     let mut pieces = assemble(pieces);
-    if pieces.is_empty() || is_one_file(&text, &lines, &pieces) {
+    let is_cut_off = text.len() < content.bytes().len();
+    if is_one_file(&text, &lines, &pieces) && (!is_cut_off || starts_as_one_file(name, &text)) {
         return Ok(None);
     }
 
     let refusal = |limit| {
         Failure(format!("{name} has more than {limit}; save its parts as files, and check their folder"))
     };
-    if text.len() < content.bytes().len() {
+    if is_cut_off {
         return Err(refusal(format!("{MOST_MEGABYTES} MB")));
     }
     if has_too_many {
@@ -165,6 +166,13 @@ fn is_one_file(text: &str, lines: &[Line<'_>], pieces: &[Piece<'_>]) -> bool {
     let is_manifest = opening.is_some_and(|line| ["apiVersion", "kind"].contains(&line.key()));
 
     !has_prose && !has_prompt && (is_manifest || !pieces.iter().any(is_apart) && !has_several_nodes(pieces))
+}
+
+/// For the `start` of a text that is too long. It may all be one line, such as an embedded image, which shows nothing.
+fn starts_as_one_file(name: &str, start: &str) -> bool {
+    let (whole_lines, _) = start.rsplit_once('\n').unwrap_or_default();
+    let may_be_plain = matches!(reading::by_name::extension(name), "" | "txt" | "out");
+    may_be_plain && (start.starts_with('{') || role_of_text(whole_lines.as_bytes()).is_some())
 }
 
 /// People also append a few lines to Kafka's sample, to override its id and its addresses.

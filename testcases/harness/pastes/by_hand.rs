@@ -301,6 +301,7 @@ fn limits(complaints: &mut Complaints) {
         (fenced(&["node.id=1\n"; 501]), "500 pieces"),
         (three_nodes(3) + &hosts, "500 pieces"),
         (long, "5 MB"),
+        (format!("![a](data:image/png;base64,{})\n{}", "x".repeat(5_000_000), three_nodes(3)), "5 MB"),
     ];
     for (text, limit) in texts {
         let ran = pipe(text.as_bytes(), &[]);
