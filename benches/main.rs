@@ -15,7 +15,8 @@
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
 //! `-- machines` prints the time and memory for one cluster with 50 and with 500 machines (`machines.rs`).
 //!
-//! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
+//! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions, and `-- hook` what the hook for changes
+//! costs beside many source files.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //! `-- ansible` does the same for a row that compares 100 hosts with `ansible-playbook`, which renders their files on this machine.
 //!
@@ -34,6 +35,7 @@ mod editor;
 mod growth;
 mod inputs;
 mod machines;
+mod monorepo;
 mod state;
 
 use std::error::Error;
@@ -86,10 +88,12 @@ fn main() -> Outcome<()> {
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         ["changes", "--bench"] => changes(),
+        ["hook", "--bench"] => hook(),
         ["state", "--bench"] => states(),
         ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => compare()
             .and_then(|()| changes())
+            .and_then(|()| hook())
             .and_then(|()| states())
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
@@ -274,9 +278,6 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
 
 /// Prints the cost of comparing with the last commit, as a multiple of a plain check. Each cluster has a change.
 fn changes() -> Outcome<()> {
-    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
-    let ways = ["--format concise", "--format concise --since HEAD", "changes"];
-    let ways = ways.map(|way| Vec::from_iter(way.split(' ').map(OsStr::new)));
     println!("\nuser + system time in ms, with that of git, median of {RUNS} runs in turns\n");
     println!("{:<24} {:>9} {:>8} {:>8}", "input", "check", "--since", "changes");
     let sizes =
@@ -284,22 +285,58 @@ fn changes() -> Outcome<()> {
     for (name, clusters, hosts) in sizes {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/changes");
         inputs::write_hosts(&folder, clusters, hosts, false)?;
-        for command in
-            ["init", "add .", "-c user.name=bench -c user.email=bench@example.com commit -m before", "gc"]
-        {
-            measure(Path::new("git"), &Vec::from_iter(command.split(' ').map(OsStr::new)), &folder)?;
-        }
+        commit(&folder)?;
         each_yaml(&folder, &mut |path| fs::write(path, fs::read_to_string(path)?.replace(": 168", ": 336")))?;
-        let mut taken: [Vec<Usage>; 3] = Default::default();
-        for at in (0..3 * RUNS).map(|turn| (turn + turn / 3) % 3) {
-            taken[at].push(measure(kraftlint, &ways[at], &folder)?);
-        }
-        let [plain, others @ ..] = taken;
-        let [since, plan] =
-            others.map(|own| middle(own.iter().zip(&plain).map(|(own, plain)| ms(own.cpu) / ms(plain.cpu))));
-        println!("{name:<24} {:>9.1} {since:>8.2} {plan:>8.2}", ms(median(plain).cpu));
+        against_plain_check(name, &folder, "changes")?;
     }
     println!("\nTarget: at most 2.5 times a plain check for `--since`, and 4 for `changes`.");
+    Ok(())
+}
+
+/// The same in a large repository, in which one source file is edited.
+fn hook() -> Outcome<()> {
+    println!("\nuser + system time in ms, with that of git, median of {RUNS} runs in turns\n");
+    println!("{:<24} {:>9} {:>8} {:>8}", "source files", "check", "--since", "hook");
+    for files in [5_000, 50_000] {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/hook");
+        monorepo::write(&folder, files)?;
+        commit(&folder)?;
+        fs::write(folder.join(monorepo::EDITED), "print('edited')\n")?;
+        git("add .", &folder)?;
+        against_plain_check(
+            &files.to_string(),
+            &folder,
+            "changes --since HEAD --brief --tracked --allow-empty",
+        )?;
+    }
+    println!("\nTarget: at most 3 times a plain check.");
+    Ok(())
+}
+
+/// Makes a repository of the folder.
+fn commit(folder: &Path) -> Outcome<()> {
+    let commit = "-c gc.auto=0 -c user.name=bench -c user.email=bench@example.com commit -m before";
+    ["init", "add .", commit, "gc"].into_iter().try_for_each(|command| git(command, folder))
+}
+
+fn git(command: &str, folder: &Path) -> Outcome<()> {
+    measure(Path::new("git"), &Vec::from_iter(command.split(' ').map(OsStr::new)), folder).map(drop)
+}
+
+/// Prints a row with the time of a plain check, and how many of those `--since` and the `plan` cost.
+fn against_plain_check(name: &str, folder: &Path, plan: &str) -> Outcome<()> {
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let ways = ["--format concise", "--format concise --since HEAD", plan];
+    let ways = ways.map(|way| Vec::from_iter(way.split(' ').map(OsStr::new)));
+
+    let mut taken: [Vec<Usage>; 3] = Default::default();
+    for at in (0..3 * RUNS).map(|turn| (turn + turn / 3) % 3) {
+        taken[at].push(measure(kraftlint, &ways[at], folder)?);
+    }
+    let [plain, others @ ..] = taken;
+    let [since, plan] =
+        others.map(|own| middle(own.iter().zip(&plain).map(|(own, plain)| ms(own.cpu) / ms(plain.cpu))));
+    println!("{name:<24} {:>9.1} {since:>8.2} {plan:>8.2}", ms(median(plain).cpu));
     Ok(())
 }
 

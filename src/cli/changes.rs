@@ -26,6 +26,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let files = input.disk();
     let mut after = input.revision(&files);
     drop(progress);
+    let remarks = input.remarks(&files, &after.model, &after.report.sources)?;
     saved_state::require_use(&input, &after.model, &after.report)?;
     let Some(before) = &input.known.before else { return Ok(Outcome::Clean) };
     if before.report.node_count() == 0 && after.report.nothing_found() && !args.allow_empty {
@@ -35,7 +36,6 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         after.report.diagnostics.retain(|d| d.severity > Severity::Info || d.code.is_about_change());
     }
     let mut plan = Plan::new(before, &after);
-    let remarks = input.remarks(&after.model, &after.report.sources);
     let has_news = remarks.has_news
         || !plan.findings.is_empty()
         || !plan.unknown.is_empty()

@@ -45,8 +45,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let files = input.disk();
     let (mut report, model) = input.lint_files(&files);
     drop(progress);
+    let remarks = input.remarks(&files, &model, &report.sources)?;
     saved_state::require_use(&input, &model, &report)?;
-    let remarks = input.remarks(&model, &report.sources);
 
     let (mut fixed, mut notes, mut review) = (0, Vec::new(), None);
     if args.diff {

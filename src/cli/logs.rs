@@ -75,7 +75,8 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
     // An old finding may be the cause as well as the change.
     input.known.old = Baseline::default();
 
-    let (report, _) = quick_check::run(&input, &reading.paths);
+    let (report, model) = quick_check::run(&input, &reading.paths);
+    input.remarks(&input.disk(), &model, &report.sources)?;
     let options = options(args.color.wanted(), false);
     if others.is_empty() {
         return explain_one(&first.text, &report, &options);

@@ -25,7 +25,7 @@ use engine::policy::Policy;
 use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
 use reading::compose::ProjectFiles;
 use reading::sort::Order as _;
-use reading::source::{Glob, fs, native, path};
+use reading::source::{Glob, fs, native, path, without_dot};
 
 /// The name of the settings file.
 pub(crate) const NAME: &str = "kraftlint.toml";
@@ -258,7 +258,7 @@ fn parse_extending(
     // The most specific first: the first match counts.
     config.severity.order_by_key(|(pattern, _)| std::cmp::Reverse(pattern.weight()));
     let glob = |pattern: &Word| {
-        Glob::new(pattern.get_ref())
+        Glob::new(without_dot(pattern.get_ref()))
             .map_err(|why| document.wrong(pattern, &format!("`{}`: {why}", pattern.get_ref())))
     };
     config.exclude = written.exclude.iter().map(glob).collect::<Result<_, _>>()?;
@@ -269,7 +269,7 @@ fn parse_extending(
     }
     for (pattern, rules) in &written.per_node_ignores {
         let as_written = glob(pattern)?;
-        let glob = at_any_depth(pattern.get_ref()).unwrap_or(as_written);
+        let glob = at_any_depth(without_dot(pattern.get_ref())).unwrap_or(as_written);
         config.node_ignores.push(Ignore { glob, rules: rules.iter().map(&mut rule).collect() });
     }
     for (repository, family) in &written.images {

@@ -1,11 +1,14 @@
 //! The earlier files that a run compares with: a revision of git, or a copy.
 
 use std::path::Path;
+use std::sync::Arc;
 
 use super::remarks::Since;
 use super::{Input, first_folder, step};
 use engine::diagnostic::Baseline;
-use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, native, path};
+use engine::settings;
+use reading::by_name;
+use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, native, path, unreadable_on};
 
 impl Input {
     /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
@@ -31,11 +34,8 @@ impl Input {
             self.forget_walked();
         }
         let roots = files.follow(&self.roots);
+        self.find_unchanged(&files);
         self.compare_with(&files, &roots);
-        if files.missing() > 0 {
-            let why = "--since: this clone lacks files of that revision, so new findings cannot be told from old ones; fetch the files first";
-            return Err(why.to_owned());
-        }
         self.known.since = Some(Since { revision: revision.to_owned(), files });
         Ok(())
     }
@@ -61,7 +61,20 @@ impl Input {
             self.forget_walked();
         }
         self.compare_with(&files, &self.roots.clone());
+        self.known.unreadable_in_copy = unreadable_on(&disk);
         Ok(())
+    }
+
+    /// Tells the engine which source files it need not search in both revisions.
+    fn find_unchanged(&mut self, earlier: &GitFiles) {
+        let disk = self.disk().disk;
+        self.roots.iter().for_each(|root| _ = disk.discover(root));
+        let mut names = disk.listed(&by_name::is_program);
+        self.keep_walked(disk);
+
+        let replaced = self.stdin.as_ref().map(|stdin| &stdin.name);
+        names.retain(|name| Some(name) != replaced && earlier.is_unchanged(name));
+        *settings::unchanged_mut(&mut self.settings) = Arc::new(names.into_iter().collect());
     }
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {

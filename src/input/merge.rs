@@ -12,11 +12,13 @@ impl Input {
         let folder = first_folder(&self.roots);
         for revision in revisions {
             let Ok(mut files) = GitFiles::at(revision, &folder, self.only_disk()) else { continue };
+            // Other files differ from this parent.
+            *engine::settings::unchanged_mut(&mut self.settings) = Default::default();
             let roots = files.follow(&self.roots);
             let parent = self
                 .texts
                 .lint(&files, &self.settings, |files, settings| engine::earlier(files, &roots, settings));
-            if files.missing() > 0 {
+            if files.missing() > 0 || files.lacking().is_err() {
                 self.notes.push(format!("this clone lacks files of {revision}, so its changes count as new"));
                 continue;
             }

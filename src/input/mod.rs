@@ -12,6 +12,7 @@ pub(crate) mod pasted;
 mod remarks;
 mod stdin;
 pub(crate) mod step;
+mod unreadable;
 
 use std::path::Path;
 use std::sync::atomic::AtomicUsize;
@@ -26,7 +27,7 @@ use engine::rules::{Health, Revision};
 use engine::settings::Settings;
 use pasted::Texts;
 use reading::hash::HashSet;
-use reading::source::{DiskFiles, Excluded, Files, Sources, Untracked, path, without_untracked};
+use reading::source::{DiskFiles, Excluded, Files, Sources, Unreadable, Untracked, path, without_untracked};
 use remarks::{Remarks, Since};
 
 pub(crate) use overrides::Overrides;
@@ -73,6 +74,8 @@ pub(crate) struct Known {
     pub(crate) deleted_roots: Vec<String>,
     /// Where git has it from.
     since: Option<Since>,
+    /// What could not be read of it, if it is a copy.
+    unreadable_in_copy: Unreadable,
 }
 
 impl Input {
@@ -146,13 +149,24 @@ impl Input {
         Ok(())
     }
 
-    /// What git says about the comparison with these files; nothing without `--since`.
-    pub(crate) fn remarks(&self, model: &Model, sources: &Sources) -> Remarks {
-        let (Some(since), Some(before)) = (&self.known.since, &self.known.before) else {
-            return Remarks::default();
-        };
-        let earlier = node_files::of(&before.model, &before.report.sources);
-        since.remarks(&self.roots, &earlier, &node_files::of(model, sources))
+    /// What to know about the comparison with `files`, once they are checked. An error if it cannot be trusted.
+    pub(crate) fn remarks(
+        &self,
+        files: &Given,
+        model: &Model,
+        sources: &Sources,
+    ) -> Result<Remarks, Failure> {
+        let mut remarks = Remarks::default();
+        let Some(before) = &self.known.before else { return Ok(remarks) };
+        if let Some(since) = &self.known.since {
+            let earlier = node_files::of(&before.model, &before.report.sources);
+            remarks = since.remarks(&self.roots, &earlier, &node_files::of(model, sources));
+        }
+
+        let doubts = self.require_readable(files, model, sources)?;
+        remarks.has_news |= !doubts.is_empty();
+        remarks.unknown.extend(doubts);
+        Ok(remarks)
     }
 
     /// What this run may read: the disk, and standard input in place of one file.

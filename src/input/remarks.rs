@@ -85,7 +85,7 @@ impl Since {
     }
 }
 
-fn about(names: impl IntoIterator<Item = String>, remark: &str) -> Option<String> {
+pub(super) fn about(names: impl IntoIterator<Item = String>, remark: &str) -> Option<String> {
     let names = Vec::from_iter(names);
     (!names.is_empty()).then(|| format!("{}: {remark}", join_names(&names)))
 }

@@ -1,4 +1,4 @@
-//! The changed lines that no reader has followed, although they run Compose for a node or name its data.
+//! The changed lines that no reader has followed, although they run Compose for a node, name its data or call a task that removes it.
 
 use std::collections::BTreeMap;
 
@@ -30,7 +30,8 @@ pub(super) fn doubts(
     let new = Found { files: &Applied::of(after.model).searched, kept: new_nodes };
 
     let mut doubts = BTreeMap::new();
-    for (file, lines) in old.changed(&new) {
+    for (file, mut lines) in old.changed(&new) {
+        lines.retain(|line| line.reason != Reason::CallsRemoval);
         doubts.extend(sentence(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
     }
     // A line that is there now is easier to look at.
@@ -87,9 +88,10 @@ fn only_in<'r>(own: Vec<&'r Line>, other: &[&Line]) -> Vec<&'r Line> {
 
 fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {
     let (first, more) = lines.split_first()?;
-    let subject = match first.reason {
-        Reason::RunsCompose => "how Compose runs Kafka",
-        Reason::NamesData => "a data directory of Kafka",
+    let what = match first.reason {
+        Reason::RunsCompose => "is about how Compose runs Kafka, and no rule checks what it does",
+        Reason::NamesData => "is about a data directory of Kafka, and no rule checks what it does",
+        Reason::CallsRemoval => "calls a task that can delete the volumes or the data of Kafka",
     };
 
     let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
@@ -98,9 +100,5 @@ fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {
         [_] => format!(" (also line {numbers})"),
         _ => format!(" (also lines {numbers})"),
     };
-    Some(format!(
-        "{file}:{}{others}: this {edit} line is about {subject}, and no rule checks what it does, so review \
-         it yourself",
-        first.number
-    ))
+    Some(format!("{file}:{}{others}: this {edit} line {what}, so review it yourself", first.number))
 }

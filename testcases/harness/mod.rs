@@ -5,6 +5,7 @@ mod advice;
 mod ansible;
 mod answers;
 mod applied_changes;
+mod called_scripts;
 mod case;
 mod cases;
 mod checkout;
@@ -58,6 +59,8 @@ mod recorded;
 mod recorded_states;
 mod remarks;
 mod render;
+#[cfg(target_os = "linux")]
+mod repeated_edits;
 mod reversed;
 mod rollouts;
 mod run;
@@ -139,6 +142,9 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
     trials.extend(reversed::trials(&subjects));
+    #[cfg(target_os = "linux")]
+    trials.extend(repeated_edits::trials(&subjects));
+    trials.extend(sample::of(called_scripts::trials()));
     trials.extend(sample::of(remarks::trials()));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));

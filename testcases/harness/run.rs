@@ -134,3 +134,11 @@ pub(super) fn case(case: &Case, format: &str) -> Ran {
     args.extend(case.args.iter().map(String::as_str));
     run(&case.folder, &args)
 }
+
+/// The program under a limit of the shell, such as `-n 64`.
+pub(super) fn limited(folder: &Path, limit: &str, args: &[&str]) -> std::process::Command {
+    let mut shell = std::process::Command::new("sh");
+    shell.current_dir(folder).args(["-c", &format!("ulimit {limit} && exec \"$@\""), "sh"]);
+    shell.arg(env!("CARGO_BIN_EXE_kraftlint")).args(args);
+    shell
+}

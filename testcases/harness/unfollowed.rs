@@ -42,6 +42,51 @@ const WITH_VOLUME: &[Edit] = &[
     ("orders_test.py", "«¦run('DC down -v')»", 0),
 ];
 
+const TASKS: &str = r#"{"scripts": {
+  "db:wipe": "docker compose down -v",
+  "fresh": "npm run db:wipe",
+  "stop": "docker compose down"
+}}"#;
+
+const BESIDE_TASKS: &[Edit] = &[
+    ("Jenkinsfile", "«¦sh 'npm run db:wipe'»", 1),
+    ("Jenkinsfile", "«¦sh 'yarn --silent fresh'»", 1),
+    ("Jenkinsfile", "«¦sh 'bash -e tools/zap.sh'»", 1),
+    ("ship.py", "«¦run(['python3', 'tools/purge.py'])»", 1),
+    ("Jenkinsfile", "def zap() {\n  sh 'DC down -v'\n}\n«¦zap()»", 4),
+    ("justfile", "zap:\n  DC down --volumes\nship: «¦zap»\n  true", 3),
+    ("Taskfile.yml", "tasks:\n  zap:\n    cmds:\n      - DC down -v\n  ship:\n    deps: [«¦zap»]", 6),
+    ("Jenkinsfile", "«¦sh 'docker volume prune -af'»", 1),
+    (".gitlab-ci.yml", ".zap:\n  script: DC down -v\nship:\n  extends: «.base¦.zap»", 4),
+    (".gitlab-ci.yml", "build:\n  script: DC down -v\npack:\n  «¦needs: [build]\n  script: make build»", 0),
+    ("Jenkinsfile", "«sh 'npm run db:wipe'¦»", 0),
+    ("Jenkinsfile", "«¦sh 'npm run stop; ./build fresh; chmod +x tools/zap.sh; other/zap.sh'»", 0),
+    ("Makefile", ".PHONY: clean «¦jar»\nclean:\n\tDC down -v\njar:\n\tmvn clean package", 0),
+    ("smoke-test.sh", "«¦npm run db:wipe»", 0),
+];
+
+const SERVICES: &str = "services:
+  api: {image: api}
+  worker: {image: worker, depends_on: [kafka]}
+  front: {image: front, depends_on: [worker]}
+  backup: {image: backup, volumes: ['data:/d']}
+";
+
+const BESIDE_SERVICES: &[Edit] = &[
+    ("Jenkinsfile", "«¦sh 'DC up -d api; DC up --no-deps front'»", 0),
+    ("up.sh", "DC up -d\n«¦DC run --rm api migrate»", 0),
+    ("up.sh", "DC up -d\n«¦DC exec -T kafka /opt/kafka/bin/kafka-topics.sh --create --topic a»", 0),
+    ("up.sh", "DC up -d\n«¦DC exec -T kafka /opt/kafka/bin/kafka-topics.sh --delete --topic a»", 2),
+    ("up.sh", "DC up -d\n«¦DC exec kafka sh -c '/opt/kafka/bin/kafka-topics.sh --list; tidy'»", 2),
+    ("up.sh", "DC up -d\n«¦DC run --no-deps backup tidy»", 2),
+    ("up.sh", "DC up -d\n«¦DC exec backup tidy»", 2),
+    ("up.sh", "DC up -d\n«¦DC exec api kafka-topics.sh --delete --topic a»", 2),
+    ("Jenkinsfile", "«¦sh 'DC up -d front'»", 1),
+    ("Jenkinsfile", "«¦sh 'DC up -d --scale api=2'»", 1),
+    ("Jenkinsfile", "«¦sh 'DC up -d api $MORE'»", 1),
+    ("Jenkinsfile", "«¦sh 'DC up -d --remove-orphans api'»", 1),
+];
+
 const WITH_OVERLAY: &[Edit] = &[
     (".env", "A=1\n«COMPOSE_FILE=compose.yml:compose.fast.yml¦»", 2),
     ("live.env", "COMPOSE_FILE=compose.yml«:compose.fast.yml¦»", 1),
@@ -80,6 +125,19 @@ pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("unfollowed::volume", |c| {
             check(c, &[("compose.yml", COMPOSE), ("web/compose.yml", WEB)], WITH_VOLUME)
+        }),
+        trial("unfollowed::tasks", |c| {
+            let (shell, python) = ("docker compose down -v\n", "os.system('docker compose down -v')\n");
+            let files = [
+                ("compose.yml", COMPOSE),
+                ("package.json", TASKS),
+                ("tools/zap.sh", shell),
+                ("tools/purge.py", python),
+            ];
+            check(c, &files, BESIDE_TASKS)
+        }),
+        trial("unfollowed::services", |c| {
+            check(c, &[("compose.yml", &COMPOSE.replace("services:\n", SERVICES))], BESIDE_SERVICES)
         }),
         trial("unfollowed::overlay", |c| {
             check(c, &[("compose.yml", COMPOSE), ("compose.fast.yml", DISK)], WITH_OVERLAY)

@@ -40,6 +40,7 @@ pub(crate) fn load_since(
         top: local(settings),
         nested: &nested::folders(settings).map(|folder| local(&folder.settings)),
         caveats: checks::settings::caveats(settings),
+        unchanged: checks::settings::unchanged(settings),
         compose: &compose,
         is_for_plan: settings.is_for_plan,
         clusters: &clusters,

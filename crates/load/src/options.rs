@@ -7,7 +7,7 @@ use model::caveats::Caveats;
 use model::change::Side;
 use reading::compose;
 use reading::source::render::{Release, Renderer};
-use reading::source::{Nearest, StateFolder};
+use reading::source::{Nearest, StateFolder, Unchanged};
 
 /// The settings that change the model.
 #[derive(Debug, Clone, Copy)]
@@ -18,6 +18,8 @@ pub struct Options<'s> {
     pub nested: &'s Nearest<Local<'s>>,
     /// What is known about files that are not on a disk.
     pub caveats: &'s Caveats,
+    /// The source files that are known to be the same in both revisions.
+    pub unchanged: &'s Unchanged,
     /// Which Compose projects to read.
     pub compose: &'s compose::Options,
     /// The clusters that the user has declared.

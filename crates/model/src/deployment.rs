@@ -201,6 +201,13 @@ pub enum Phase {
     Sidecar,
 }
 
+/// The services that Compose starts before this one, without those that they need in turn.
+pub fn needed_services(service: &Process) -> impl Iterator<Item = &str> {
+    let depends_on = service.depends_on.iter().map(|d| &d.service);
+    let links = service.instance.links.iter().map(|l| &l.0);
+    depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(service.joined())
+}
+
 impl Deployment {
     /// Does Kubernetes run it?
     pub fn is_kubernetes(&self) -> bool {
@@ -241,11 +248,7 @@ impl Deployment {
         let mut open: Vec<&str> = all.iter().copied().collect();
         while let Some(name) = open.pop() {
             if let Some(service) = services.get(name) {
-                let depends_on = service.depends_on.iter().map(|d| &d.service);
-                let links = service.instance.links.iter().map(|l| &l.0);
-                let shared = service.joined();
-                let others = depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(shared);
-                open.extend(others.filter(|other| all.insert(other)));
+                open.extend(needed_services(service).filter(|other| all.insert(other)));
             }
         }
         all

@@ -79,7 +79,7 @@ pub use client::{
     Client, ClientKind, Output, Runner, Tool, Topic, TopicFile, producer_settings, unread_config_file,
 };
 pub use connector::Connector;
-pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};
+pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process, needed_services};
 pub use entry::Entry;
 pub use host::{FirstId, Host, OtherFile};
 pub use in_doubt::{Deployed, doubts_of, list_doubts};

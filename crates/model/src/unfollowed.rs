@@ -37,4 +37,6 @@ pub enum Reason {
     RunsCompose,
     /// It names a data directory, or its volume.
     NamesData,
+    /// It calls a task or a script that removes one of these.
+    CallsRemoval,
 }

@@ -22,6 +22,7 @@ mod settings;
 mod since;
 mod steps;
 mod understanding;
+mod unreadable;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -47,6 +48,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         operators::TESTS,
         understanding::TESTS,
         repositories::TESTS,
+        unreadable::TESTS,
         second_faults::TESTS,
         differences::TESTS,
         deletions::TESTS,

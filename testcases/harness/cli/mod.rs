@@ -7,6 +7,7 @@ mod exit_codes;
 mod explain;
 mod first_steps;
 mod fixing;
+mod many_fixes;
 mod output;
 mod packages;
 mod paths;
@@ -31,6 +32,7 @@ pub(super) fn trials() -> Vec<Trial> {
         output::TESTS,
         selection::TESTS,
         fixing::TESTS,
+        many_fixes::TESTS,
         paths::TESTS,
         standard_input::TESTS,
         commands::TESTS,

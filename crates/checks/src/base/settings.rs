@@ -16,7 +16,7 @@ pub use model::ClusterGroup;
 use model::caveats::Caveats;
 use reading::compose;
 pub use reading::source::render::{Call, Job, Release, Renderer};
-use reading::source::{Glob, Nearest};
+use reading::source::{Glob, Nearest, Unchanged};
 
 /// Everything that changes which findings are made or reported.
 #[derive(Debug, Clone, Default)]
@@ -197,6 +197,17 @@ pub struct Selection {
     /// Kept here for the same reason.
     pub(crate) surroundings: Arc<Surroundings>,
     caveats: Arc<Caveats>,
+    unchanged: Arc<Unchanged>,
+}
+
+/// The source files that git knows to be the same in both revisions of this run.
+pub fn unchanged(settings: &Settings) -> &Unchanged {
+    &settings.selection.unchanged
+}
+
+/// The same, to replace it.
+pub fn unchanged_mut(settings: &mut Settings) -> &mut Arc<Unchanged> {
+    &mut settings.selection.unchanged
 }
 
 /// What is known about the files of this run that are not on a disk.

@@ -106,7 +106,11 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         ("." | "source", [file]) if only_has_variables(file.as_str()) => Vec::new(),
         ("tar", _) if packs(command) => Vec::new(),
         ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
-        ("sh" | "bash", [script, ..]) if programs::is_harmless(program(script)) => Vec::new(),
+        _ if super::is_shell(name)
+            && super::called_script(command).map(program).is_some_and(programs::is_harmless) =>
+        {
+            Vec::new()
+        }
         _ if programs::is_harmless(name)
             || starts_server(command)
             || has(&["random-uuid", "--cluster-id", "--bootstrap-server"]) =>

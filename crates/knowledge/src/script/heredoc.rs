@@ -113,7 +113,7 @@ pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out
         match name {
             Expansion::Text(skipped) => out.push(line.range(sign + skipped..sign + length)),
             Expansion::Variable(name) => match known.get(name) {
-                Some(Some(value)) => {
+                Some(Some(value)) if out.as_str().len() <= super::sed::LONGEST => {
                     out.push_use(value.slice(), Use { span: part.span(), name: name.into() })
                 }
                 _ => out.push_hole(part.span()),

@@ -41,7 +41,7 @@ mod writes;
 
 pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
-pub use disk::{Disk, File, Original};
+pub use disk::{Disk, File, Original, overgrown};
 pub use docker_run::late_option;
 pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::Edit;
@@ -56,6 +56,7 @@ pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
 pub use unit::{script as unit_script, settings as unit_lines};
+pub use wrapper::{called_script, is_shell};
 pub use writes::Created;
 
 use std::ops::Range;

@@ -87,6 +87,9 @@ impl<'w> Sed<'w> {
             let is_last = lines.peek().is_none();
             has_sample |= line.as_str().len() > 1 && is_in_no_file(line);
             steps.cycle(line, is_last, !is_last || whole.is_some(), work, &mut out)?;
+            if out.as_str().len() > LONGEST {
+                return None;
+            }
         }
 
         // A line that was not found may be a comment of Kafka's sample file, which is not known word for word.
@@ -170,7 +173,7 @@ fn is_in_no_file(line: Slice<'_>) -> bool {
 pub(super) const PER_PATTERN: usize = 2000;
 
 /// A text does not grow beyond this.
-const LONGEST: usize = 1 << 20;
+pub(super) const LONGEST: usize = 512 << 10;
 
 /// One command, with patterns of the type `P`.
 struct Step<'s, P> {
@@ -278,7 +281,7 @@ fn substitute<'l>(
         let whole = groups.get(0)?;
         keep(line.range(end.unwrap_or(0)..whole.start()), out);
         let mut rest = replacement;
-        while !rest.is_empty() {
+        while !rest.is_empty() && out.as_str().len() <= LONGEST {
             let length = rest.as_str().find(['\\', '&']).unwrap_or(rest.as_str().len());
             out.push_slice(take(&mut rest, length), |encoding| Encoding { base: Base::Sed, ..encoding });
             let sign = rest.range(0..2).span();

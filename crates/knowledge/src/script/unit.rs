@@ -124,7 +124,7 @@ fn arguments(written: &[(Text, bool)], variables: &mut Variables<'_>) -> (Vec<Te
     let mut rest = rest.iter().skip(usize::from(has('@')));
     while let Some((word, is_bare)) = rest.next() {
         let (text, before) = (word.as_str(), words.last().map_or("", program));
-        has_shell |= matches!(before, "sh" | "bash" | "dash" | "ash" | "zsh" | "su" | "runuser" | "ssh");
+        has_shell |= super::is_shell(before) || matches!(before, "su" | "runuser" | "ssh");
         let is_script = has_shell || [before, text].iter().any(|word| word.starts_with("--health"));
         let mut note = |at: usize, length: usize| {
             if sign.is_none() && !is_script {

@@ -1,7 +1,7 @@
 //! Commands that start other commands: `sudo`, `ssh host "…"`, `docker exec`, `bash -c "…"`.
 
-use super::Word;
 use super::run_options::run_options;
+use super::{Command, Input, Word};
 use reading::compose::CommandLine;
 use reading::source::{FileId, Span};
 use reading::text::Text;
@@ -44,6 +44,67 @@ impl Inner {
 /// The part of a path after its last `/`.
 pub(super) fn program(word: &Text) -> &str {
     reading::source::path::file_name(word.as_str())
+}
+
+/// Is this the name of a shell?
+pub fn is_shell(program: &str) -> bool {
+    matches!(program, "ash" | "bash" | "dash" | "ksh" | "sh" | "zsh")
+}
+
+/// The file that a command runs: `stop.sh` in `sudo bash -e stop.sh`, in `. stop.sh` and in `stop.sh --all`. It may be any program.
+///
+/// `None` for one that only starts other commands, such as `bash -c`. Those follow it in its script.
+pub fn called_script(command: &Command) -> Option<&Text> {
+    if command.delegates {
+        return None;
+    }
+    let (first, rest) = bare(&command.words).split_first()?;
+    match program(&first.text) {
+        "." | "source" => options(rest, &[]).first().map(|file| &file.text),
+        name if is_shell(name) => ShellCall::new(rest).script(command.input.as_ref()),
+        _ => Some(&first.text),
+    }
+}
+
+/// The arguments of a shell.
+struct ShellCall<'w> {
+    /// The options of one letter that it turns on.
+    flags: String,
+    /// The first word that is not an option, nor the value of one.
+    operand: Option<&'w Word>,
+}
+
+impl<'w> ShellCall<'w> {
+    fn new(arguments: &'w [Word]) -> ShellCall<'w> {
+        let (mut flags, mut words) = (String::new(), arguments.iter());
+        while let Some(word) = words.next() {
+            match word.text.as_str() {
+                "--rcfile" | "--init-file" => _ = words.next(),
+                long if long.starts_with("--") => {}
+                short if short.starts_with(['-', '+']) => {
+                    flags.extend(short.strip_prefix('-'));
+                    // `-euo pipefail`, `-O extglob`
+                    if short.contains(['o', 'O']) {
+                        words.next();
+                    }
+                }
+                _ => return ShellCall { flags, operand: Some(word) },
+            }
+        }
+        ShellCall { flags, operand: None }
+    }
+
+    fn script(&self, input: Option<&'w Input>) -> Option<&'w Text> {
+        // With `-n`, it only checks the syntax.
+        if self.flags.contains(['c', 'n']) {
+            return None;
+        }
+        match (self.operand, input) {
+            (Some(file), _) if !self.flags.contains('s') => Some(&file.text),
+            (_, Some(Input::File(file))) => Some(file),
+            _ => None,
+        }
+    }
 }
 
 /// `words` without commands that only start another one in the same place: `sudo`, `exec`, `env A=b` …
@@ -130,21 +191,9 @@ pub(super) fn inner(words: &[Word]) -> Inner {
                 _ => Inner::Nothing,
             }
         }
-        "bash" | "sh" | "dash" | "zsh" | "ash" | "ksh" => {
-            // The script is the first word that is not an option, wherever the `-c` is.
-            let mut is_script = false;
-            let mut words = rest;
-            while let Some((word, rest)) = words.split_first() {
-                let option = word.text.as_str();
-                if !option.starts_with(['-', '+']) {
-                    break;
-                }
-                is_script |= option.starts_with('-') && !option.starts_with("--") && option.contains('c');
-                words = rest
-                    .get(usize::from(option.ends_with('o') && !option.starts_with("--"))..)
-                    .unwrap_or_default();
-            }
-            if is_script { script(words.first()) } else { Inner::Nothing }
+        name if is_shell(name) => {
+            let call = ShellCall::new(rest);
+            if call.flags.contains('c') { script(call.operand) } else { Inner::Nothing }
         }
         "su" | "runuser" => match rest.iter().position(|w| matches!(w.text.as_str(), "-c" | "--command")) {
             Some(at) => script(rest.get(at + 1)),
@@ -177,7 +226,7 @@ pub(super) fn reads_script(words: &[Word]) -> Option<Option<Text>> {
     let (first, rest) = bare(words).split_first()?;
     let is_option = |word: &Word| word.text.as_str().starts_with('-');
     match program(&first.text) {
-        "bash" | "sh" | "dash" | "zsh" | "ash" | "ksh" => rest.iter().all(is_option).then_some(None),
+        name if is_shell(name) => rest.iter().all(is_option).then_some(None),
         // Without a command, the last word is the host.
         "ssh" => {
             let host = rest.last().filter(|word| !is_option(word))?.text.slice();

@@ -62,7 +62,10 @@ pub(super) fn follow(
     if !disk.has(config.as_str()) && container.mount_at(&disk.path(config.as_str())).is_some() {
         return None;
     }
-    let file = disk.read(config.as_str(), &mut original)?;
+    let Some(file) = disk.read(config.as_str(), &mut original) else {
+        reader.log.left_out.extend(script::overgrown(&disk));
+        return None;
+    };
     let parsed = edited::parse(&file.text)?;
     reader.log.comments.extend(&parsed.comments);
     edited::apply(node, &parsed, config.span(), as_received(node));

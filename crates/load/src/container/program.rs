@@ -14,6 +14,9 @@ use reading::text::Holes as _;
 /// The maximum depth of scripts that start other scripts.
 const MAX_SCRIPT_DEPTH: u32 = 4;
 
+/// After this many commands, no further script is followed. Scripts that call each other would multiply.
+const MOST_COMMANDS: usize = 10_000;
+
 /// Reads the container's entrypoint and command.
 pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     let words = &container.words;
@@ -115,7 +118,8 @@ fn sourced(command: &Command) -> Option<&Text> {
     const KNOWN: [&str; 4] =
         ["/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/", "/etc/profile"];
     let is_it = matches!(command.words.first()?.text.as_str(), "." | "source");
-    called(command).filter(|file| is_it && !KNOWN.iter().any(|known| file.as_str().starts_with(known)))
+    script::called_script(command)
+        .filter(|file| is_it && !KNOWN.iter().any(|known| file.as_str().starts_with(known)))
 }
 
 fn ends_with_tool(script: &Script) -> bool {
@@ -177,7 +181,8 @@ impl Look<'_, '_, '_> {
                 command.words.first().is_some_and(|w| script.functions.contains(w.text.as_str()));
             let mut does = if is_function { Program::Idle } else { of_command(self.container, &command) };
             // The user's own script may have any name, even that of a tool.
-            let inner = if does < Program::Standard && depth < MAX_SCRIPT_DEPTH {
+            let is_within_limits = depth < MAX_SCRIPT_DEPTH && self.seen.commands.len() < MOST_COMMANDS;
+            let inner = if does < Program::Standard && is_within_limits {
                 in_sight(self.reader, self.container, &command)
             } else {
                 None
@@ -222,7 +227,7 @@ fn of_command(container: &Container<'_>, command: &Command) -> Program {
     let name = file.strip_suffix(".sh").unwrap_or(file);
     match name {
         // A shell without a script waits for a user.
-        "bash" | "sh" | "ash" | "dash" | "zsh" if called(command).is_none() => Program::Idle,
+        _ if script::is_shell(name) && script::called_script(command).is_none() => Program::Idle,
         // The parts of Confluent's entrypoint that do not start anything.
         _ if first.text.as_str().starts_with("/etc/confluent/docker/") => Program::Idle,
         _ if first.text.as_str().has_hole() => Program::Unknown,
@@ -240,20 +245,9 @@ fn is_among(names: &str, name: &str) -> bool {
     names.contains(name) && names.split(' ').any(|known| known == name)
 }
 
-/// The script that a command starts: `/start.sh`, `bash start.sh`.
-fn called(command: &Command) -> Option<&Text> {
-    let (first, rest) = command.words.split_first()?;
-    match path::file_name(first.text.as_str()) {
-        "bash" | "sh" | "ash" | "dash" | "zsh" | "." | "source" => {
-            rest.iter().map(|w| &w.text).find(|w| !w.as_str().starts_with('-'))
-        }
-        _ => Some(&first.text),
-    }
-}
-
 /// The script that a command starts, if it is mounted or copied into the container from an available file.
 fn in_sight(reader: &mut Reader<'_>, container: &Container<'_>, command: &Command) -> Option<Text> {
-    let path = called(command)?.known().filter(|p| p.contains('/') || p.ends_with(".sh"))?;
+    let path = script::called_script(command)?.known().filter(|p| p.contains('/') || p.ends_with(".sh"))?;
     let path = &container.script_path(path);
     let mount = container.mount_at(path)?;
     let below = mount.below(path);

@@ -133,10 +133,8 @@ impl<'s> Container<'s> {
         if parts.into_iter().flatten().any(|w| w.words.is_empty()) {
             return false;
         }
-        let mut words = self.words.iter().map(Text::as_str).peekable();
-        while matches!(words.peek(), Some(&("bash" | "sh" | "/bin/bash" | "/bin/sh"))) {
-            words.next();
-        }
+        let mut words =
+            self.words.iter().map(Text::as_str).skip_while(|word| script::is_shell(path::file_name(word)));
         words.all(|word| {
             is_assignment(word) || !word.contains([' ', '\n', ';']) && self.names_entrypoint(word)
         })

@@ -4,7 +4,7 @@ use super::pod_commands::Workloads;
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::mentions_entrypoint;
-use knowledge::script::{Shell, harm};
+use knowledge::script::{Shell, called_script, harm};
 use model::handling::{Erasure, Handling};
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
@@ -84,8 +84,8 @@ impl Commands<'_> {
 
         let script = shell.argv(&Vec::from_iter(process.words().cloned()));
         self.add(&script, dirs);
-        for file in script.commands.iter().filter_map(called_file) {
-            if let Some(code) = self.mounted(process, file) {
+        for file in script.commands.iter().filter_map(called_script) {
+            if let Some(code) = self.mounted(process, file.as_str()) {
                 self.found.scripts.insert(self.reader.sources.name(code.file()).to_owned());
                 self.add(&shell.words(code.slice()), dirs);
             }
@@ -103,7 +103,7 @@ impl Commands<'_> {
 
     fn add(&mut self, script: &Script, dirs: &[Seen<'_>]) {
         for command in &script.commands {
-            let is_of_image = called_file(command).is_some_and(mentions_entrypoint);
+            let is_of_image = called_script(command).map(Text::as_str).is_some_and(mentions_entrypoint);
             if is_of_image || script.functions.contains(command.program()) || harm::is_understood(command) {
                 continue;
             }
@@ -121,12 +121,6 @@ impl Commands<'_> {
             }
         }
     }
-}
-
-/// `/setup.sh` for `/setup.sh --all` and for `bash -e /setup.sh`.
-fn called_file(command: &Command) -> Option<&str> {
-    let is_shell = matches!(command.program(), "." | "bash" | "sh" | "source");
-    command.texts().skip(usize::from(is_shell)).find(|word| !word.starts_with('-'))
 }
 
 /// What it means for these `dirs` that `folder` is removed, or all that is in it.

@@ -82,6 +82,7 @@ fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
         Some(_) if !disk.has(&copy) => {}
         Some(parsed) => node.replace_settings(standalone::settings(&parsed, placeholder::unknown)),
         None => {
+            reader.log.left_out.extend(script::overgrown(&disk));
             let edits: Vec<Edit> = built.edits().collect();
             node.mark_edited_unknown(&PossibleEdits::about_path(
                 &copy,

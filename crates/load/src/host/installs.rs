@@ -45,7 +45,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
             .and_then(|path| reader.text(&path::join(folder, path)))
             .or_else(|| edited::sample(path, versions.or(installed)?, sample))
     };
-    let Some(configs) = configs(&script, formats, &mut original) else {
+    let mut disk = Disk::new(&[]);
+    let Some(configs) = configs(&script, formats, &mut disk, &mut original) else {
+        reader.log.left_out.extend(script::overgrown(&disk));
         reader
             .log
             .problems
@@ -101,6 +103,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
             config.formatted_dirs.filter(|dirs| config.formats.len() == 1 && !is_named(dirs));
         node.formats = config.formats;
         let mut parts: Vec<FileId> = config.file.text.slice().spans().iter().map(|span| span.file).collect();
+        // After many edits, no byte may be left of the original.
+        parts.push(config.file.text.file());
         parts.retain(|part| *part != file && taken.insert(*part));
         replace(model, node, &parts);
     }
@@ -157,9 +161,9 @@ fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
 fn configs(
     script: &Script,
     formats: Vec<Format>,
+    disk: &mut Disk,
     original: &mut script::Original<'_>,
 ) -> Option<Vec<Config>> {
-    let mut disk = Disk::new(&[]);
     let mut configs: Vec<Config> = Vec::new();
     let mut formatted: Vec<(String, Format, Option<Box<Text>>)> = Vec::new();
     let mut formats = formats.into_iter().peekable();

@@ -7,6 +7,7 @@ mod container;
 mod deployers;
 mod fields;
 mod files;
+mod harmless;
 mod host;
 mod index;
 mod kubernetes;

@@ -55,7 +55,7 @@ fn place_of_id(format: &Format) -> Option<Span> {
 /// Neither in a loop, nor behind a program such as `xargs` or `pssh`.
 fn runs_once(command: &Command) -> bool {
     let program = command.program();
-    !command.is_repeated && (program.starts_with("kafka-storage") || matches!(program, "sh" | "bash"))
+    !command.is_repeated && (program.starts_with("kafka-storage") || script::is_shell(program))
 }
 
 /// Each time that the `$(…)` at `place` gives a new id. `$(cat id || kafka-storage random-uuid)` may give an old one.

@@ -40,10 +40,17 @@ pub(crate) fn is_about_kafka(reader: &Reader<'_>, name: &str) -> bool {
 }
 
 fn search(reader: &Reader<'_>, name: &str) -> Option<Searched> {
+    if reader.options.unchanged.is_ruled_out(name) {
+        return None;
+    }
     if let Some(known) = reader.searched.borrow().get(name) {
         return known.clone();
     }
-    let found = reader.content(name).ok().and_then(|content| look_at(name, content));
+
+    let found = look_at(name, reader.content(name).ok()?);
+    if found.is_none() {
+        reader.options.unchanged.rule_out(name);
+    }
     reader.searched.borrow_mut().insert(name.to_owned(), found.clone());
     found
 }

@@ -31,6 +31,19 @@ pub fn is_program(file: &str) -> bool {
     is_source(file) || file.ends_with(".sql")
 }
 
+/// Is it source code whose path does not suggest that it deploys or looks after something?
+pub fn is_application_code(file: &str) -> bool {
+    const OF_OPERATIONS: &str = "\
+        ansible bin cdk ci clean cleanup compose deploy deployment devops docker fabfile github gruntfile gulpfile \
+        hack infra infrastructure install jenkins magefile noxfile ops provision pulumi release reset script \
+        scripts setup tasks teardown tools";
+    let is_for_operations =
+        |word: &str| OF_OPERATIONS.split(' ').any(|known| known.eq_ignore_ascii_case(word));
+    let is_build_script = matches!(extension(file), "gradle" | "groovy" | "kts");
+    let has_other_language = matches!(extension(file), "svelte" | "h" | "hpp" | "swift" | "dart");
+    (is_source(file) || has_other_language) && !is_build_script && !super::words(file).any(is_for_operations)
+}
+
 /// Is it in Java or Kotlin?
 pub fn is_for_jvm(file: &str) -> bool {
     matches!(extension(file), "java" | "kt")

@@ -183,6 +183,12 @@ impl Problems {
         }
     }
 
+    pub(super) fn add_gap(&mut self, gap: Option<Gap>) {
+        if let Some(gap) = gap {
+            self.add(gap.span, Problem::NotSeen(gap));
+        }
+    }
+
     /// Adds something that Compose rejects.
     pub(super) fn refuse(&mut self, span: Span, service: Option<&str>, message: impl Into<String>) {
         let problem = Problem::Invalid { span, message: message.into(), service: service.map(str::to_owned) };

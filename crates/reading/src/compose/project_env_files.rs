@@ -112,7 +112,9 @@ pub(super) fn read_one(
     };
     problems.add_dotenv(&dotenv);
     let outer = variables.outer();
-    let resolved = dotenv::resolve(&dotenv, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());
+    let (resolved, gap) =
+        dotenv::resolve_within_limit(&dotenv, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());
+    problems.add_gap(gap);
     problems.add_interpolation(&resolved.problems, ".env", None, true);
     for (name, value) in resolved.variables {
         if let Some(value) = value {

@@ -268,7 +268,8 @@ pub(super) fn one_file(
         known => known,
     };
     let after = |name: &str| all.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set);
-    let resolved = dotenv::resolve(&dotenv, &before, &after, state.view.unset());
+    let (resolved, gap) = dotenv::resolve_within_limit(&dotenv, &before, &after, state.view.unset());
+    state.problems.add_gap(gap);
     state.problems.add_interpolation(&resolved.problems, &path, None, scope.variables.has_file);
     for (name, value) in resolved.variables {
         if let Some(value) = value {

@@ -16,11 +16,19 @@ mod parser;
 #[cfg(test)]
 mod tests;
 
+use std::cell::Cell;
+
+use crate::container::Gap;
 use crate::hash::HashMap;
 use crate::interpolate::{self, Unset, Value, interpolate};
 use crate::source::{Content, FileId, Span};
 use crate::text::{Encoding, Text, Use};
 use parser::Parser;
+
+/// How much the variables of one file may insert; stops `A=$A$A`.
+const MOST_INSERTED: usize = 1 << 20;
+const TOO_LONG: &str =
+    "this value is too long: kraftlint inserts about 1 MiB for the variables of an env file";
 
 /// A line that sets or names a variable.
 #[derive(Debug, Clone)]
@@ -202,6 +210,17 @@ pub fn resolve<'v>(
     after: &dyn Fn(&str) -> Value<'v>,
     unset: Unset,
 ) -> Resolved {
+    resolve_within_limit(dotenv, before, after, unset).0
+}
+
+/// The same, with the first value that is unknown because it has grown too long.
+pub(crate) fn resolve_within_limit<'v>(
+    dotenv: &Dotenv,
+    before: &dyn Fn(&str) -> Value<'v>,
+    after: &dyn Fn(&str) -> Value<'v>,
+    unset: Unset,
+) -> (Resolved, Option<Gap>) {
+    let (inserted, mut gap) = (Cell::new(0), None);
     let mut resolved = Resolved::default();
     let mut last: HashMap<&str, usize> = HashMap::default();
     for entry in &dotenv.entries {
@@ -226,7 +245,10 @@ pub fn resolve<'v>(
                     }
                     known => known,
                 };
-                let done = interpolate(text.slice(), &lookup, unset);
+                let done = interpolate(text.slice(), &|name| within_limit(lookup(name), &inserted), unset);
+                if inserted.get() > MOST_INSERTED {
+                    gap.get_or_insert_with(|| Gap { span: entry.key.span(), why: TOO_LONG.to_owned() });
+                }
                 resolved.problems.extend(done.problems);
                 Some(done.text)
             }
@@ -236,7 +258,13 @@ pub fn resolve<'v>(
         }
         resolved.variables.push((entry.key.clone(), value));
     }
-    resolved
+    (resolved, gap)
+}
+
+fn within_limit<'v>(value: Value<'v>, inserted: &Cell<usize>) -> Value<'v> {
+    let Value::Set(text) = value else { return value };
+    inserted.set(inserted.get().saturating_add(text.weight()));
+    if inserted.get() > MOST_INSERTED { Value::Unknown } else { value }
 }
 
 /// The result for a file before its first line is read.

@@ -40,9 +40,27 @@ fn true_start(name: &str) -> Option<(PathBuf, &str)> {
     }
 }
 
+fn read_whole(path: &Path) -> Result<Vec<u8>, ReadError> {
+    let file = fs::File::open(path).map_err(|e| read_error(&e))?;
+    let size = file.metadata().map_err(|e| read_error(&e))?.len();
+    if size > SIZE_LIMIT {
+        return Err(ReadError::TooLarge(size));
+    }
+    // Reads the expected size without another read to confirm the end; some files report no size.
+    let most = if size == 0 { SIZE_LIMIT } else { size };
+    let mut bytes = Vec::with_capacity(usize::try_from(size).unwrap_or(0));
+    file.take(most).read_to_end(&mut bytes).map_err(|e| read_error(&e))?;
+    Ok(bytes)
+}
+
 impl Files for DiskFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
-        let Allowed { path, kind } = self.allowed(name)?;
+        let Allowed { path, kind } = self.allowed(name).inspect_err(|why| {
+            // Other errors are about a name that no file can have, such as one that is too long.
+            if *why == ReadError::Denied && true_start(name).is_some_and(|(real, _)| self.is_inside(&real)) {
+                self.failures.add(name, why);
+            }
+        })?;
         if kind.is_dir() {
             return Err(ReadError::Directory);
         }
@@ -50,16 +68,7 @@ impl Files for DiskFiles {
             return Err(ReadError::NotRegular);
         }
         self.reads.fetch_add(1, Ordering::Relaxed);
-        let file = fs::File::open(path).map_err(|e| read_error(&e))?;
-        let size = file.metadata().map_err(|e| read_error(&e))?.len();
-        if size > SIZE_LIMIT {
-            return Err(ReadError::TooLarge(size));
-        }
-        // Reads the expected size without another read to confirm the end; some files report no size.
-        let most = if size == 0 { SIZE_LIMIT } else { size };
-        let mut bytes = Vec::with_capacity(usize::try_from(size).unwrap_or(0));
-        file.take(most).read_to_end(&mut bytes).map_err(|e| read_error(&e))?;
-        Ok(bytes)
+        read_whole(&path).inspect_err(|why| self.failures.add(name, why))
     }
 
     fn kind(&self, name: &str) -> Kind {

@@ -51,6 +51,11 @@ impl Glob {
     }
 }
 
+/// `/prod` for `./prod`. People write that for the folder that they are in, but to git it matches nothing.
+pub fn without_dot(pattern: &str) -> &str {
+    pattern.strip_prefix('.').filter(|rest| rest.starts_with('/') && rest.len() > 1).unwrap_or(pattern)
+}
+
 /// Checks the `[…]` of a pattern: git silently accepts an invalid one, which matches nothing.
 fn classes(pattern: &str) -> Result<(), String> {
     let mut rest = pattern.chars();

@@ -9,6 +9,7 @@ mod discovery;
 mod disk;
 mod elsewhere;
 mod excluded;
+mod failures;
 mod filtered;
 pub mod fs;
 mod git;
@@ -24,6 +25,7 @@ pub mod render;
 mod roots;
 mod search;
 mod state_folder;
+mod unchanged;
 mod untracked;
 mod walk;
 
@@ -39,14 +41,16 @@ pub use discovery::{
 };
 pub use elsewhere::Elsewhere;
 pub use excluded::{Excluded, exclude_within};
+pub use failures::Unreadable;
 pub use filtered::Filtered;
-pub use git::{GitFiles, untracked_around};
-pub use glob::Glob;
+pub use git::{GitFiles, Lacking, untracked_around};
+pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;
 pub use nearest::Nearest;
 pub use overlay::Overlay;
-pub use roots::{DiskFiles, without_untracked};
+pub use roots::{DiskFiles, unreadable_on, without_untracked};
 pub use state_folder::StateFolder;
+pub use unchanged::Unchanged;
 pub use untracked::Untracked;
 
 /// The maximum size of a file, in bytes. Real configuration is a thousand times smaller.

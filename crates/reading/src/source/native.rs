@@ -104,8 +104,7 @@ pub fn typed_glob<'a>(pattern: &'a str, here: &'a str) -> Result<(&'a str, Glob)
     let root = path::root(pattern);
     let (folder, rest) = match pattern.strip_prefix(root.trim_end_matches('/')) {
         Some(rest) if root.len() > 1 => (root, rest),
-        // In a shell, `./host3` is in the working directory.
-        _ => (here, pattern.strip_prefix('.').filter(|rest| rest.starts_with('/')).unwrap_or(pattern)),
+        _ => (here, super::without_dot(pattern)),
     };
     Ok((folder, if is_windows() { Glob::in_any_case(rest) } else { Glob::new(rest) }?))
 }

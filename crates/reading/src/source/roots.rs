@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::excluded::Excluded;
+use super::failures::{Failures, Unreadable};
 use super::fs::{self, FileType};
 use super::names::local;
 use super::untracked::Untracked;
@@ -29,6 +30,12 @@ pub struct DiskFiles {
     pub(super) excluded: Excluded,
     /// What counts as missing, if only the files of the next commit are wanted.
     pub(super) untracked: Option<Arc<Untracked>>,
+    pub(super) failures: Failures,
+}
+
+/// The files and folders that could not be read so far.
+pub fn unreadable_on(disk: &DiskFiles) -> Unreadable {
+    disk.failures.all()
 }
 
 /// The `disk` as it would be if the `untracked` files were not there.
@@ -56,6 +63,7 @@ impl DiskFiles {
             reads: Arc::default(),
             excluded: Excluded::default(),
             untracked: None,
+            failures: Failures::default(),
         }
     }
 

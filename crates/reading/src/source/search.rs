@@ -85,6 +85,7 @@ impl<'d> Search<'d> {
         walk::walk(root, excluded, visit, listed, |folder, e| {
             unreadable.push((folder.to_owned(), read_error(&e)))
         });
+        unreadable.iter().for_each(|(folder, why)| disk.failures.add(folder, why));
         self.failed.append(&mut unreadable);
         links
     }

@@ -20,14 +20,18 @@ pub struct Untracked {
 impl Untracked {
     /// Does it count as missing? What git ignores, such as a `.env`, is deployed beside the commit, so it can still be read.
     pub fn hides(&self, name: &str) -> bool {
+        if self.new.is_empty() {
+            return false;
+        }
         let whole = self.whole(name);
         covers(&self.new, &whole) && !covers(&self.ignored, &whole) && !has_any_below(&self.ignored, &whole)
     }
 
     /// Does discovery skip this entry below `root`? git knows more ignore files than discovery, such as the user's own.
     pub(super) fn skips(&self, root: &str, name: &str, is_dir: bool) -> bool {
-        let is_ignored = |name: &str| covers(&self.ignored, &self.whole(name));
-        covers(&self.new, &self.whole(name)) || (!is_dir && is_ignored(name) && !is_ignored(root))
+        let whole = self.whole(name);
+        covers(&self.new, &whole)
+            || (!is_dir && covers(&self.ignored, &whole) && !covers(&self.ignored, &self.whole(root)))
     }
 
     fn whole(&self, name: &str) -> String {
@@ -36,7 +40,7 @@ impl Untracked {
 }
 
 fn covers(paths: &BTreeSet<String>, whole: &str) -> bool {
-    path::upwards(whole).any(|above| paths.contains(above))
+    !paths.is_empty() && path::upwards(whole).any(|above| paths.contains(above))
 }
 
 fn has_any_below(paths: &BTreeSet<String>, folder: &str) -> bool {

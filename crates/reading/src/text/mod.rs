@@ -269,22 +269,16 @@ impl Text {
     }
 
     fn push_via(&mut self, slice: Slice<'_>, layer: &dyn Fn(Encoding) -> Encoding, usage: Option<Use>) {
-        // Adds the uses of the slice to ours; an outer use replaces the inner ones.
-        let outer = usage.map(|u| {
-            self.change_pieces(|pieced| pieced.uses.push(u));
-            cut(self.uses().len())
-        });
-        let shift = cut(self.uses().len());
-        let mut inner_used = false;
+        // An outer use replaces the inner ones.
+        let outer = usage.map(|usage| self.add_use(usage));
+        // Only the uses inside the slice come along. With all uses of its text, each edit of a file would multiply them.
+        let (mut theirs, mut ours) = (0, 0);
         for (piece, span, range) in slice.parts() {
-            let via = match outer {
-                Some(index) => index,
-                None if piece.via == 0 => 0,
-                None => {
-                    inner_used = true;
-                    shift + piece.via
-                }
-            };
+            if outer.is_none() && piece.via != theirs {
+                theirs = piece.via;
+                ours = slice.text.use_of(piece).map_or(0, |inner| self.add_use(inner.clone()));
+            }
+            let via = outer.unwrap_or(ours);
             let string = slice.text.as_str().get(range.clone()).unwrap_or_default();
             let piece = Piece { span, via, encoding: layer(piece.encoding), ..piece };
             self.push_piece(string, piece, || match &slice.text.body {
@@ -292,14 +286,22 @@ impl Text {
                 Body::Pieced(_) => string.is_ascii().then(|| string.into()),
             });
         }
-        if inner_used {
-            self.change_pieces(|pieced| pieced.uses.extend_from_slice(slice.text.uses()));
-        }
     }
 
-    /// The uses of variables in its pieces.
-    fn uses(&self) -> &[Use] {
-        self.pieced().map_or(&[], |p| &p.uses)
+    /// About how many bytes of memory a copy takes.
+    pub(crate) fn weight(&self) -> usize {
+        self.as_str().len() + self.pieced().map_or(0, |pieced| size_of_val(pieced.pieces.as_slice()))
+    }
+
+    /// Returns the `via` for its pieces.
+    fn add_use(&mut self, usage: Use) -> u32 {
+        self.change_pieces(|pieced| pieced.uses.push(usage));
+        cut(self.pieced().map_or(0, |pieced| pieced.uses.len()))
+    }
+
+    /// The use of a variable that one of its pieces came from.
+    fn use_of(&self, piece: Piece) -> Option<&Use> {
+        self.pieced()?.uses.get((piece.via as usize).checked_sub(1)?)
     }
 
     /// The pieces that end after `from`, and where the first of them starts.

@@ -221,7 +221,7 @@ impl<'t> Slice<'t> {
                 return None;
             }
             last = piece.via;
-            self.text.uses().get((piece.via as usize).checked_sub(1)?)
+            self.text.use_of(piece)
         })
     }
 

@@ -31,7 +31,7 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     let words: Vec<&Text> = own.flat_map(|w| &w.words).collect();
     let name = process.name.as_str();
     let first = path::file_name(words.first()?.as_str());
-    if matches!(first, "sh" | "bash" | "ash" | "dash") {
+    if knowledge::script::is_shell(first) {
         // -c, -ec, -xc
         let at = words.iter().position(|w| w.as_str().starts_with('-') && w.as_str().ends_with('c'))?;
         // `bash run.sh -c FILE`: the option is for the script.

@@ -7,8 +7,10 @@ use super::heredoc::expand;
 use super::paths::{is_backup, is_pattern, is_same, is_vague, may_be_same, may_become};
 use super::sed::Sed;
 use super::{Command, Input, before_pipe, print};
+use reading::budget::{Limit, beyond};
+use reading::container::Gap;
 use reading::hash::HashMap;
-use reading::source::path;
+use reading::source::{Span, path};
 use reading::text::{HOLE, Text};
 
 /// Gives what is in the file at a path before the script runs, if that is known.
@@ -16,6 +18,10 @@ pub type Original<'o> = dyn FnMut(&str) -> Option<Text> + 'o;
 
 /// How many bytes are handled before all files count as unknown.
 pub(super) const WORK: usize = 2_000_000;
+
+/// Commands may double a file again and again. Kafka's own sample has 7 KiB.
+const LARGEST: usize = 128 << 10;
+const TOO_LARGE: Limit = "it grows beyond the limit of 128 KiB";
 
 /// Stands for a working directory that is unknown. Files in it are unknown, too.
 const ANYWHERE: &str = "\u{fdd0}*";
@@ -38,6 +44,13 @@ pub struct Disk {
     /// Anything may have happened to the other files.
     is_lost: bool,
     work: usize,
+    /// The first command that has made a property file too large.
+    overgrown: Option<Span>,
+}
+
+/// Names the limit, if a property file on the `disk` is unknown because of its size.
+pub fn overgrown(disk: &Disk) -> Option<Gap> {
+    Some(beyond(TOO_LARGE, disk.overgrown?, "the file that this command writes was not checked"))
 }
 
 /// A file whose content is known.
@@ -63,6 +76,7 @@ impl Disk {
             unnamed: Vec::new(),
             is_lost: false,
             work: WORK,
+            overgrown: None,
         }
     }
 
@@ -275,7 +289,12 @@ impl Disk {
                 File { text, is_edited: true }
             });
         }
-        if by.is_conditional {
+        let is_too_large =
+            new.as_ref().is_some_and(|file| file.is_edited && file.text.as_str().len() > LARGEST);
+        if is_too_large && name.contains(".prop") {
+            self.overgrown.get_or_insert(by.span);
+        }
+        if by.is_conditional || is_too_large {
             new = None;
         }
 

@@ -31,6 +31,9 @@ use word::{Draft, Quoting, shell};
 /// The maximum nesting of scripts in scripts (`$(…)`, `bash -c`, `ssh`). Anything deeper is skipped.
 const MAX_DEPTH: u32 = 12;
 
+/// How many items one assignment may give an array; stops `A=("${A[@]}" "${A[@]}")`.
+const MOST_ITEMS: usize = 4096;
+
 pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
     let first = text.as_str().lines().next().unwrap_or("");
     let ends_on_failure = first.starts_with("#!") && first.contains(" -e");
@@ -391,6 +394,7 @@ impl<'a, 's> Parser<'a, 's> {
                 let (old, unknown) = (self.state.lists.remove(&name), vec![Text::hole(inside.span())]);
                 let list = match old {
                     Some(_) if self.state.is_conditional() || self.state.is_in_subshell() => unknown,
+                    _ if items.len() > MOST_ITEMS => unknown,
                     Some(old) if adds => [old, items].concat(),
                     None if adds => unknown,
                     _ => items,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::objects::is_operator_chart;
 use super::words;
 use crate::inputs::files::Opener;
+use crate::inputs::harmless::Harmless;
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
@@ -58,6 +59,7 @@ struct Search<'s> {
     /// For the word `up` of each command whose project is known, whether that has a node.
     starts: HashMap<Span, bool>,
     has_compose: bool,
+    harmless: Harmless<'s>,
 }
 
 /// Adds the words of each file with such commands, under its name.
@@ -126,7 +128,7 @@ fn words_about_volumes(script: &Script) -> Vec<Text> {
 }
 
 impl<'s> Search<'s> {
-    fn new(reader: &'s Reader<'s>, model: &Model, deployed: &HashSet<FileId>) -> Search<'s> {
+    fn new(reader: &'s Reader<'s>, model: &'s Model, deployed: &HashSet<FileId>) -> Search<'s> {
         let with_nodes: HashSet<_> =
             model.nodes.iter().filter_map(|node| Some(node.process?.deployment)).collect();
         let launches = &Inferred::of(model).launches;
@@ -143,6 +145,7 @@ impl<'s> Search<'s> {
             reader,
             deployed: names.flat_map(|name| path::folders_above(name).chain([name])).collect(),
             starts,
+            harmless: Harmless::new(model),
             has_compose: launches.keys().any(|project| with_nodes.contains(project)),
         }
     }
@@ -176,12 +179,13 @@ impl<'s> Search<'s> {
     fn called_by(&self, routine: &Routine, by_name: &HashMap<String, Span>) -> Vec<Span> {
         let mut names = Vec::from_iter(routine.needs.iter().map(String::as_str));
         for command in routine.commands() {
-            let runs_others = matches!(
-                command.program(),
-                "." | "bash" | "exec" | "just" | "make" | "sh" | "source" | "sudo" | "task"
-            );
+            let runs_targets = matches!(command.program(), "just" | "make" | "task");
             let is_variable = command.texts().next().is_some_and(|first| first.has_hole());
-            names.extend(command.texts().take(if runs_others || is_variable { usize::MAX } else { 1 }));
+            if runs_targets || is_variable {
+                names.extend(command.texts());
+            } else {
+                names.extend(script::called_script(command).map(Text::as_str));
+            }
         }
 
         let folders = self.folders(routine);
@@ -256,7 +260,7 @@ impl<'s> Search<'s> {
 
         let mut places = Vec::new();
         for (command, effect) in self.effects(routine) {
-            if effect == Effect::Harmless {
+            if effect == Effect::Harmless || self.harmless.has_command(command) {
                 places.extend(command.words.iter().map(|word| word.span));
             } else if charts.iter().any(|chart| command.span.contains(*chart)) {
                 places.extend(known_options(command, &OF_VALUES));

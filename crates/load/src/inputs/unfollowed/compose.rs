@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::statements::{Line, Statement, words};
 use super::variables::assignment;
+use crate::inputs::harmless::Harmless;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
@@ -25,7 +26,7 @@ const ENTERING: &str = "\
 /// Of each call, so that a long line costs no more than its length.
 const MOST_WORDS: usize = 100;
 
-type Nodes = Arc<Vec<NodeRef>>;
+pub(super) type Nodes = Arc<Vec<NodeRef>>;
 
 /// The nodes behind each name. The list is empty if only other programs are.
 type Table<'p> = HashMap<&'p str, Nodes>;
@@ -37,7 +38,7 @@ pub(super) struct Projects<'p> {
     by_folder: Table<'p>,
     /// By the last part of the path of their files and folders, and by their own names.
     by_name: Table<'p>,
-    by_service: Table<'p>,
+    harmless: Harmless<'p>,
     all: Nodes,
 }
 
@@ -51,16 +52,12 @@ pub(super) struct Caller<'c> {
 
 impl<'p> Projects<'p> {
     pub(super) fn new(reader: &'p Reader<'p>, model: &'p Model) -> Projects<'p> {
-        let (by_file, by_folder, by_name, by_service, all) = Default::default();
-        let mut found = Projects { reader, by_file, by_folder, by_name, by_service, all };
+        let (by_file, by_folder, by_name, all) = Default::default();
+        let mut found = Projects { reader, by_file, by_folder, by_name, harmless: Harmless::new(model), all };
         for (at, project) in model.deployments.entries() {
             if matches!(project.platform, Platform::Compose) {
                 found.add(project, &Vec::from_iter(model.nodes_of(at).map(|node| node.at)));
             }
-        }
-        for node in &model.nodes {
-            let Some(service) = model.process_of(node) else { continue };
-            add_to(&mut found.by_service, service.name.as_str(), &[node.at]);
         }
         found
     }
@@ -80,15 +77,19 @@ impl<'p> Projects<'p> {
         for name in project.name.as_deref().into_iter().chain([path::file_name(folder)]) {
             add_to(&mut self.by_name, name, nodes);
         }
-        for service in &project.processes {
-            add_to(&mut self.by_service, service.name.as_str(), &[]);
-        }
         Arc::make_mut(&mut self.all).extend(nodes);
     }
 
     /// A quick test for a whole file.
     pub(super) fn may_be_in(&self, text: &str) -> bool {
-        !self.all.is_empty() && contains_any(text, &["ompose", "COMPOSE"])
+        !self.all.is_empty() && contains_any(text, &["ompose", "COMPOSE", "prune"])
+    }
+
+    /// All nodes, if the statement removes every volume that is not in use at that moment.
+    pub(super) fn pruned_by(&self, text: &str) -> Option<&Nodes> {
+        let prunes =
+            text.contains("volume prune") || text.contains("system prune") && text.contains("--volumes");
+        (prunes && !self.all.is_empty()).then_some(&self.all)
     }
 
     /// It is not known how far a `cd` in another line reaches, so that can only add nodes.
@@ -99,13 +100,6 @@ impl<'p> Projects<'p> {
         let entered = lines.iter().filter_map(|line| caller.entered_in(&line.text));
         let usual = with_nodes(nearest.into_iter().chain(entered)).unwrap_or(&self.all);
         Caller { usual, ..caller }
-    }
-
-    /// Does a command with this verb, and these words after it, leave all nodes alone?
-    fn is_for_other_services(&self, verb: &str, rest: &[&str]) -> bool {
-        let starts_more = matches!(verb, "create" | "run" | "up") && !rest.contains(&"--no-deps");
-        let mut services = rest.iter().filter_map(|word| self.by_service.get(word)).peekable();
-        !starts_more && services.peek().is_some() && services.all(|nodes| nodes.is_empty())
     }
 }
 
@@ -148,7 +142,7 @@ impl<'c> Caller<'c> {
             .iter()
             .any(|option| line.values(option).next().is_some());
         match arguments.get(line.verb - 1..).unwrap_or_default() {
-            [verb, rest @ ..] if VERBS.contains(verb) => !self.projects.is_for_other_services(verb, rest),
+            [verb, rest @ ..] if VERBS.contains(verb) => !self.projects.harmless.has_compose_call(verb, rest),
             [variable, rest @ ..] if variable.starts_with(['$', '{', '%', '*']) => {
                 has_options || rest.iter().any(|word| VERBS.contains(word))
             }
@@ -192,6 +186,15 @@ impl<'c> Caller<'c> {
         }
         by_name
     }
+}
+
+/// For a statement that runs Compose.
+pub(super) fn removes_volumes(text: &str) -> bool {
+    let is_option = |word: &str| {
+        word == "--volumes" || word.starts_with('-') && !word.starts_with("--") && word.contains('v')
+    };
+    text.split([';', '&', '|'])
+        .any(|command| words(command).skip_while(|word| !matches!(*word, "down" | "rm")).any(is_option))
 }
 
 fn add_to<'p>(table: &mut Table<'p>, name: &'p str, nodes: &[NodeRef]) {

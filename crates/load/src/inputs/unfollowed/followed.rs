@@ -85,7 +85,8 @@ impl InFile {
         match reason {
             // The file of a node may also have a job or another service.
             Reason::NamesData => self.is_test || (is_compared && !removes(&statement.text)),
-            Reason::RunsCompose if self.is_test || self.tests.contains(line) => true,
+            _ if self.is_test || self.tests.contains(line) => true,
+            Reason::CallsRemoval => false,
             // A file that leaves the list may still be read with the others, as their overlay.
             Reason::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
         }

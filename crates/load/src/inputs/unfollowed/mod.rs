@@ -1,4 +1,4 @@
-//! Searches files of any format for lines that run Compose for a node, or name its data.
+//! Searches files of any format for lines that run Compose for a node, name its data, or call a task that removes it.
 //!
 //! Nothing here knows what such a line does. If it differs between two revisions, the plan is uncertain.
 
@@ -6,18 +6,21 @@ mod compose;
 mod data;
 mod followed;
 mod statements;
+mod tasks;
 mod variables;
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use crate::platform::kubernetes::objects::Objects;
+use crate::shared::code_search;
 use crate::shared::prelude::*;
-use compose::Projects;
+use compose::{Caller, Nodes, Projects};
 use data::DataNames;
 use followed::Followed;
 use model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
 use reading::comments;
 use statements::Statement;
+use tasks::{Outline, Tasks};
 use variables::Variables;
 
 /// The extensions of prose, data, media, archives, web pages and Kafka's own files.
@@ -25,6 +28,9 @@ const WITHOUT_COMMANDS: &str = "\
     adoc avro class css csv dockerignore drawio gif gitattributes gitignore gz html ico index ipynb jar jks \
     jpeg jpg jsonl jsx lock log map md mdx mp4 out p12 parquet pdf png properties rst scss snap snapshot so \
     sum svg tar tgz timeindex tsv tsx ttf vue webp woff woff2 zip";
+
+/// A task that calls one that removes data does so too. This many such calls in a row are followed, at least.
+const MOST_CALLS: usize = 8;
 
 struct Search<'s> {
     reader: &'s Reader<'s>,
@@ -51,9 +57,20 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Unf
     let mut names = reader.files.listed(&|_| true);
     names.extend(written.map(|file| reader.sources.name(file).to_owned()));
 
-    for name in distinct(names).into_iter().filter(|name| may_have_commands(name)) {
+    let mut names = distinct(names);
+    names.retain(|name| may_have_commands(name));
+
+    // Most files of a large repository are code that has nothing to do with Kafka. Only a changed line in them can matter.
+    let is_other_code =
+        |name: &String| by_name::is_source(name) && code_search::with_sign(reader, name).is_none();
+    let (mut other_code, names): (Vec<_>, Vec<_>) = names.into_iter().partition(is_other_code);
+    other_code.retain(|name| !reader.options.unchanged.has(name));
+
+    let tasks = search.tasks_in(&names);
+    for name in names.into_iter().chain(other_code) {
+        // The disk and git keep a record of what cannot be read, and the comparison is then refused.
         let Ok(content) = reader.content(&name) else { continue };
-        let lines = search.lines_in(&name, content.bytes());
+        let lines = search.lines_in(&name, content.bytes(), &tasks);
         found.insert(name, SearchedFile { digest: digest(content.bytes()), lines });
     }
     found
@@ -67,6 +84,13 @@ fn may_have_commands(file: &str) -> bool {
         || file.split('/').any(|folder| matches!(folder, model::finished::FOLDER | "kafka-state"));
 
     !is_for_people && !is_ours && !WITHOUT_COMMANDS.split(' ').any(|known| known == extension)
+}
+
+fn may_define_tasks(file: &str) -> bool {
+    by_name::has_commands(file)
+        || by_name::is_source(file)
+        || matches!(by_name::extension(file), "" | "just" | "toml")
+        || matches!(path::file_name(file), "composer.json" | "deno.json" | "project.json")
 }
 
 fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {
@@ -86,10 +110,59 @@ fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {
 }
 
 impl Search<'_> {
-    fn lines_in(&self, name: &str, bytes: &[u8]) -> Vec<Line> {
+    /// The tasks that remove the data of a node.
+    fn tasks_in(&self, files: &[String]) -> Tasks {
+        let files = Vec::from_iter(files.iter().filter(|name| may_define_tasks(name)));
+        let mut tasks = Tasks::default();
+        for _ in 0..MOST_CALLS {
+            let mut has_new = false;
+            for name in &files {
+                has_new |= self.add_tasks(name, &mut tasks);
+            }
+            if !has_new {
+                break;
+            }
+        }
+        tasks
+    }
+
+    /// Returns whether one of them is new.
+    fn add_tasks(&self, name: &str, tasks: &mut Tasks) -> bool {
+        let Ok(content) = self.reader.content(name) else { return false };
+        let lines = self.code_lines(name, content.bytes(), tasks);
+        let caller = self.projects.caller(name, &lines);
+
+        let (mut has_new, mut outline, mut rest) = (false, Outline::default(), lines.as_slice());
+        while let Some(statement) = Statement::first_in(rest) {
+            outline.enter(statement.first);
+            let nodes =
+                self.emptied_by(&statement, &caller).or_else(|| tasks.called_by(name, &statement.text));
+            if let Some(nodes) = nodes.cloned() {
+                has_new |= tasks.add(name, &outline.names(), &nodes);
+            }
+            rest = rest.get(statement.length..).unwrap_or_default();
+        }
+        has_new
+    }
+
+    /// The nodes whose data a statement removes.
+    fn emptied_by<'c>(&'c self, statement: &Statement<'_>, caller: &Caller<'c>) -> Option<&'c Nodes> {
+        let text = statement.text.as_str();
+        if let Some(nodes) = caller.nodes_for(statement).filter(|_| compose::removes_volumes(text)) {
+            return Some(nodes);
+        }
+        self.data.named_in(text).filter(|_| data::removes(text)).or(self.projects.pruned_by(text))
+    }
+
+    /// All lines of a file that do something; none if a quick look rules it out.
+    fn code_lines(&self, name: &str, bytes: &[u8], tasks: &Tasks) -> Vec<statements::Line> {
         let text = String::from_utf8_lossy(bytes);
-        let is_worth_it =
-            || self.projects.may_be_in(&text) || self.data.may_be_in(&text) || self.shared.are_used_in(&text);
+        let is_worth_it = || {
+            self.projects.may_be_in(&text)
+                || self.data.may_be_in(&text)
+                || self.shared.are_used_in(&text)
+                || tasks.may_be_in(&text)
+        };
         if bytes.contains(&0) || !is_worth_it() {
             return Vec::new();
         }
@@ -98,20 +171,33 @@ impl Search<'_> {
             Some(file) => self.reader.code(file).as_str().to_owned(),
             None => comments::blank(name, &text).into_owned(),
         };
-        let lines = statements::lines(&code, &self.shared);
+        statements::lines(&code, &self.shared)
+    }
+
+    fn lines_in(&self, name: &str, bytes: &[u8], tasks: &Tasks) -> Vec<Line> {
+        let lines = self.code_lines(name, bytes, tasks);
+        if lines.is_empty() {
+            return Vec::new();
+        }
         let (followed, caller) = (self.followed.in_file(name), self.projects.caller(name, &lines));
 
         let (mut found, mut rest) = (Vec::new(), lines.as_slice());
         while let Some(statement) = Statement::first_in(rest) {
             let reasons = [
                 (Reason::RunsCompose, caller.nodes_for(&statement)),
-                (Reason::NamesData, self.data.named_in(&statement.text)),
+                (
+                    Reason::NamesData,
+                    self.data.named_in(&statement.text).or(self.projects.pruned_by(&statement.text)),
+                ),
+                (Reason::CallsRemoval, tasks.called_by(name, &statement.text)),
             ];
             let mut taken = statement.length;
             for (reason, nodes) in reasons {
                 let Some(nodes) = nodes.filter(|_| !followed.has(&statement, reason)) else { continue };
 
-                taken = statement.length_with_block();
+                if reason != Reason::CallsRemoval {
+                    taken = statement.length_with_block();
+                }
                 for line in rest.iter().take(taken) {
                     let digest = digest(Vec::from_iter(line.text.split_whitespace()));
                     found.push(Line { number: line.number, digest, reason, nodes: nodes.clone() });

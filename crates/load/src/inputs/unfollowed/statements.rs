@@ -18,7 +18,7 @@ pub(super) struct Statement<'l> {
     pub(super) text: String,
     /// How many lines it has.
     pub(super) length: usize,
-    first: &'l Line,
+    pub(super) first: &'l Line,
     below: &'l [Line],
 }
 

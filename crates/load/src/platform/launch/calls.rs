@@ -188,10 +188,9 @@ impl State<'_> {
             return command.texts().skip(1).map(|target| Action::Make(target.to_owned())).collect();
         }
 
-        let is_shell = matches!(command.program(), "bash" | "sh");
-        let Some(script) =
-            command.texts().nth(usize::from(is_shell)).filter(|word| is_shell || word.contains(['/', '.']))
-        else {
+        // A plain name is a program in the PATH.
+        let is_file = |word: &&str| *word != command.program() || word.contains('.');
+        let Some(script) = script::called_script(command).map(Text::as_str).filter(is_file) else {
             return Vec::new();
         };
         let mut paths = self.folders().into_iter().map(|folder| path_in(&folder, script));

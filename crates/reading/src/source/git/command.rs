@@ -45,7 +45,8 @@ pub(super) fn git(folder: &str, arguments: &[&str]) -> Result<Vec<u8>, String> {
 /// The output of a git command; if it fails, its last line.
 pub(super) fn output(mut git: Command, arguments: &[&str]) -> Result<Vec<u8>, String> {
     let output = git.args(arguments).output().map_err(|e| format!("cannot run git: {e}"))?;
-    if output.status.success() {
+    let is_cut_off = arguments.contains(&"-z") && output.stdout.last().is_some_and(|last| *last != 0);
+    if output.status.success() && !is_cut_off {
         return Ok(output.stdout);
     }
     let text = line(&output.stderr);

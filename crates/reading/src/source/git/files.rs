@@ -2,13 +2,12 @@
 //! they are now.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use super::line_ends;
 use super::moves::{self, Moves};
 use super::revision::{Revision, real};
-use super::tree::{Entry, Found, Repository, Tree};
+use super::tree::{Entry, Found, Lacking, Repository, Tree};
 use super::work_tree::WorkTree;
 use crate::hash::HashSet;
 use crate::sort::Order as _;
@@ -34,7 +33,8 @@ pub struct GitFiles {
     deleted: Mutex<Vec<String>>,
     /// The files that were read from the disk, because a filter hides their content in the commit.
     filtered: Mutex<HashSet<String>>,
-    missing: AtomicUsize,
+    /// Those with such a filter that have changed, so that they were read as they are stored.
+    sealed: Mutex<HashSet<String>>,
 }
 
 impl GitFiles {
@@ -48,8 +48,13 @@ impl GitFiles {
         let revision = Revision::named(revision, folder, &here)?;
         let untracked = disk.untracked.as_ref().filter(|untracked| untracked.top == revision.top);
         let index_file = untracked.and_then(|untracked| untracked.index_file.as_deref());
+        let commit = revision.commit.as_deref();
+        let then = Tree::of(Repository::CheckedOut(revision.top.clone()), commit).map_err(|why| {
+            let fetch = format!("git diff --shortstat {}", commit.unwrap_or_default());
+            format!("git cannot list the files of that revision ({why}); if this clone lacks them, fetch them with `{fetch}`")
+        })?;
         Ok(GitFiles {
-            then: Tree::of(Repository::CheckedOut(revision.top.clone()), revision.commit.as_deref())?,
+            then,
             now: WorkTree::at(&revision.top, index_file)?,
             disk,
             here,
@@ -58,14 +63,14 @@ impl GitFiles {
             left_out: HashSet::default(),
             deleted: Mutex::default(),
             filtered: Mutex::default(),
-            missing: AtomicUsize::new(0),
+            sealed: Mutex::default(),
         })
     }
 
     /// How many requested contents this clone does not have, as in a partial clone. If there are any, the
     /// result is incomplete.
     pub fn missing(&self) -> usize {
-        self.missing.load(Ordering::Relaxed)
+        self.then.lacking(&|_| false).iter().filter(|one| !matches!(one.why, ReadError::TooLarge(_))).count()
     }
 
     /// `None` if `name` is outside the work tree.
@@ -93,6 +98,15 @@ impl GitFiles {
         self.now.tracked(path).is_some() || !matches!(self.then.find(path), Found::Missing)
     }
 
+    /// Does a file that is listed today belong to the earlier revision too?
+    fn was_there(&self, name: &str) -> bool {
+        match self.path_of(name) {
+            Some(path) if self.left_out.contains(&path) => false,
+            Some(path) if self.then.has_plain_file(&path) => true,
+            _ => self.kind(name) != Kind::Missing,
+        }
+    }
+
     fn is_gone(&self, path: &str) -> bool {
         self.disk.kind(&self.name_of(path)) == Kind::Missing
     }
@@ -103,7 +117,7 @@ impl GitFiles {
     }
 
     fn deleted(&self) -> MutexGuard<'_, Vec<String>> {
-        self.deleted.lock().unwrap_or_else(PoisonError::into_inner)
+        locked(&self.deleted)
     }
 
     fn moves(&self) -> &Moves {
@@ -138,20 +152,28 @@ impl GitFiles {
     }
 
     fn content(&self, name: &str, entry: Entry<'_>) -> Result<Vec<u8>, ReadError> {
-        let Some(stored) = entry.content().transpose()? else {
-            self.missing.fetch_add(1, Ordering::Relaxed);
-            return Err(ReadError::Other("this clone does not have it".to_owned()));
-        };
+        // The disk is quicker, but git only goes by times and sizes. So configuration always comes from the commit.
+        if discovery::role_of(name).is_none()
+            && self.is_unchanged(name)
+            && let Ok(today) = self.disk.read(name)
+        {
+            return Ok(today);
+        }
 
-        // As it is stored, such a file would look changed in every run.
+        let stored = entry.content()?;
         if needs_filter(&stored)
             && let Some(path) = self.path_of(name)
-            && self.now.tracked(&path).is_some_and(|tracked| tracked.id == entry.object.id)
-            && let Ok(today) = self.disk.read(name)
-            && today != stored
         {
-            self.filtered.lock().unwrap_or_else(PoisonError::into_inner).insert(name.to_owned());
-            return Ok(today);
+            let is_same = self.now.tracked(&path).is_some_and(|tracked| tracked.id == entry.object.id);
+            if !is_same {
+                locked(&self.sealed).insert(name.to_owned());
+            } else if let Ok(today) = self.disk.read(name)
+                && today != stored
+            {
+                // As it is stored, it would look changed in every run.
+                locked(&self.filtered).insert(name.to_owned());
+                return Ok(today);
+            }
         }
         Ok(self.with_todays_line_ends(name, &stored).unwrap_or(stored))
     }
@@ -229,8 +251,8 @@ impl GitFiles {
     /// Is this a file or folder that git ignores, or one outside the work tree?
     pub fn has_no_history(&self, name: &str) -> bool {
         let Some(path) = self.path_of(name) else { return true };
-        matches!(self.disk.kind(name), Kind::File | Kind::Directory)
-            && !self.is_known(&path)
+        !self.is_known(&path)
+            && matches!(self.disk.kind(name), Kind::File | Kind::Directory)
             && self.now.is_ignored(&path)
     }
 
@@ -241,7 +263,37 @@ impl GitFiles {
 
     /// Was this file read from the disk, because Git LFS or git-crypt stores it?
     pub fn is_filtered(&self, name: &str) -> bool {
-        self.filtered.lock().unwrap_or_else(PoisonError::into_inner).contains(name)
+        locked(&self.filtered).contains(name)
+    }
+
+    /// Has this file changed, while only Git LFS or git-crypt knows what it was?
+    pub fn is_sealed(&self, name: &str) -> bool {
+        locked(&self.sealed).contains(name)
+    }
+
+    /// Does git know that this file is on the disk as it is in the commit?
+    pub fn is_unchanged(&self, name: &str) -> bool {
+        let Some(path) = self.path_of(name) else { return false };
+        matches!(self.then.find(&path), Found::File(file) if self.now.still_has(&path, &file.object.id))
+    }
+
+    /// Does the commit or the index have this file, or anything in this folder?
+    pub fn is_in_git(&self, name: &str) -> bool {
+        self.path_of(name).is_some_and(|path| self.is_known(&path) || self.now.tracks_any(&path))
+    }
+
+    /// What was needed of the commit so far, but could not be read. The paths start at the working directory.
+    ///
+    /// # Errors
+    /// If git has failed to say which files there are.
+    pub fn lacking(&self) -> Result<Vec<Lacking>, String> {
+        self.now.has_answered()?;
+        let from_here = |one: Lacking| Lacking {
+            path: self.name_of(&one.path),
+            repository: path::relative(&one.repository, &self.here),
+            ..one
+        };
+        Ok(self.then.lacking(&|path| self.now.is_skipped(path)).into_iter().map(from_here).collect())
     }
 
     /// Does this file have staged changes, and another content on the disk?
@@ -286,6 +338,10 @@ impl GitFiles {
         }
         names
     }
+}
+
+fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+    shared.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn needs_filter(stored: &[u8]) -> bool {
@@ -339,8 +395,7 @@ impl Files for GitFiles {
     /// The current list without the new files, and with the deleted ones.
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
         let mut found = self.disk.listed(wanted);
-        let is_left_out = |name: &str| self.path_of(name).is_some_and(|path| self.left_out.contains(&path));
-        found.retain(|name| self.kind(name) != Kind::Missing && !is_left_out(name));
+        found.retain(|name| self.was_there(name));
         let moved: Vec<String> = found.iter().filter_map(|name| self.earlier_name(name)).collect();
         found.extend(moved);
         found.extend(self.deleted().iter().filter(|name| wanted(path::file_name(name))).cloned());

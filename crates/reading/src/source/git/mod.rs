@@ -17,3 +17,4 @@ mod work_tree;
 
 pub use files::GitFiles;
 pub use next_commit::untracked_around;
+pub use tree::Lacking;

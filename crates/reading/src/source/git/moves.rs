@@ -49,7 +49,7 @@ impl Moves {
         for path in then.below("").into_iter().filter(is_configuration) {
             if disk.kind(&path::child(top, &path)) == Kind::Missing
                 && !now.is_skipped(&path)
-                && let Some(Ok(content)) = then.entry(&path).and_then(|entry| entry.content())
+                && let Some(Ok(content)) = then.entry(&path).map(|entry| entry.content())
             {
                 deleted.push(Single::new(path, &content));
             }

@@ -21,5 +21,6 @@ pub fn untracked_around(folder: &str, index_of_hook: Option<PathBuf>) -> Result<
     let tree = WorkTree::at(&top, index_file.as_deref())?;
     let (mut new, ignored) = (tree.list_all(NEW), tree.list_all(IGNORED));
     new.extend(tree.only_announced()?.into_iter().map(|file| path::child(&top, file)));
+    tree.has_answered()?;
     Ok(Untracked { working_directory: real(".")?, top, index_file, new, ignored })
 }

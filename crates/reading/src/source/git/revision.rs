@@ -74,9 +74,10 @@ fn commit(top: &str, name: &str) -> Result<Option<String>, String> {
         return Ok(Some(line(&commit)));
     }
 
-    let is_unborn = git(top, &["rev-parse", "--verify", "--quiet", "HEAD"]).is_err();
+    let is_unborn = is_unborn(top);
     let hint = match name {
         "HEAD" if is_unborn => return Ok(None),
+        "HEAD" => return Err("git cannot read HEAD; `git log -1` says why".to_owned()),
         _ if is_unborn => "it has no commit yet",
         _ if name.contains("..") => {
             "name one revision, or a merge base such as `main...`, not a range: the other side is the files \
@@ -89,6 +90,12 @@ fn commit(top: &str, name: &str) -> Result<Option<String>, String> {
         _ => "name a commit, a branch or a tag, such as HEAD~1 or origin/main",
     };
     Err(format!("this clone has no revision `{name}`; {hint}"))
+}
+
+/// Does git confirm that the branch has no commit yet? A git that only fails must not make all files look new.
+fn is_unborn(top: &str) -> bool {
+    let Ok(branch) = git(top, &["symbolic-ref", "--quiet", "HEAD"]) else { return false };
+    git(top, &["for-each-ref", &line(&branch)]).is_ok_and(|found| found.is_empty())
 }
 
 fn merge_base(top: &str, branch: &str) -> Result<Option<String>, String> {

@@ -7,6 +7,8 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use super::command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
+use crate::hash::HashMap;
+use crate::source::failures::Failures;
 use crate::source::{ReadError, path};
 
 /// The number of links to follow before treating them as a cycle.
@@ -24,9 +26,14 @@ pub(super) enum Repository {
 #[derive(Debug)]
 pub(super) struct Tree {
     repository: Repository,
-    files: BTreeMap<String, Object>,
+    files: HashMap<String, Object>,
+    /// Their paths, sorted as git lists them.
+    paths: Vec<String>,
     submodules: BTreeMap<String, Submodule>,
     reader: Mutex<CatFile>,
+    /// Empty before the first one.
+    commit: String,
+    failures: Failures,
 }
 
 /// One file or link.
@@ -50,10 +57,25 @@ pub(super) struct Unread<'t> {
     pub(super) commit: &'t str,
 }
 
+/// A file or a submodule of a commit that was needed, but could not be read.
+#[derive(Debug)]
+pub struct Lacking {
+    /// Its path.
+    pub path: String,
+    /// The reason.
+    pub why: ReadError,
+    /// The folder in which git can fetch it.
+    pub repository: String,
+    /// The arguments with which git does that.
+    pub fetch: String,
+}
+
 /// A file or link, and the tree that has its content.
 #[derive(Clone, Copy)]
 pub(super) struct Entry<'t> {
     tree: &'t Tree,
+    /// In that tree.
+    path: &'t str,
     pub(super) object: &'t Object,
 }
 
@@ -80,19 +102,15 @@ impl Repository {
 }
 
 impl Entry<'_> {
-    /// `None` if this clone does not have it.
-    pub(super) fn content(self) -> Option<Result<Vec<u8>, ReadError>> {
-        self.tree
-            .reader()
-            .read(&self.object.id)
-            .unwrap_or_else(|e| Some(Err(ReadError::Other(e.to_string()))))
+    pub(super) fn content(self) -> Result<Vec<u8>, ReadError> {
+        self.tree.reader().read(&self.object.id).inspect_err(|why| self.tree.failures.add(self.path, why))
     }
 }
 
 impl Tree {
     /// Without a `commit`, it is empty.
     pub(super) fn of(repository: Repository, commit: Option<&str>) -> Result<Tree, String> {
-        let reader = Mutex::new(CatFile::start(repository.git())?);
+        let reader = Mutex::new(CatFile::new(repository.git()));
         let list = match commit {
             Some(commit) => output(repository.git(), &["ls-tree", "-r", "-z", "--full-tree", commit])?,
             None => Vec::new(),
@@ -112,19 +130,31 @@ impl Tree {
                 files.push((path, Object { id, is_executable: mode == "100755", is_link: mode == "120000" }));
             }
         }
-        Ok(Tree { repository, files: BTreeMap::from_iter(files), submodules, reader })
+        let paths = files.iter().map(|(path, _)| path.clone()).collect();
+        let (files, commit) = (HashMap::from_iter(files), commit.unwrap_or_default().to_owned());
+        Ok(Tree { repository, files, paths, submodules, reader, commit, failures: Failures::default() })
+    }
+
+    /// A quick test for the usual case: neither a link nor in a submodule.
+    pub(super) fn has_plain_file(&self, path: &str) -> bool {
+        self.files.get(path).is_some_and(|file| !file.is_link)
     }
 
     /// The file or link at `path`.
     pub(super) fn entry(&self, path: &str) -> Option<Entry<'_>> {
-        if let Some(object) = self.files.get(path) {
-            return Some(Entry { tree: self, object });
+        if let Some((path, object)) = self.files.get_key_value(path) {
+            return Some(Entry { tree: self, path, object });
         }
         prefixes(path).find_map(|(prefix, rest)| self.submodule(prefix)?.entry(rest))
     }
 
     /// What is at `path`, following links.
     pub(super) fn find(&self, path: &str) -> Found<'_> {
+        // Nearly every path is that of a file, so there is no link above it either.
+        if let Some(file) = self.entry(path).filter(|entry| !entry.object.is_link) {
+            return Found::File(file);
+        }
+
         let mut path = path.to_owned();
         for _ in 0..MOST_LINKS {
             let link = prefixes(&path).find_map(|(prefix, rest)| {
@@ -138,7 +168,7 @@ impl Tree {
                 };
             };
 
-            let Some(Ok(target)) = link.content() else { return Found::Missing };
+            let Ok(target) = link.content() else { return Found::Missing };
             let Ok(target) = String::from_utf8(target) else { return Found::Missing };
             path = path::join(&path::join(path::parent(prefix), &target), rest);
             if path::is_absolute(&path) || path.starts_with("..") {
@@ -151,15 +181,15 @@ impl Tree {
     fn has_folder(&self, folder: &str) -> bool {
         let is_in_submodule =
             |(prefix, rest)| self.submodule(prefix).is_some_and(|tree| tree.has_folder(rest));
-        below(&self.files, folder).chain(below(&self.submodules, folder)).next().is_some()
+        self.files_below(folder).chain(self.submodules_below(folder)).next().is_some()
             || self.submodules.contains_key(folder)
             || prefixes(folder).any(is_in_submodule)
     }
 
     /// The paths of all files and links below `folder`.
     pub(super) fn below(&self, folder: &str) -> Vec<String> {
-        let mut paths: Vec<String> = below(&self.files, folder).map(str::to_owned).collect();
-        let inside = below(&self.submodules, folder).map(|submodule| (submodule, ""));
+        let mut paths: Vec<String> = self.files_below(folder).map(str::to_owned).collect();
+        let inside = self.submodules_below(folder).map(|submodule| (submodule, ""));
         for (submodule, rest) in prefixes(folder).chain(inside) {
             if let Some(tree) = self.submodule(submodule) {
                 paths.extend(tree.below(rest).iter().map(|path| path::child(submodule, path)));
@@ -168,13 +198,71 @@ impl Tree {
         paths
     }
 
-    /// Asks git for files that are about to be read. If this fails, so does their read, which reports it.
+    fn files_below(&self, folder: &str) -> impl Iterator<Item = &str> {
+        let start = path::child(folder, "");
+        let from = self.paths.iter().skip(self.paths.partition_point(|path| *path < start));
+        from.map(String::as_str).take_while(move |path| path.starts_with(&start))
+    }
+
+    fn submodules_below(&self, folder: &str) -> impl Iterator<Item = &str> {
+        let start = path::child(folder, "");
+        self.submodules.keys().map(String::as_str).filter(move |path| path.starts_with(&start))
+    }
+
+    /// Asks git for files that are about to be read.
     pub(super) fn read_ahead(&self, paths: impl Iterator<Item = String>) {
         let entries: Vec<Entry<'_>> = paths.filter_map(|path| self.entry(&path)).collect();
         for same in entries.chunk_by(|one, next| std::ptr::eq(one.tree, next.tree)) {
             let Some(first) = same.first() else { continue };
             let ids: Vec<&str> = same.iter().map(|entry| entry.object.id.as_str()).collect();
-            _ = first.tree.reader().read_ahead(&ids);
+            first.tree.reader().read_ahead(&ids);
+        }
+    }
+
+    /// What could not be read so far, here and in the submodules.
+    /// `is_skipped` says whether a sparse checkout leaves a path out.
+    pub(super) fn lacking(&self, is_skipped: &dyn Fn(&str) -> bool) -> Vec<Lacking> {
+        let (Repository::CheckedOut(own) | Repository::Stored(own)) = &self.repository;
+        let mut all = Vec::new();
+        for (path, why) in self.failures.all() {
+            all.push(Lacking {
+                fetch: self.fetching(&path, is_skipped(&path)),
+                path,
+                why,
+                repository: own.clone(),
+            });
+        }
+
+        for (folder, Submodule { commit, tree }) in &self.submodules {
+            match (tree.get(), self.checkout_of(folder)) {
+                (Some(Some(tree)), _) => {
+                    let inner = tree.lacking(&|inner| is_skipped(&path::child(folder, inner))).into_iter();
+                    all.extend(inner.map(|one| Lacking { path: path::child(folder, &one.path), ..one }));
+                }
+                // Its files of today would look new.
+                (Some(None), Some(repository)) => {
+                    let why = ReadError::Other("git cannot read that commit of the submodule".to_owned());
+                    let fetch = format!("fetch origin {commit}");
+                    all.push(Lacking { path: folder.clone(), why, repository, fetch });
+                }
+                _ => {}
+            }
+        }
+        all
+    }
+
+    /// In a partial clone, `git fetch` gets no files. A command that needs them does.
+    fn fetching(&self, file: &str, is_skipped: bool) -> String {
+        match (&self.repository, self.files.get(file)) {
+            (Repository::Stored(_), Some(Object { id, .. })) => {
+                format!("--git-dir=. --work-tree=. cat-file -s {id}")
+            }
+            // A sparse checkout may lack a file that has not changed.
+            (_, Some(Object { id, .. })) if is_skipped => {
+                format!("cat-file -s {id}")
+            }
+            // This gets all changed files at once.
+            _ => format!("diff --shortstat {}", self.commit),
         }
     }
 
@@ -202,16 +290,22 @@ impl Tree {
         tree.get_or_init(|| Tree::of(self.repository_of(path)?, Some(commit)).ok()).as_ref()
     }
 
+    /// The folder of a submodule that is checked out.
+    fn checkout_of(&self, submodule: &str) -> Option<String> {
+        let Repository::CheckedOut(top) = &self.repository else { return None };
+        Some(path::child(top, submodule)).filter(|folder| Path::new(folder).join(".git").exists())
+    }
+
     fn repository_of(&self, submodule: &str) -> Option<Repository> {
-        if let Repository::CheckedOut(top) = &self.repository {
-            let folder = path::child(top, submodule);
-            if Path::new(&folder).join(".git").exists() {
-                return Some(Repository::CheckedOut(folder));
-            }
-            // It is not checked out. With only its earlier files, they would look deleted.
-            if std::fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none()) {
-                return None;
-            }
+        if let Some(folder) = self.checkout_of(submodule) {
+            return Some(Repository::CheckedOut(folder));
+        }
+        // It is not checked out. With only its earlier files, they would look deleted.
+        if let Repository::CheckedOut(top) = &self.repository
+            && std::fs::read_dir(path::child(top, submodule))
+                .is_ok_and(|mut entries| entries.next().is_none())
+        {
+            return None;
         }
 
         let own = output(self.repository.git(), &["rev-parse", "--absolute-git-dir"]).ok()?;
@@ -224,15 +318,11 @@ impl Tree {
     fn name_of(&self, submodule: &str) -> Option<String> {
         let file = &self.files.get(".gitmodules")?.id;
         let arguments = ["config", "--no-includes", "--list", "-z", "--blob", file];
-        let list = output(self.repository.git(), &arguments).ok()?;
+        let list = output(self.repository.git(), &arguments);
+        let list = list.map_err(|why| self.failures.add(".gitmodules", &ReadError::Other(why))).ok()?;
 
         let end = format!(".path\n{submodule}");
         let name = records(&list).find_map(|record| record.strip_prefix("submodule.")?.strip_suffix(&end))?;
         Some(name.to_owned())
     }
-}
-
-fn below<'m, T>(map: &'m BTreeMap<String, T>, folder: &str) -> impl Iterator<Item = &'m str> + use<'m, T> {
-    let start = path::child(folder, "");
-    map.range(start.clone()..).map(|(path, _)| path.as_str()).take_while(move |path| path.starts_with(&start))
 }

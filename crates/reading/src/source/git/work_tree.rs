@@ -24,6 +24,12 @@ const STAGED: &[&str] = &["diff-index", "-z", "--cached", "--name-only", "--ita-
 /// The files whose line ends git converts even without `core.autocrlf`.
 const MARKED_AS_TEXT: &[&str] = &[":(attr:text)", ":(attr:text=auto)", ":(attr:eol=lf)", ":(attr:eol=crlf)"];
 
+/// Lists the files that were touched since git last looked. It skips those with a filter, which git would run to compare them.
+const TOUCHED: &[&str] = &["diff-files", "-z", "--name-only", "--ignore-submodules", "--", ":(attr:!filter)"];
+
+/// Lists those that it skips.
+const WITH_FILTER: &[&str] = &["ls-files", "-z", "--", ".", ":(exclude,attr:!filter)"];
+
 /// How the id of an empty file begins, with SHA-1 and with SHA-256.
 const EMPTY_IDS: [&str; 2] = ["e69de29bb2d1", "473a0f4c3be8"];
 
@@ -40,7 +46,11 @@ pub(super) struct WorkTree {
     ignored: OnceLock<HashSet<String>>,
     staged: OnceLock<HashSet<String>>,
     converted: OnceLock<HashSet<String>>,
-    reader: OnceLock<Option<Mutex<CatFile>>>,
+    /// The files that may differ from the index. `None` if any may.
+    touched: OnceLock<Option<HashSet<String>>>,
+    reader: OnceLock<Mutex<CatFile>>,
+    /// What git said when it first failed to list files.
+    failure: OnceLock<String>,
 }
 
 /// A file or a submodule in the index.
@@ -48,13 +58,15 @@ pub(super) struct WorkTree {
 pub(super) struct Tracked {
     pub(super) id: String,
     is_skipped: bool,
+    /// git notices an edit. It does not after `--assume-unchanged` or `--skip-worktree`.
+    is_watched: bool,
 }
 
 impl WorkTree {
     pub(super) fn at(top: &str, index_file: Option<&Path>) -> Result<WorkTree, String> {
         let index_file = index_file.map(Path::to_owned);
         let mut tree = WorkTree { top: top.to_owned(), index_file, ..WorkTree::default() };
-        let list = tree.git(&["ls-files", "-z", "-t", "--stage"])?;
+        let list = tree.git(&["ls-files", "-z", "-v", "--stage"])?;
         // `TAG MODE ID STAGE<TAB>PATH`
         for (head, path) in records(&list).filter_map(|record| record.split_once('\t')) {
             let mut words = head.split(' ');
@@ -64,7 +76,8 @@ impl WorkTree {
             if mode == "160000" {
                 tree.submodules.insert(path.to_owned(), OnceLock::new());
             }
-            tree.index.insert(path.to_owned(), Tracked { id: id.to_owned(), is_skipped: tag == "S" });
+            let (is_skipped, is_watched) = (matches!(tag, "S" | "s"), tag == "H");
+            tree.index.insert(path.to_owned(), Tracked { id: id.to_owned(), is_skipped, is_watched });
         }
         Ok(tree)
     }
@@ -72,6 +85,28 @@ impl WorkTree {
     pub(super) fn tracked(&self, path: &str) -> Option<&Tracked> {
         let (tree, path) = self.owner(path);
         tree.index.get(path)
+    }
+
+    /// Does git know that the file on the disk is the object `id`?
+    pub(super) fn still_has(&self, path: &str, id: &str) -> bool {
+        let (tree, path) = self.owner(path);
+        let list = || Some(&tree.try_list(TOUCHED).ok()? | &tree.try_list(WITH_FILTER).ok()?);
+        tree.index.get(path).is_some_and(|file| file.is_watched && file.id == id)
+            && tree.touched.get_or_init(list).as_ref().is_some_and(|touched| !touched.contains(path))
+    }
+
+    /// Is this file, or anything in this folder, in the index?
+    pub(super) fn tracks_any(&self, path: &str) -> bool {
+        let (tree, path) = self.owner(path);
+        tree.index.contains_key(path) || tree.in_index().any(|file| path::is_below(file, path))
+    }
+
+    /// An error if one of the lists so far is only empty because git has failed.
+    pub(super) fn has_answered(&self) -> Result<(), String> {
+        if let Some(why) = self.failure.get() {
+            return Err(format!("git cannot list the files of the work tree: {why}"));
+        }
+        self.submodules.values().filter_map(|tree| tree.get()?.as_ref()).try_for_each(WorkTree::has_answered)
     }
 
     /// May a sparse checkout leave it out? Then it is not deleted, even if it is not on the disk.
@@ -104,11 +139,13 @@ impl WorkTree {
     /// The content of a file in the index, if it differs from that in the last commit.
     pub(super) fn staged(&self, path: &str) -> Option<Vec<u8>> {
         let (tree, path) = self.owner(path);
-        let staged = tree.staged.get_or_init(|| tree.list(&[STAGED, &["HEAD", "--"]].concat()));
+        // Before the first commit, git fails.
+        let list = || tree.try_list(&[STAGED, &["HEAD", "--"]].concat()).unwrap_or_default();
+        let staged = tree.staged.get_or_init(list);
         let file = tree.index.get(staged.get(path)?)?;
 
-        let reader = tree.reader.get_or_init(|| CatFile::start(command(&tree.top)).ok().map(Mutex::new));
-        reader.as_ref()?.lock().ok()?.read(&file.id).ok()??.ok()
+        let reader = tree.reader.get_or_init(|| Mutex::new(CatFile::new(command(&tree.top))));
+        reader.lock().ok()?.read(&file.id).ok()
     }
 
     /// The files of `git add -N`. The index lists them as empty, but a commit leaves them out.
@@ -163,14 +200,23 @@ impl WorkTree {
         let open = || {
             let top = path::child(&self.top, path);
             let is_checked_out = Path::new(&top).join(".git").exists() && !Path::new(&top).is_symlink();
-            if is_checked_out { WorkTree::at(&top, None).ok() } else { None }
+            if is_checked_out { self.needed(WorkTree::at(&top, None)) } else { None }
         };
         self.submodules.get(path)?.get_or_init(open).as_ref()
     }
 
     fn list(&self, arguments: &[&str]) -> HashSet<String> {
-        let list = self.git(arguments).unwrap_or_default();
-        records(&list).map(|path| path.trim_end_matches('/').to_owned()).collect()
+        self.needed(self.try_list(arguments)).unwrap_or_default()
+    }
+
+    fn try_list(&self, arguments: &[&str]) -> Result<HashSet<String>, String> {
+        let list = self.git(arguments)?;
+        Ok(records(&list).map(|path| path.trim_end_matches('/').to_owned()).collect())
+    }
+
+    /// Keeps an error for [`WorkTree::has_answered`].
+    fn needed<T>(&self, answer: Result<T, String>) -> Option<T> {
+        answer.map_err(|why| self.failure.get_or_init(|| why)).ok()
     }
 
     fn git(&self, arguments: &[&str]) -> Result<Vec<u8>, String> {

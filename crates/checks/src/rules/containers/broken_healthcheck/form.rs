@@ -37,7 +37,7 @@ pub(super) fn always_succeeds(test: Test<'_>) -> bool {
     let [form, first, _, ..] = test.words.as_slice() else { return false };
 
     let first = first.as_str();
-    let is_shell = matches!(path::file_name(first), "sh" | "bash");
+    let is_shell = knowledge::script::is_shell(path::file_name(first));
     form.as_str() == "CMD-SHELL" && (is_shell || (first.contains('=') && !first.trim().contains(' ')))
 }
 

@@ -4,6 +4,7 @@ use crate::base::lookups::copied_scripts;
 use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use knowledge::image::variable;
+use knowledge::script::{called_script, is_shell};
 use model::container_files::stock_image;
 
 /// Besides Kafka's tools, the programs that make no settings unless their output goes to a file.
@@ -66,8 +67,7 @@ fn is_harmless(command: &Command) -> bool {
 fn is_plain_command(process: &Process) -> bool {
     let script = process.actions();
     let Some(first) = script.commands.first().map(Command::program) else { return false };
-    let is_direct =
-        first.contains("kafka-server-start") || (first.ends_with("sh") && !first.ends_with(".sh"));
+    let is_direct = first.contains("kafka-server-start") || is_shell(first);
 
     is_direct
         && !process.has_unknown_word()
@@ -77,7 +77,10 @@ fn is_plain_command(process: &Process) -> bool {
 }
 
 fn calls_script(command: &Command) -> bool {
-    let program = command.words.first().map_or("", |word| word.text.as_str());
-    let is_own_file = program.contains('/') && !path::file_name(program).starts_with("kafka-");
-    !command.delegates && (is_own_file || matches!(program, "sh" | "bash" | "." | "source"))
+    let Some(file) = called_script(command).map(Text::as_str) else {
+        // A shell may get its script through a pipe.
+        return !command.delegates && is_shell(command.program());
+    };
+    let is_argument = path::file_name(file) != command.program();
+    is_argument || file.contains('/') && !command.program().starts_with("kafka-")
 }

@@ -1,0 +1,149 @@
+//! A file that could not be read never counts as absent. Without it, a cluster that runs would look new or deleted.
+//!
+//! So the comparison is refused: a plan that is only uncertain passes the hook.
+
+use std::collections::BTreeSet;
+
+use super::remarks::{Since, about};
+use super::{Given, Input, node_files};
+use crate::failure::Failure;
+use crate::output::count;
+use engine::cluster::Model;
+use engine::cluster::applied::Applied;
+use engine::rules::save_state::quoted;
+use reading::by_name;
+use reading::source::{Lacking, ReadError, Sources, path, role_of, unreadable_on};
+
+const USE_COPY: &str = "compare with a copy of the earlier files: --before DIR";
+
+/// A file or folder that could not be read in one of the revisions.
+struct Unread {
+    name: String,
+    /// ` at HEAD~1`, or empty for a file on the disk.
+    when: String,
+    why: ReadError,
+    remedy: String,
+}
+
+impl Unread {
+    fn on_disk(name: String, why: ReadError) -> Unread {
+        let remedy = match why {
+            ReadError::TooLarge(_) => "if it is not for Kafka, leave it out with --exclude",
+            _ => "make it readable, or leave it out with --exclude",
+        };
+        Unread { name, when: String::new(), why, remedy: remedy.to_owned() }
+    }
+
+    fn in_git(Lacking { path, why, repository, fetch }: Lacking, revision: &str) -> Unread {
+        let mut unread = Unread { when: format!(" at {revision}"), ..Unread::on_disk(path, why) };
+        if !unread.is_too_large() {
+            let git = match repository.as_str() {
+                "" | "." => "git".to_owned(),
+                folder => format!("git -C {}", quoted(folder)),
+            };
+            unread.remedy = format!("if this clone lacks it, fetch it with `{git} {fetch}`");
+        }
+        unread
+    }
+
+    fn is_too_large(&self) -> bool {
+        matches!(self.why, ReadError::TooLarge(_))
+    }
+
+    /// The same for a file in both revisions, if it is too large in both and has kept its size.
+    fn name_and_size(&self) -> Option<(String, u64)> {
+        let ReadError::TooLarge(size) = self.why else { return None };
+        Some((path::file_name(&self.name).to_owned(), size))
+    }
+}
+
+impl Input {
+    /// Refuses the comparison with `files` if something could not be read. Only data and the source code of an application
+    /// may be missing; the result has a doubt for those.
+    pub(super) fn require_readable(
+        &self,
+        files: &Given,
+        model: &Model,
+        sources: &Sources,
+    ) -> Result<Vec<String>, Failure> {
+        let of_nodes = node_files::of(model, sources);
+        let since = self.known.since.as_ref();
+        if let Some(since) = since {
+            require_unsealed(since, &of_nodes, sources)?;
+        }
+
+        let (mut needed, mut others) = (Vec::new(), Vec::new());
+        for file in self.unread(files)? {
+            let list = if self.may_matter(&file, model, &of_nodes) { &mut needed } else { &mut others };
+            list.push(file);
+        }
+        if let Some((Unread { name, when, why, remedy }, more)) = needed.split_first() {
+            let more = if more.is_empty() {
+                String::new()
+            } else {
+                format!(" (and {})", count(more.len(), "more file"))
+            };
+            return Err(Failure(format!(
+                "the change cannot be checked without {name}{when}{more}: {why}; {remedy}"
+            )));
+        }
+
+        let groups = others.chunk_by(|one, next| (&one.when, &one.remedy) == (&next.when, &next.remedy));
+        Ok(groups.filter_map(doubt).collect())
+    }
+
+    /// Those of the earlier revision come first.
+    fn unread(&self, files: &Given) -> Result<Vec<Unread>, Failure> {
+        let on_disk = |(name, why)| Unread::on_disk(name, why);
+        let mut earlier = Vec::from_iter(self.known.unreadable_in_copy.clone().into_iter().map(on_disk));
+        let mut later = Vec::from_iter(unreadable_on(&files.disk).into_iter().map(on_disk));
+
+        if let Some(Since { revision, files }) = &self.known.since {
+            let lacking = files.lacking().map_err(|why| Failure(format!("--since: {why}")))?;
+            earlier.extend(lacking.into_iter().map(|one| Unread::in_git(one, revision)));
+            // No commit changes what git does not have, such as the data that a container has written as root.
+            later.retain(|one| files.is_in_git(&one.name) || is_configuration(&one.name));
+        }
+
+        let sizes = |all: &[Unread]| BTreeSet::from_iter(all.iter().filter_map(Unread::name_and_size));
+        let same = &sizes(&earlier) & &sizes(&later);
+        earlier.append(&mut later);
+        earlier.retain(|one| one.name_and_size().is_none_or(|own| !same.contains(&own)));
+        Ok(earlier)
+    }
+
+    fn may_matter(&self, file: &Unread, model: &Model, of_nodes: &BTreeSet<String>) -> bool {
+        if file.is_too_large() {
+            return is_configuration(&file.name);
+        }
+        // The files of the run may have absolute names.
+        let base = &self.settings.path_base;
+        let is_for_nodes = |name: &String| {
+            of_nodes.contains(name)
+                || Applied::of(model).searched.get(name).is_some_and(|one| !one.lines.is_empty())
+        };
+        !by_name::is_application_code(&base.path(&file.name))
+            || is_for_nodes(&file.name)
+            || is_for_nodes(&path::join(&base.working_directory, &file.name))
+    }
+}
+
+/// A key store is only compared, but settings have to be read.
+fn require_unsealed(since: &Since, of_nodes: &BTreeSet<String>, sources: &Sources) -> Result<(), Failure> {
+    let mut parsed = of_nodes.iter().filter(|name| is_configuration(name) && sources.find(name).is_some());
+    let Some(name) = parsed.find(|name| since.files.is_sealed(name)) else { return Ok(()) };
+    Err(Failure(format!(
+        "the change cannot be checked without {name} at {}: only Git LFS or git-crypt can read it; {USE_COPY}",
+        since.revision
+    )))
+}
+
+fn is_configuration(name: &str) -> bool {
+    role_of(name).is_some() || by_name::is_env_file(name)
+}
+
+/// For files that have one remedy.
+fn doubt(files: &[Unread]) -> Option<String> {
+    let Unread { when, why, remedy, .. } = files.first()?;
+    about(files.iter().map(|one| one.name.clone()), &format!("not read{when} ({why}); {remedy}"))
+}
