@@ -236,7 +236,13 @@ fn first_port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Edit> {
     let own = file.text(process.name.place().range().end..line.start);
     let is_inner = |l: &str| l.trim().is_empty() || l.starts_with(indent);
     let is_own = process.file == image.file && own.lines().skip(1).all(is_inner) && !own.is_empty();
-    is_own.then(|| insert(image.file, line.start, format!("{indent}ports:\n{indent}  - \"{text}\"\n")))
+
+    // A second key beside `ports: []` would break the file.
+    let below = file.text(line.start..file.bytes().len());
+    let mut lines = own.lines().chain(below.lines().take_while(|l| is_inner(l)));
+    let has_key = lines.any(|l| l.strip_prefix(indent).is_some_and(|rest| rest.starts_with("ports:")));
+    (is_own && !has_key)
+        .then(|| insert(image.file, line.start, format!("{indent}ports:\n{indent}  - \"{text}\"\n")))
 }
 
 fn insert(file: reading::source::FileId, at: usize, replacement: String) -> Edit {
