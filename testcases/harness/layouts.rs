@@ -55,6 +55,7 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL401-message-size-mismatch/misplaced-instead-of-broker-key", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/named-topic-beside-larger", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/limit-in-a-mounted-file", NO_ADDRESS),
+    ("KL401-message-size-mismatch/localhost-beside-production", NO_ADDRESS),
     ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
     ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
     (

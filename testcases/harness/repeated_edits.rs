@@ -1,21 +1,17 @@
 //! Memory grows with the input: a script may edit its file again and again. A text that doubles meets a limit.
 
-use std::fs::{self, File};
 use std::path::Path;
-use std::process::Stdio;
 
 use libtest_mimic::Trial;
-use wait4::Wait4 as _;
 
 use super::subject::Subject;
 use super::unrelated::invariant;
 use super::{Complaints, run, sample, trial};
 
 const TIMES: usize = 30;
-const MOST_MEGABYTES: u64 = 200;
 
-/// A failing test must not take the machine down. In KiB.
-const CAP: &str = "-v 2000000";
+/// 200 MB, in KiB. Measuring would not work: the peak of a child process includes the memory of its parent.
+const MOST_MEMORY: &str = "-d 195000";
 
 const EDITING: [&str; 6] = ["sed ", ">>", "tee ", "envsubst", "perl -", "awk "];
 
@@ -83,14 +79,10 @@ fn in_env_file(c: &mut Complaints) {
 
 /// Returns the findings.
 fn check(folder: &Path, c: &mut Complaints) -> String {
-    let out = tempfile::NamedTempFile::new().unwrap();
-    let mut program =
-        run::limited(folder, CAP, &["--isolated", "--allow-empty", "--hints", "--format=concise"]);
-    program.stdout(File::create(&out).unwrap()).stderr(Stdio::null());
-    let used = program.spawn().and_then(|mut child| child.wait4()).unwrap();
-
-    let megabytes = used.rusage.maxrss / 1_000_000;
-    c.check(matches!(used.status.code(), Some(0 | 1)), || used.status.to_string());
-    c.check(megabytes <= MOST_MEGABYTES, || format!("it takes {megabytes} MB"));
-    fs::read_to_string(out).unwrap()
+    let options = ["--isolated", "--allow-empty", "--hints", "--format=concise"];
+    let ran = run::limited(folder, MOST_MEMORY, &options).output().unwrap();
+    c.check(matches!(ran.status.code(), Some(0 | 1)), || {
+        format!("{}: {}", ran.status, String::from_utf8_lossy(&ran.stderr))
+    });
+    String::from_utf8_lossy(&ran.stdout).into_owned()
 }
