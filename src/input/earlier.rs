@@ -8,7 +8,9 @@ use super::{Input, first_folder, step};
 use engine::diagnostic::Baseline;
 use engine::settings;
 use reading::by_name;
-use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, native, path, unreadable_on};
+use reading::source::{
+    DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, is_unchanged, native, path, unreadable_on,
+};
 
 impl Input {
     /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
@@ -73,7 +75,7 @@ impl Input {
         self.keep_walked(disk);
 
         let replaced = self.stdin.as_ref().map(|stdin| &stdin.name);
-        names.retain(|name| Some(name) != replaced && earlier.is_unchanged(name));
+        names.retain(|name| Some(name) != replaced && is_unchanged(earlier, name));
         *settings::unchanged_mut(&mut self.settings) = Arc::new(names.into_iter().collect());
     }
 

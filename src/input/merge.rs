@@ -4,7 +4,7 @@ use super::{Input, first_folder, moved};
 use engine::diagnostic::{Baseline, Code, Diagnostic};
 use engine::rules::Revision;
 use reading::hash::HashSet;
-use reading::source::{Files, GitFiles};
+use reading::source::{Files, GitFiles, lacking_in};
 
 impl Input {
     /// From now on, what these `revisions` have counts as known. Those that do not exist are not being merged.
@@ -18,7 +18,7 @@ impl Input {
             let parent = self
                 .texts
                 .lint(&files, &self.settings, |files, settings| engine::earlier(files, &roots, settings));
-            if files.missing() > 0 || files.lacking().is_err() {
+            if files.missing() > 0 || lacking_in(&files).is_err() {
                 self.notes.push(format!("this clone lacks files of {revision}, so its changes count as new"));
                 continue;
             }

@@ -12,7 +12,9 @@ use engine::cluster::Model;
 use engine::cluster::applied::Applied;
 use engine::rules::save_state::quoted;
 use reading::by_name;
-use reading::source::{Lacking, ReadError, Sources, path, role_of, unreadable_on};
+use reading::source::{
+    Lacking, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, unreadable_on,
+};
 
 const USE_COPY: &str = "compare with a copy of the earlier files: --before DIR";
 
@@ -99,10 +101,10 @@ impl Input {
         let mut later = Vec::from_iter(unreadable_on(&files.disk).into_iter().map(on_disk));
 
         if let Some(Since { revision, files }) = &self.known.since {
-            let lacking = files.lacking().map_err(|why| Failure(format!("--since: {why}")))?;
+            let lacking = lacking_in(files).map_err(|why| Failure(format!("--since: {why}")))?;
             earlier.extend(lacking.into_iter().map(|one| Unread::in_git(one, revision)));
             // No commit changes what git does not have, such as the data that a container has written as root.
-            later.retain(|one| files.is_in_git(&one.name) || is_configuration(&one.name));
+            later.retain(|one| is_in_git(files, &one.name) || is_configuration(&one.name));
         }
 
         let sizes = |all: &[Unread]| BTreeSet::from_iter(all.iter().filter_map(Unread::name_and_size));
@@ -131,7 +133,7 @@ impl Input {
 /// A key store is only compared, but settings have to be read.
 fn require_unsealed(since: &Since, of_nodes: &BTreeSet<String>, sources: &Sources) -> Result<(), Failure> {
     let mut parsed = of_nodes.iter().filter(|name| is_configuration(name) && sources.find(name).is_some());
-    let Some(name) = parsed.find(|name| since.files.is_sealed(name)) else { return Ok(()) };
+    let Some(name) = parsed.find(|name| is_sealed(&since.files, name)) else { return Ok(()) };
     Err(Failure(format!(
         "the change cannot be checked without {name} at {}: only Git LFS or git-crypt can read it; {USE_COPY}",
         since.revision

@@ -154,7 +154,7 @@ impl GitFiles {
     fn content(&self, name: &str, entry: Entry<'_>) -> Result<Vec<u8>, ReadError> {
         // The disk is quicker, but git only goes by times and sizes. So configuration always comes from the commit.
         if discovery::role_of(name).is_none()
-            && self.is_unchanged(name)
+            && is_unchanged(self, name)
             && let Ok(today) = self.disk.read(name)
         {
             return Ok(today);
@@ -266,36 +266,6 @@ impl GitFiles {
         locked(&self.filtered).contains(name)
     }
 
-    /// Has this file changed, while only Git LFS or git-crypt knows what it was?
-    pub fn is_sealed(&self, name: &str) -> bool {
-        locked(&self.sealed).contains(name)
-    }
-
-    /// Does git know that this file is on the disk as it is in the commit?
-    pub fn is_unchanged(&self, name: &str) -> bool {
-        let Some(path) = self.path_of(name) else { return false };
-        matches!(self.then.find(&path), Found::File(file) if self.now.still_has(&path, &file.object.id))
-    }
-
-    /// Does the commit or the index have this file, or anything in this folder?
-    pub fn is_in_git(&self, name: &str) -> bool {
-        self.path_of(name).is_some_and(|path| self.is_known(&path) || self.now.tracks_any(&path))
-    }
-
-    /// What was needed of the commit so far, but could not be read. The paths start at the working directory.
-    ///
-    /// # Errors
-    /// If git has failed to say which files there are.
-    pub fn lacking(&self) -> Result<Vec<Lacking>, String> {
-        self.now.has_answered()?;
-        let from_here = |one: Lacking| Lacking {
-            path: self.name_of(&one.path),
-            repository: path::relative(&one.repository, &self.here),
-            ..one
-        };
-        Ok(self.then.lacking(&|path| self.now.is_skipped(path)).into_iter().map(from_here).collect())
-    }
-
     /// Does this file have staged changes, and another content on the disk?
     pub fn is_staged_differently(&self, name: &str) -> bool {
         let Some(path) = self.path_of(name) else { return false };
@@ -338,6 +308,36 @@ impl GitFiles {
         }
         names
     }
+}
+
+/// Has this file changed, while only Git LFS or git-crypt knows what it was?
+pub fn is_sealed(git: &GitFiles, name: &str) -> bool {
+    locked(&git.sealed).contains(name)
+}
+
+/// Does git know that this file is on the disk as it is in the commit?
+pub fn is_unchanged(git: &GitFiles, name: &str) -> bool {
+    let Some(path) = git.path_of(name) else { return false };
+    matches!(git.then.find(&path), Found::File(file) if git.now.still_has(&path, &file.object.id))
+}
+
+/// Does the commit or the index have this file, or anything in this folder?
+pub fn is_in_git(git: &GitFiles, name: &str) -> bool {
+    git.path_of(name).is_some_and(|path| git.is_known(&path) || git.now.tracks_any(&path))
+}
+
+/// What was needed of the commit so far, but could not be read. The paths start at the working directory.
+///
+/// # Errors
+/// If git has failed to say which files there are.
+pub fn lacking_in(git: &GitFiles) -> Result<Vec<Lacking>, String> {
+    git.now.has_answered()?;
+    let from_here = |one: Lacking| Lacking {
+        path: git.name_of(&one.path),
+        repository: path::relative(&one.repository, &git.here),
+        ..one
+    };
+    Ok(git.then.lacking(&|path| git.now.is_skipped(path)).into_iter().map(from_here).collect())
 }
 
 fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -15,6 +15,6 @@ mod revision;
 mod tree;
 mod work_tree;
 
-pub use files::GitFiles;
+pub use files::{GitFiles, is_in_git, is_sealed, is_unchanged, lacking_in};
 pub use next_commit::untracked_around;
 pub use tree::Lacking;
