@@ -9,6 +9,20 @@ pub(crate) fn count(n: usize, what: &str) -> String {
     if n == 1 { format!("1 {what}") } else { format!("{n} {what}s") }
 }
 
+/// `8 MiB (8388608 bytes)`. The unit is rounded, so only the bytes tell two close sizes apart.
+pub(crate) fn size(bytes: i64) -> String {
+    const UNITS: [(&str, i128); 3] = [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
+    let Some((name, unit)) = UNITS.into_iter().find(|(_, unit)| i128::from(bytes) >= *unit) else {
+        return if bytes == 1 { "1 byte".to_owned() } else { format!("{bytes} bytes") };
+    };
+
+    let tenths = (10 * i128::from(bytes) + unit / 2) / unit;
+    match (tenths / 10, tenths % 10) {
+        (whole, 0) => format!("{whole} {name} ({bytes} bytes)"),
+        (whole, tenth) => format!("{whole}.{tenth} {name} ({bytes} bytes)"),
+    }
+}
+
 /// `a`, `a and b`, `a, b and c`; long lists are shortened.
 pub fn join_names<S: AsRef<str>>(names: &[S]) -> String {
     match names.split_at_checked(5) {

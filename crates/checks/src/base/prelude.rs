@@ -7,7 +7,7 @@ pub(crate) use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 pub(crate) use crate::base::diagnostic::{
     Code, Edit, Effect, Fix, ProgramOption, RefusedBy, Remedy, Safety, Severity,
 };
-pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes};
+pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes, size};
 pub(crate) use crate::base::finding::task::{Apply, Task, Tools};
 pub(crate) use crate::base::finding::{Advice, Damage, Finding, Sink};
 pub(crate) use knowledge::image::reference::Reference;
