@@ -122,7 +122,10 @@ fn explain_log(c: &mut Complaints) {
                 DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)";
     let ran = run::run(&folder, &["explain", line]);
     c.equal("exit code", &0, &ran.code);
-    c.has(&ran.out, &["error[KL101] node id", "\n  KL608  ", "kraftlint explain KL101\n"]);
+    c.has(
+        &ran.out,
+        &["error[KL101] host1/brokerbox and host2/brokerbox", "\n  KL608  ", "kraftlint explain KL101\n"],
+    );
     let log = format!(
         "kafka-1  | all is well\nkafka-2  | {line}\nkafka-1  | password=geheim UnknownHostException: x\n"
     );

@@ -143,7 +143,7 @@ const CHANGES: &[Situation] = &[
     (
         "dynamic retention that keeps more",
         |c| c.set("after", "log.retention.hours=720").dynamic("log.retention.ms=-1"),
-        &["warning[KL965] Kafka deletes what exceeds it"],
+        &["warning[KL965] Kafka may permanently delete older messages"],
     ),
     ("healthy restart", |c| c.set("after", "num.io.threads=16"), &[]),
     (

@@ -331,16 +331,14 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
             "a `:` is not allowed here: quote the text, or check the indentation of this line"
         }
         ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
-            "this line is not a `key: value` pair: the `:` is missing"
+            "this line is missing the `:` of `key: value`"
         }
         ErrorKind::ExpectedBlockMappingKey if rest.starts_with('-') => {
-            "there is a list entry where a key is expected: check its indentation"
+            "there is a list entry where a key is expected; check its indentation"
         }
-        ErrorKind::ExpectedBlockMappingKey => {
-            "a key is expected here: the line is indented differently from the keys before it"
-        }
+        ErrorKind::ExpectedBlockMappingKey => "this line is indented differently from the keys before it",
         ErrorKind::ExpectedBlockSequenceEntry => {
-            "a `-` is expected here: the line is indented like the list entries before it"
+            "this line is indented like the list entries before it, but has no `-`"
         }
         ErrorKind::BlockSequenceEntryNotAllowed => "a list entry cannot start here: put it on its own line",
         ErrorKind::BlockEntryInFlowCollection => "`- ` is not allowed inside brackets",
@@ -375,7 +373,7 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
         ErrorKind::RecursionLimitExceeded => "this is nested too deeply: more than 255 levels",
         ErrorKind::UndeclaredTagHandle => "this tag's handle is not declared",
         ErrorKind::BomInsideDocument => "a byte order mark is only allowed at the start of a file",
-        ErrorKind::ExpectedDocumentStart => "the document has ended before this: check the indentation",
+        ErrorKind::ExpectedDocumentStart => "this line probably has less indentation than the first line",
         ErrorKind::InvalidDocumentEnd => "nothing may follow `...` on its line",
         ErrorKind::MissingAnchorOrAliasName => "there is no name after `&` or `*`",
         ErrorKind::ExpectedNodeContent => "a value is missing here",

@@ -18,8 +18,8 @@ pub(crate) const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id
 const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
 const SAVE_TOPICS: &str =
     "If nodes have data, first copy the topics that you need to another cluster: quorums cannot be merged.";
-pub(crate) const CHECK_RETENTION: &str =
-    "If the cluster has data, check the value first: Kafka deletes what exceeds it, for good.";
+pub(crate) const CHECK_RETENTION: &str = "If the cluster has data, check the value first: once it takes \
+    effect, Kafka may permanently delete older messages.";
 
 /// The precaution on the page of its rule. If only some need one, their check adds it.
 pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {

@@ -41,7 +41,9 @@ impl<'m> Fault<'m> {
         let wrong = match barrier {
             Barrier::OtherNode(other) => {
                 fault.show(its_id()?, format!("node {id} is here"));
-                format!("at {host}, but that is {}; node {id} is {node}", other.title())
+                fault.message =
+                    format!("voter {id}@{host} points to {}, but id {id} belongs to {node}", other.title());
+                return Some(fault);
             }
             Barrier::AtOtherVoter(voter, own) => {
                 fault.show(own.entry, format!("node {id} is at {}", own.host));

@@ -17,7 +17,7 @@ pub(crate) fn word(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPa
     for (setting, value) in &new.values {
         match bitnami_chart::source_of(setting, version) {
             Some(source) => parts.push(HelpPart::Text(format!(
-                "{setting} must become {value}; in the values, it comes from {source}."
+                "In the values, change {source} so that {setting} is {value}."
             ))),
             None => plain.push((setting.as_str(), value.as_str())),
         }

@@ -207,7 +207,7 @@ impl<'m> Look<'_, 'm> {
                 (advice.into(), None)
             });
             let mut finding = Finding::at(Code::KL221, entry, message)
-                .label("each broker reads this as itself")
+                .label("sends each broker back to itself")
                 .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .help(
@@ -237,7 +237,7 @@ impl<'m> Look<'_, 'm> {
                 entry,
                 format!("each machine of {node} advertises {host} to the other brokers"),
             )
-            .label("each broker reads this as itself")
+            .label("sends each broker back to itself")
             .related_value(voters.place(), "several machines")
             .help("Each follower fetches from itself, so nothing is replicated.")
             .advise("Advertise the name of each machine, as in the voter list."),
@@ -514,7 +514,7 @@ impl<'m> Look<'_, 'm> {
         }
 
         let message = format!(
-            "{} advertises {} on its listener {}, a name that only containers know",
+            "{} advertises {} on its listener {}, but only containers know that name",
             node.title(),
             own_address(node, host),
             listener.name
@@ -665,7 +665,7 @@ impl<'m> Look<'_, 'm> {
                     "Clients in other containers are sent to a name that they cannot resolve \
              (UnknownHostException).",
                 )
-                .advise(format!("Let the broker advertise {own_name}, or give it this name with {alias}.")),
+                .advise(format!("Advertise {own_name}, or give the broker this name with {alias}.")),
         })
     }
 }

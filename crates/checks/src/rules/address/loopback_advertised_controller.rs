@@ -48,7 +48,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let message = format!("the controller {} advertises {}, but {other}", node.title(), wrong.host);
         found = Some(
             Finding::at(Code::KL229, wrong.entry, message)
-                .label("each node reads this as itself")
+                .label("sends each node back to itself")
                 .severity(if is_certain { Severity::Error } else { Severity::Warning })
                 .related(
                     peer.anchor,

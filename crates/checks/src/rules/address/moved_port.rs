@@ -23,7 +23,8 @@ pub(super) fn judge<'m>(
         cx.process_of(node)?.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own))?;
     let port = published.published.filter(|range| range.start == range.end && range.start != 0)?.start;
     let message = format!(
-        "programs on the host reach {} at port {port}, and are then sent to {}:{}, which only containers reach",
+        "programs on the host reach {} at port {port}, and are then sent to {}:{}, which only containers \
+         can reach",
         node.title(),
         listener.host()?,
         listener.port()?

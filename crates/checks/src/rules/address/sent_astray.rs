@@ -4,7 +4,8 @@ use super::for_others;
 use crate::base::prelude::*;
 use model::connections::{Onward, Place, default_host};
 
-const ONLY_FIRST: &str = "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener.";
+const ONLY_FIRST: &str =
+    "Only the first connection works: after that, a client uses the address that the listener advertises.";
 
 /// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
 pub(super) struct Callers<'c, 'm> {
@@ -99,7 +100,7 @@ impl<'c, 'm> Callers<'c, 'm> {
             Onward::Itself => (
                 Code::KL221,
                 format!("which is {} itself", runner.unwrap_or(name)),
-                "each program reads this as itself".to_owned(),
+                "sends each client back to itself".to_owned(),
             ),
             Onward::UnknownName if on_host => (
                 Code::KL227,
@@ -108,8 +109,8 @@ impl<'c, 'm> Callers<'c, 'm> {
             ),
             Onward::UnknownName | Onward::OutOfReach => (
                 Code::KL227,
-                format!("a name that {name} does not know"),
-                "no network of the program knows this name".to_owned(),
+                format!("which {name} cannot resolve"),
+                "unknown on the client's networks".to_owned(),
             ),
             _ => (
                 Code::KL226,
@@ -161,7 +162,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
             let can_fix = is_enough && !caller.asked.as_str().contains('/');
             let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
-            let advice = format!("Let {name} connect to {other} instead.");
+            let advice = format!("Point {name} at {other} instead.");
             return Some(finding.help(ONLY_FIRST).advise(advice).fix_if(fix));
         }
 
@@ -178,11 +179,8 @@ impl<'c, 'm> Callers<'c, 'm> {
                     cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())),
                     Resolved::Node(_)
                 );
-            let then = if is_direct {
-                String::new()
-            } else {
-                format!("Then let {name} connect to {service}:{own}.")
-            };
+            let then =
+                if is_direct { String::new() } else { format!("Then point {name} at {service}:{own}.") };
             let fix = if is_direct && is_alone { fix } else { None };
             return Some(finding.help(ONLY_FIRST).advise(lines).advise(then).fix_if(fix));
         }
@@ -205,7 +203,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         Some(finding.help(ONLY_FIRST).advise(match caller.place {
             Place::Container(_) => format!(
                 "Give the broker a listener that advertises {} and the port that it opens, \
-                 and let {name} connect to it.",
+                 and point {name} at it.",
                 cx.wording(broker.process).own_name
             ),
             Place::Elsewhere => "Advertise the name or IP address under which other machines reach this host.".to_owned(),

@@ -27,11 +27,7 @@ impl Limit {
 
 pub(crate) const LIMITS: [Limit; 3] = [
     Limit { key: "log.retention.ms", topic_key: Some("retention.ms"), with_unit: duration },
-    Limit {
-        key: "log.retention.bytes",
-        topic_key: Some("retention.bytes"),
-        with_unit: |bytes| format!("{bytes} bytes"),
-    },
+    Limit { key: "log.retention.bytes", topic_key: Some("retention.bytes"), with_unit: size },
     Limit {
         key: "offsets.retention.minutes",
         topic_key: None,

@@ -28,14 +28,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
         let (name, broker) = (caller_of(only), answer.node.title());
-        let message =
-            format!("{name} only knows one of {brokers} brokers, so it cannot start while {broker} is down");
+        let message = format!(
+            "{name} bootstraps from only one of {brokers} brokers, so it cannot start while {broker} is down"
+        );
         let finding = Finding::at(Code::KL834, only.asked, message)
             .label("the only bootstrap server")
             .related_value(answer.listener.entry, "the listener that answers")
             .help(format!(
-                "A client learns about the other brokers from the first one that answers. Add the addresses of their listener {}, \
-                 separated by commas.",
+                "A client learns about the other brokers from the first one that answers. Add the \
+                 addresses that they advertise for {}, separated by commas.",
                 answer.listener.name
             ));
         let severity = if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info };

@@ -96,13 +96,15 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let number: f64 = percent.known()?.trim().parse().ok()?;
     let is_fixed = value.as_str().contains("-Xmx");
     (!is_fixed && number >= MOST_PERCENT).then(|| {
-        let message = format!("{} may use {percent}% of its memory limit for the Java heap alone", node.title());
+        let message =
+            format!("{} may use {percent}% of its memory limit for the Java heap alone", node.title());
         Finding::at(Code::KL615, percent, message)
             .label("leaves nothing for the rest of Java")
             .related_text(limit, "the limit for the whole container")
             .help(
-                "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Write -XX:MaxRAMPercentage=50: Kafka also \
-                 needs memory beside the heap, and reads from the page cache.",
+                "Kafka starts, but Linux kills it when the heap fills up (exit code 137). Write \
+                 -XX:MaxRAMPercentage=50: Kafka also needs memory beside the heap, and reads from the page \
+                 cache.",
             )
     })
 }
@@ -129,7 +131,8 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         _ => String::new(),
     };
     let usual = format!(
-        "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Raise the limit to at least {enough}{smaller}."
+        "Kafka starts, but Linux kills it when the heap fills up (exit code 137). Raise the limit to at \
+         least {enough}{smaller}."
     );
     Some(finding.help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))))
 }

@@ -147,7 +147,7 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
     let Misnamed { label, help, right } = misnamed(image_facts(node), tool(command)?, program)?;
-    let message = format!("a script runs {program} in {node}, where it is not found");
+    let message = format!("a script runs {program} in {node}, but its image has no such command");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)
         .help(format!("The command fails: `executable file not found`. {help}"))
@@ -184,7 +184,7 @@ fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
     let Route::NoListener(_) = on_port(node, asked.port) else { return None };
     let (setting, _) = node.listeners()?;
     let message =
-        format!("the tool connects to port {} in the container of {node}, where no listener is", asked.port);
+        format!("the tool connects to port {} in the container of {node}, where nothing listens", asked.port);
     let finding = Finding::at(Code::KL801, asked.place, message)
         .label("no listener has this port")
         .related_value(setting.place(), "its listeners")

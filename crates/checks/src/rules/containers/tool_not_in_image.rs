@@ -113,7 +113,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
         .facts
         .contents(image.as_str(), known.image.versions)
         .filter(|has| has.lacks("nc", known.image.versions) && !installs)?;
-    let message = format!("{process} waits with nc, which is not found in its image");
+    let message = format!("{process} uses nc to wait for a port, but its image has no nc");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(Severity::Warning)
         .label("fails each time, so the loop never ends")

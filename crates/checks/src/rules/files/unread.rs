@@ -48,7 +48,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
                 .help("kubectl stops here, so this object is not applied. Check the indentation and the quotes here and on the line before.");
-            inside.iter().fold(finding, |finding, inside| finding.related(*inside, "inside this"))
+            inside.iter().fold(finding, |finding, inside| finding.related(*inside, "in the part that starts here"))
         }
         Form::Chart(values) if values.is_empty() => {
             unread("chart", "this Helm chart was not rendered", RENDER_CHART)

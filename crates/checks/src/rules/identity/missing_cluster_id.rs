@@ -115,7 +115,7 @@ fn empty(node: &Node) -> Finding {
     let name = variable(node);
     let (severity, older) = match node.versions.within(VersionSet::since((4, 1, 0))) {
         true => (Severity::Info, ""),
-        false => (Severity::Warning, "Up to 8.0, the image does not start without it. "),
+        false => (Severity::Warning, "Images up to version 8.0 do not start without it. "),
     };
     Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, so its cluster id is empty"))
         .severity(severity)
@@ -134,10 +134,17 @@ fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
 
 fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
     let name = variable(node);
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, and its image does not take the id of its own format command"))
-        .related(id.span, "not the id that the image uses")
-        .effect(Effect::RefusesStart, Some(RefusedBy::Image))
-        .help(format!("The image formats the directories itself, and the container stops at the second id. Set {name}, and remove your own format command."))
+    Finding::new(
+        Code::KL131,
+        node.anchor,
+        format!("{node} has no {name}, and its image ignores the id in your format command"),
+    )
+    .related(id.span, "not the id that the image uses")
+    .effect(Effect::RefusesStart, Some(RefusedBy::Image))
+    .help(format!(
+        "The image formats the directories too, and the container stops because the two ids \
+            differ. Set {name}, and remove your own format command."
+    ))
 }
 
 fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Finding {

@@ -80,9 +80,9 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     if is_set {
         return None;
     }
-    let message = format!("{node} may not write its own log files, because LOG_DIR is not set");
+    let message = format!("{node} cannot write its own log files, because LOG_DIR is not set");
     let finding = Finding::at(Code::KL603, image.slice(), message)
-        .label("the user of this image may not write to /opt/kafka/logs")
+        .label("the user of this image cannot write to /opt/kafka/logs")
         .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR to /tmp/logs.")
         .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
         .severity(Severity::Warning)
@@ -151,7 +151,10 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     let names: Vec<&str> = missing.demands.iter().map(|d| d.variable).collect();
     let image = image_facts(node).title;
     let listed = join_names(&names);
-    let are = if names.len() == 1 { "is" } else { "are" };
+    let label = match names.len() {
+        1 => format!("{listed} is not set"),
+        n => format!("{n} variables are not set"),
+    };
 
     let zookeeper = |demand: &Demand| {
         let is_lost = demand.key == "process.roles" && demand.others.iter().all(|o| !o.contains("ZOOKEEPER"));
@@ -159,13 +162,12 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     };
     let message = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
         Some(_) => {
-            format!("{node} is set up for ZooKeeper, but from Kafka 4.0 on, {image} needs {listed} to start")
+            format!("{node} is set up for ZooKeeper, which Kafka 4 no longer supports")
         }
-        None => format!("{node} has no value for {listed}, which {image} needs to start"),
+        None => format!("{node} is missing {listed}, which {image} needs to start"),
     };
 
-    let mut finding =
-        Finding::new(Code::KL603, node.anchor, message).label(format!("{listed} {are} not set"));
+    let mut finding = Finding::new(Code::KL603, node.anchor, message).label(label);
     for demand in &missing.demands {
         let help = match zookeeper(demand) {
             Some(_) => no_zookeeper(node.image.family).into(),
@@ -255,16 +257,21 @@ fn help(demand: &Demand) -> &'static str {
              add KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES \
              and KAFKA_CFG_LISTENERS."
         }
+        _ if demand.variable.ends_with("_NODE_ID") => {
+            "The image's script stops without it. Set it to this node's id; a controller needs the one in \
+             the voter list. A node that has data must keep the id in its meta.properties."
+        }
         _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
             "The image's script stops without it. Set it to the id, host and controller port of each controller, such as 1@kafka:9093."
         }
         When::Ssl | When::SslClients => {
-            "The image's script sees SSL:// in KAFKA_ADVERTISED_LISTENERS and stops without these variables, even if you set ssl.… \
-             yourself. Set each to the name of a file in /etc/kafka/secrets."
+            "The image's script sees SSL:// in KAFKA_ADVERTISED_LISTENERS and stops without these \
+             variables, even if you set Kafka's ssl.* keys yourself. Set each to the name of a file in \
+             /etc/kafka/secrets."
         }
         When::ControllerSsl => {
-            "The image's script sees that CONTROLLER has TLS and stops without these variables, even if you set ssl.… yourself. Set each \
-             to the name of a file in /etc/kafka/secrets."
+            "The image's script sees that CONTROLLER has TLS and stops without these variables, even if \
+             you set Kafka's ssl.* keys yourself. Set each to the name of a file in /etc/kafka/secrets."
         }
         When::Sasl => {
             "The image's script sees SASL_ in KAFKA_ADVERTISED_LISTENERS and stops without KAFKA_OPTS. Set \

@@ -78,12 +78,10 @@ fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
         Some("latest") => format!("{text} can be a different version at every pull"),
         _ => return None,
     };
-    let finding = Finding::at(Code::KL607, text.slice(), what)
-            .label("no version")
-            .help(
-                "Nodes that pull at different times run different releases, and a new major release can drop settings. Put the version \
-                 that you run now into the tag.",
-            );
+    let finding = Finding::at(Code::KL607, text.slice(), what).label("no version").help(
+        "Nodes that pull at different times run different releases, and a new major release can \
+                 drop settings. Pin the tag to the version that you run now.",
+    );
     Some(finding)
 }
 
@@ -139,9 +137,9 @@ fn unavailable(
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
-                    "The old images have a new name, and get no more fixes. Use bitnamilegacy/kafka:{last}, \
-                     or move to apache/kafka, with KAFKA_ in place of KAFKA_CFG_ and KAFKA_LOG_DIRS on a \
-                     volume. If the node has data, first follow the steps in `kraftlint explain KL606`."
+                    "Use bitnamilegacy/kafka:{last}, which gets no more fixes. Or move to apache/kafka: \
+                     rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
+                     data, first follow the steps in `kraftlint explain KL606`."
                 ),
             )
         }
@@ -172,12 +170,11 @@ fn broken(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
     let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
     hit.then(|| {
         let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
-        Finding::at(Code::KL613, text.slice(), message)
-        .label("use 3.7.1 or later")
-        .help(
-            "It stores Some(ID) instead of ID, so any other release stops with \"Invalid cluster.id\", also after an upgrade. Use \
-             3.7.1 or later. For storage that is already formatted, set CLUSTER_ID to the exact cluster.id from meta.properties, \
-             with Some( and ).",
+        Finding::at(Code::KL613, text.slice(), message).label("use 3.7.1 or later").help(
+            "It stores Some(ID) instead of ID, so any other release stops with \"Invalid cluster.id\", \
+             also after an upgrade. Use 3.7.1 or later. For storage that is already formatted, set \
+             CLUSTER_ID to the exact cluster.id from meta.properties, including the `Some(` and `)` around \
+             it.",
         )
     })
 }

@@ -42,3 +42,8 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
     }
     name.edit(0..name.as_str().len(), key)
 }
+
+/// For an unknown key that `edit` corrects.
+pub(super) fn help_to_rename(edit: &Edit) -> String {
+    format!("Kafka silently ignores unknown keys. Rename it to {}, or remove it.", edit.replacement)
+}

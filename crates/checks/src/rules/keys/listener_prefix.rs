@@ -3,7 +3,7 @@
 //! The prefix is `listener.name.` + the listener's name in lower case + `.`. After it, or without it, the SASL mechanism in
 //! lower case + `.` may follow (`ListenerName.configPrefix`, `ListenerName.saslMechanismConfigPrefix`, `JaasContext`).
 
-use super::finding::{at, rename, shown};
+use super::finding::{at, help_to_rename, rename, shown};
 use super::loss::meant_as;
 use super::owner::Owner;
 use crate::base::lookups::cost;
@@ -95,6 +95,9 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
             "No variable of this image can set this key. Set it in a complete server.properties, and mount that file."
         });
     if let Some(edit) = rename(owner, setting, &right) {
+        if has_escapes(image_facts(node), setting.name.as_str()) {
+            finding = finding.help(format!("Rename it to {}.", edit.replacement));
+        }
         let message = format!("rename it, so that it becomes {right}");
         finding = finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] });
     }
@@ -130,6 +133,7 @@ fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.",
     );
     if let Some(edit) = rename(owner, setting, &right) {
+        finding = finding.help(help_to_rename(&edit));
         let safety = if only_case { Safety::Safe } else { Safety::Unsafe };
         finding = finding.fix(Fix { safety, message: format!("rename it to {right}"), edits: vec![edit] });
     }

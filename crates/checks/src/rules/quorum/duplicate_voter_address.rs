@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL136, second.address.host, message)
             .label("the same as before")
             .related_value(first.address.host, "also here")
-            .help("Both names lead to the same controller, or to any one of them, so no leader is elected.")
+            .help("One address cannot reach two different controllers, so no leader is elected.")
             .advise("Give each controller an address of its own, not a name that replicas share.")
             .key("controller.quorum.voters");
         out.push(cx.about(list.node(), finding));

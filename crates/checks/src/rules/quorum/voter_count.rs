@@ -43,7 +43,8 @@ fn even(list: &Listed<'_>, count: usize, matters: bool) -> Finding {
             .severity(if matters { Severity::Warning } else { Severity::Info })
             .effect(Effect::Misbehaves, None)
             .help(
-                "A majority of two is both, so two controllers are less reliable than one. Use three, or a single one for development.",
+                "Two controllers are less reliable than one, because a majority needs both. Use three, or \
+                 a single one for development.",
             )
     } else {
         finding

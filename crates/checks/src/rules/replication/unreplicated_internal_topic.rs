@@ -9,7 +9,8 @@ use crate::base::prelude::*;
 const TOPICS: [(&str, &str); 2] = [
     (
         "offsets.topic.replication.factor",
-        "The consumer groups whose offsets are on a broker stop when that broker is down, and lose their position if its disk is lost.",
+        "Each consumer group's offsets are on one broker only. The group stops while that broker is down, \
+         and loses its position if the disk fails.",
     ),
     (
         "transaction.state.log.replication.factor",

@@ -26,11 +26,14 @@ fn plain_passwords(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Finding>
     let node = cx.node;
     node.protocol_of(listener.name).filter(|protocol| *protocol == "SASL_PLAINTEXT")?;
     (enables(node, listener.name, "PLAIN") && is_reachable(cx, listener)).then(|| {
-        let message =
-            format!("clients send their passwords to {} of {} without encryption", listener.name, node.title());
+        let message = format!(
+            "clients send their passwords unencrypted to the listener {} of {}",
+            listener.name,
+            node.title()
+        );
         Finding::at(Code::KL707, listener.entry, message).label("SASL_PLAINTEXT").help(
-            "Whoever can read the network traffic gets the passwords. Use SASL_SSL for listeners that other machines can reach, or a \
-             SCRAM mechanism, which does not send them.",
+            "Anyone who can read the network traffic gets the passwords. Use SASL_SSL for listeners that \
+             other machines can reach, or a SCRAM mechanism, which does not send them.",
         )
     })
 }

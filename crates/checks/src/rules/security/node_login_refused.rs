@@ -143,7 +143,7 @@ fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
 
     let option = module.entry.lacks()?;
     let message = format!(
-        "{} logs in at other nodes on {}, but its login module there has no {option}",
+        "{} logs in to other nodes on {}, but its login module there has no {option}",
         node.title(),
         call.listener
     );

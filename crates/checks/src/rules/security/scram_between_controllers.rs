@@ -21,8 +21,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let finding = Finding::at(Code::KL716, by.place(), message)
         .label("the users are in the cluster's metadata")
         .help(
-            "Controllers only know the users once there is a leader, so the cluster does not start again \
-             after all of them were down. Use PLAIN with TLS, or client certificates, between controllers.",
+            "A SCRAM login needs a leader, but electing one needs a login. So once all controllers are \
+             down, the cluster cannot restart. Use PLAIN with TLS, or client certificates, between \
+             controllers.",
         )
         .node(call.node)
         .key(by.key());

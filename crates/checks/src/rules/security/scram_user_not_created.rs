@@ -35,7 +35,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
         let user = call.login().map(|login| login.user);
         let message = format!(
-            "{} logs in at other nodes with {mechanism}, but nothing creates its user{}",
+            "{} logs in to other nodes with {mechanism}, but nothing creates its user{}",
             call.node.title(),
             user.as_ref().map(|user| format!(" {user}")).unwrap_or_default()
         );

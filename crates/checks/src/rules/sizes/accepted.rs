@@ -76,13 +76,13 @@ impl Cap<'_> {
 
     /// Adds a label that points to it.
     pub(super) fn show(&self, finding: Finding) -> Finding {
-        let bytes = self.bytes;
+        let bytes = size(self.bytes);
         let label = match (self.holder, self.source) {
-            (Holder::Topic(name), _) => format!("topic {name} accepts {bytes} bytes"),
-            (Holder::TopicFile, _) => format!("a topic with these settings accepts {bytes} bytes"),
+            (Holder::Topic(name), _) => format!("topic {name} accepts {bytes}"),
+            (Holder::TopicFile, _) => format!("a topic with these settings accepts {bytes}"),
             (Holder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
             (Holder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
-            (Holder::File(node), Source::Default(_)) => format!("{node} has Kafka's default, {bytes} bytes"),
+            (Holder::File(node), Source::Default(_)) => format!("{node} has Kafka's default, {bytes}"),
             (Holder::File(node), _) => format!("the limit of {node}"),
         };
         match self.source {

@@ -52,7 +52,7 @@ fn finding(setting: &Setting, producer: &str, bytes: i64, limit: i64, key: &str)
     Finding::at(
         Code::KL406,
         setting.value.slice().trim(),
-        format!("batches of {producer} can reach {bytes} bytes, but {key} is only {limit}"),
+        format!("batches of {producer} can reach {}, but {key} is only {}", size(bytes), size(limit)),
     )
     .label("more than can be sent")
     .help(

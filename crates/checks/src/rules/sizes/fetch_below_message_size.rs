@@ -36,11 +36,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
-                    "{key} is {} bytes on {node}, less than its largest message of {}",
-                    fetch.bytes, message.bytes
+                    "{node} accepts messages of {}, but {key} is only {}",
+                    size(message.bytes),
+                    size(fetch.bytes)
                 ),
             )
-            .label(if fetch.setting.is_some() { "less than one message" } else { "more than one fetch" })
+            .label(if fetch.setting.is_some() { "less than one message" } else { "above the fetch size" })
             .help(WHY)
             .advise(raise_fetch_sizes(node, message.bytes))
             .node(node)
@@ -67,8 +68,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
-                    "{key} is {bytes} bytes in {}, less than the largest message of {largest}",
-                    mention(consumer.name)
+                    "messages can reach {}, but {key} of {} is only {}",
+                    size(largest),
+                    mention(consumer.name),
+                    size(bytes)
                 ),
             )
             .label("less than one message")

@@ -92,7 +92,7 @@ fn finding(
     let finding = Finding::at(
         Code::KL403,
         at,
-        format!("{name} is {bytes} bytes, but {} on {node} is only {}", what.key, cap.bytes),
+        format!("{name} is {}, but {} on {node} is only {}", size(bytes), what.key, size(cap.bytes)),
     )
     .label(format!("{} allows {}", what.key, cap.bytes))
     .help(what.help)

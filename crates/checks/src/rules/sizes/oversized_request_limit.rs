@@ -35,13 +35,13 @@ fn oversized(node: &Node) -> Option<Finding> {
             .into()
     };
 
-    let message = format!("{KEY} is {}, so a TLS client can exhaust the memory of {node}", found.bytes);
+    let message = format!("{KEY} is {}, so a TLS client can exhaust the memory of {node}", size(found.bytes));
     let finding = Finding::at(Code::KL411, setting.place(), message)
         .label("the default is 104857600")
         .related_value(plain.entry, "a listener without TLS")
         .help(
-            "At a port without TLS, Kafka reads the start of a TLS connection as a request of 369295617 \
-             bytes, and reserves that much memory each time.",
+            "At a port without TLS, Kafka reads the start of a TLS connection as a request of 352 MiB \
+             (369295617 bytes), and reserves that much memory each time.",
         )
         .advise(advice)
         .key(KEY);

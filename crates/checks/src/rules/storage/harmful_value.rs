@@ -37,7 +37,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Error,
         effect: Effect::Misbehaves,
         harm: Damage::Unusable("new topics have no valid replication factor"),
-        help: "Kafka cannot create topics that do not name their own factor (InvalidReplicationFactorException). Set it to 1 or more.",
+        help: "Kafka cannot create topics that use the default replication factor \
+            (InvalidReplicationFactorException). Set it to 1 or more.",
     },
     Harmful {
         key: "num.replica.fetchers",

@@ -27,7 +27,9 @@ fn finding(node: &Node) -> Option<Finding> {
     }
 
     let message = format!(
-        "{RETENTION} of {node} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each"
+        "{RETENTION} of {node} is {}, but Kafka only deletes whole segments of {}",
+        size(limit),
+        size(segment)
     );
     let finding =
         Finding::at(Code::KL323, setting.place(), message).label("less than a segment").related_if(

@@ -6,8 +6,9 @@ use knowledge::neighbour::variables::bare;
 use model::JaasFile;
 use reading::source::Content;
 
-const HELP: &str = "Java reads nothing of the login, so whoever uses it stops with \"Configuration Error\" or \"Could not find a … entry\". Write the \
-                    module, the word required, the options with their values in double quotes, and one semicolon at the end.";
+const HELP: &str = "Java cannot parse the login, so the program stops with \"Configuration Error\" or \
+    \"Could not find a … entry\". Write the module, the word required, the options with their values in \
+    double quotes, and one semicolon at the end.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
@@ -68,7 +69,10 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     let without_name = jaas_section::without_name(text).map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "this login module is in no JAAS section")
             .label("Java expects the name of a section here")
-            .help("Java reads nothing of the file. Write `KafkaClient {` above it for a client, or `KafkaServer {` for a node.")
+            .help(
+                "Java rejects the whole file. Write `KafkaClient {` above it for a client, or \
+                `KafkaServer {` for a node.",
+            )
             .key("sasl.jaas.config")
     });
 
@@ -77,8 +81,11 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     let comment = if is_own_file { jaas_section::hash_comment(text) } else { None };
     let comment = comment.map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "# does not begin a comment in a JAAS file")
-            .label("Java takes this for the name of a section")
-            .help("Java reads nothing of the file, and stops with \"Configuration Error\". Begin each comment with // instead.")
+            .label("Java reads this as a section name")
+            .help(
+                "Java rejects the whole file, and stops with \"Configuration Error\". Begin each comment \
+                with // instead.",
+            )
             .key("sasl.jaas.config")
     });
     jaas_section::mistakes(text).into_iter().map(finding).chain(without_name).chain(comment).collect()

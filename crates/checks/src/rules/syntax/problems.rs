@@ -198,7 +198,7 @@ fn undeclared(
 ) -> Option<Finding> {
     let is_needed = |(span, service): &&(Span, &str)| needed.contains(service) || malformed.contains(span);
     let first = asked.iter().find(is_needed).or(asked.first())?;
-    let mut finding = Finding::new(Code::KL010, first.0, format!("Compose rejects this: {message}"))
+    let mut finding = Finding::new(Code::KL010, first.0, format!("Compose rejects the file: {message}"))
         .label("here")
         .help(match message.contains("${") {
             true => "Compose does not replace variables in names of services. No service of the project starts until this is fixed.",
@@ -252,7 +252,7 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                 .label("here")
                 .help("Compose rejects the whole file, so no service starts until this is fixed.");
             if let Some(inside) = inside {
-                finding = finding.related(*inside, "inside this");
+                finding = finding.related(*inside, "in the part that starts here");
             }
             out.push(finding);
         }
@@ -280,11 +280,11 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                 ),
         ),
         Problem::Invalid { span, message, .. } => {
-            let finding = Finding::new(Code::KL010, *span, format!("Compose rejects this: {message}"));
+            let finding = Finding::new(Code::KL010, *span, format!("Compose rejects the file: {message}"));
             out.push(list_entries::advise(cx, finding.label("here").help(NOTHING_STARTS)));
         }
         Problem::ContainerNameTwice { span, name, .. } => {
-            let message = format!("Compose rejects this: two services have the `container_name` {name}");
+            let message = format!("Compose rejects the file: two services have the `container_name` {name}");
             out.push(Finding::new(Code::KL010, *span, message).label("here").help(NOTHING_STARTS));
         }
         Problem::DuplicateVariable { first, second, name, service } if ours.contains(service.as_str()) => {

@@ -102,7 +102,7 @@ fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<F
     // The catalog does not have the keys of other programs.
     let is_key = is_known(document.kind, &whole) || key.contains('.');
     (is_key && is_name(&whole) && !is_known(document.kind, key)).then(|| {
-        let message = format!("a space ends the key {key}, so this line does not set {whole}");
+        let message = format!("there is a space after {key}, so this line does not set {whole}");
         Finding::at(Code::KL012, property.key.slice(), message)
             .label("read as the whole key")
             .help(format!(

@@ -5,8 +5,8 @@ use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
 
-const TEXT: &str = "This assumes that no broker runs elsewhere. If these are all, pass --one-cluster or list them \
-    in a [[cluster]] in kraftlint.toml.";
+const TEXT: &str = "This assumes that no broker runs elsewhere. If that is right, confirm it with \
+    --one-cluster or a [[cluster]] in kraftlint.toml.";
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;

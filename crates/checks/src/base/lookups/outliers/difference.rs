@@ -1,5 +1,6 @@
 //! How one voter list differs from another. Order, spaces and the letter case of hosts do not matter.
 
+use super::majority::have;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
 use reading::text::Same;
@@ -73,35 +74,25 @@ pub(crate) fn agree(a: &Listed<'_>, b: &Listed<'_>) -> bool {
     a.text() == b.text() || differences(a, b).is_empty()
 }
 
-/// All differences in one phrase: "it lacks A and B; voter 2 is on port 1 here and on 2 there".
-pub(crate) fn describe(differences: &[Difference<'_>]) -> String {
-    let mut extra = Vec::new();
-    let mut missing = Vec::new();
-    let mut addresses = Vec::new();
-    for difference in differences {
-        match difference {
-            Difference::Extra(voter) => extra.push(printable(voter)),
-            Difference::Missing(voter) => missing.push(printable(voter)),
-            Difference::Port { actual, expected } => addresses.push(format!(
-                "voter {} is on port {} here and on {} there",
-                actual.id_text, actual.address.port, expected.address.port
-            )),
-            Difference::Host { actual, expected } => addresses.push(format!(
-                "voter {} is {} here and {} there",
-                actual.id_text, actual.address.host, expected.address.host
-            )),
-        }
-    }
+/// All differences in one sentence: "c does not list voter 3, unlike a and b".
+pub(crate) fn describe(node: &Node, differences: &[Difference<'_>], agreeing: &[&Node]) -> String {
+    let actual = Vec::from_iter(differences.iter().filter_map(Difference::actual));
+    let expected = Vec::from_iter(differences.iter().filter_map(Difference::expected));
+    let entries = |voters: &[Voter<'_>]| join_nodes(voters.iter().map(printable));
+    let noun = if differences.len() == 1 { "voter" } else { "voters" };
 
-    let mut phrases = Vec::new();
-    if !extra.is_empty() {
-        phrases.push(format!("it also has {}", join_names(&extra)));
+    if actual.is_empty() {
+        let ids = join_nodes(expected.iter().map(|voter| voter.id_text));
+        format!("{node} does not list {noun} {ids}, unlike {}", join_nodes(agreeing))
+    } else if expected.is_empty() {
+        format!("{node} lists {noun} {}, unlike {}", entries(&actual), join_nodes(agreeing))
+    } else {
+        format!(
+            "{node} has {} in its voter list, but {}",
+            entries(&actual),
+            have(agreeing, entries(&expected))
+        )
     }
-    if !missing.is_empty() {
-        phrases.push(format!("it lacks {}", join_names(&missing)));
-    }
-    phrases.extend(addresses);
-    phrases.join("; ")
 }
 
 pub(super) fn printable(voter: &Voter<'_>) -> String {

@@ -193,7 +193,7 @@ impl<'m> Column<'_, 'm> {
         }
 
         let reason = match source {
-            Source::QuorumList => format!("The {} has the host {meant} for {node}", self.seats.list.name),
+            Source::QuorumList => format!("The {} expects {node} at {meant}", self.seats.list.name),
             Source::Counterpart | Source::Sibling => format!("{node} has {meant} in its other entries"),
             _ => have(
                 &habit.nodes,

@@ -1,6 +1,6 @@
 //! The id that a node was meant to have.
 
-use super::majority::{Majority, have};
+use super::majority::Majority;
 use super::outlier::{Change, Outlier, Peers, roles};
 use super::saved::id_on_disk;
 use super::seats::{Seat, Seats};
@@ -93,8 +93,8 @@ impl<'a, 'm> Ids<'a, 'm> {
         }
 
         let (id, others) = self.by_number(node).filter(|(id, _)| !self.seats.list.has_id(*id))?;
-        let rule = have(others, "ids that follow the numbers in their names");
-        Some((id, format!("{rule}, which probably makes it {id} for {node}")))
+        let examples = others.iter().filter_map(|other| Some(format!("{other} has id {}", other.id()?)));
+        Some((id, format!("{}. That suggests id {id} for {node}", join_nodes(examples.take(2)))))
     }
 
     fn by_seat(&self, seat: &Seat<'_>) -> Option<(i32, String)> {
@@ -111,11 +111,11 @@ impl<'a, 'm> Ids<'a, 'm> {
 
         let name = list.name;
         let reason = if seat.by_address() || seat.by_id {
-            format!("The {name} has the id {id} for {node}")
+            format!("The {name} expects {node} to have id {id}")
         } else if seat.by_number {
-            format!("Going by the names, the id {id} in the {name} is probably for {node}")
+            format!("Going by its name, {node} is probably node {id} in the {name}")
         } else {
-            format!("The {name} only has the id {id} left for {node}")
+            format!("In the {name}, only id {id} is left for {node}")
         };
         Some((id, reason))
     }

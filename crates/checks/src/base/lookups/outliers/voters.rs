@@ -166,7 +166,7 @@ impl<'m> Comparison<'_, 'm> {
         let nodes = self.witnesses.nodes_with_entry(expected);
         let reason = have(nodes, printable(expected));
         match self.witnesses.owner(expected) {
-            Some(owner) if nodes == [owner] => format!("{reason} for itself"),
+            Some(owner) if nodes == [owner] => format!("{owner} lists itself as {}", printable(expected)),
             Some(owner) if nodes.len() < 2 => format!("{reason}, which leads to {owner}"),
             _ => reason,
         }

@@ -16,7 +16,7 @@ pub(super) fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
     let is_host_folder = old.is_some_and(|mount| matches!(mount.source, MountSource::Bind(..)));
     let needs_host_folder = data.needs_host_folder(old);
     let instead =
-        if at_home.is_some_and(|mount| mount.path() == home) { " in place of the present one" } else { "" };
+        if at_home.is_some_and(|mount| mount.path() == home) { " instead of the current mount" } else { "" };
 
     let mount = match old {
         _ if needs_host_folder => Some(format!("Mount a host folder at {home}{instead}.")),
@@ -62,7 +62,7 @@ fn new_volume(form: Form, process: &Process, target: &str) -> String {
     let name = format!("{}-data", process.name.known().filter(is_plain).unwrap_or("kafka"));
     match form {
         Form::Compose => format!(
-            "add `{name}:{target}` to the `volumes` of the service, and `{name}:` to those of the file"
+            "add `{name}:{target}` to the `volumes` of the service, and `{name}:` to the top-level `volumes`"
         ),
         Form::Workflow => format!("add `{name}:{target}` to the `volumes` of the service"),
         Form::Ansible => format!("add `{name}:{target}` to the `volumes` of the task"),

@@ -63,7 +63,8 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
 
     let why = match is_beside_peers {
         true => {
-            "The address of a machine only leads to published ports, even from a container on that machine."
+            "Only published ports are reachable at the machine's address, even from a container on that \
+             machine."
         }
         false => "Nodes on other hosts cannot reach this controller, so it cannot join the quorum.",
     };

@@ -42,7 +42,8 @@ fn without_tls(
     speaks: &str,
 ) -> Option<Finding> {
     let name = caller_of(connection);
-    let message = format!("{name} speaks {speaks} to {}, which only accepts TLS at this port", service.name);
+    let message =
+        format!("{name} uses {speaks} to connect to {}, which only accepts TLS on this port", service.name);
     let finding = match &own.protocol {
         Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("decides the client's protocol")

@@ -94,7 +94,7 @@ fn protocol(
         return None;
     }
     let message = format!(
-        "{name} speaks {speaks} to {}, but the listener {listener} of {} speaks {wanted}",
+        "{name} uses {speaks} to connect to {}, but the listener {listener} of {} expects {wanted}",
         connection.asked,
         node.title()
     );
@@ -103,7 +103,7 @@ fn protocol(
             "turns TLS off; `insecure_skip_verify` only skips the check of certificates".to_owned()
         }
         Some(_) => "decides the client's protocol".to_owned(),
-        None => format!("without a setting for it, {name} speaks {speaks}"),
+        None => format!("{name} uses {speaks} by default"),
     };
     let finding = at(Code::KL803, connection, &own.protocol, message).label(label).related_if(
         node.protocols().and_then(|(_, map)| map.get(listener)).map(|mapping| mapping.entry),
@@ -118,8 +118,8 @@ fn protocol(
         own.protocol.setting().is_some_and(|s| s.place().span().file != connection.asked.span().file);
     let switches = switches(cx, connection, is_in_file, &speaks, wanted).unwrap_or_default();
     Some(finding.help(format!(
-        "The broker cannot read the client's requests and closes each connection. Let {name} speak \
-         {wanted}{how}{switches}, or use a listener that speaks {speaks}."
+        "The broker cannot read the client's requests and closes each connection. Switch {name} to \
+         {wanted}{how}{switches}, or connect to a listener that uses {speaks}."
     )))
 }
 
@@ -178,14 +178,14 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
             );
             let label = match own.mechanism.setting() {
                 Some(_) => "not enabled on the broker".to_owned(),
-                None => format!("without a setting for it, {name} uses {mechanism}"),
+                None => format!("{name} uses {mechanism} by default"),
             };
             at(Code::KL803, connection, &own.mechanism, message)
                 .label(label)
                 .related_value(place, "the enabled mechanisms")
                 .help(format!(
-                    "The broker rejects the login (UnsupportedSaslMechanismException). Let {name} use {all}, or add {mechanism} to \
-                     sasl.enabled.mechanisms."
+                    "The broker rejects the login (UnsupportedSaslMechanismException). Switch {name} to \
+                     {all}, or add {mechanism} to sasl.enabled.mechanisms."
                 ))
         }
         Misfit::User | Misfit::Password => {
@@ -193,9 +193,7 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
             let is_unknown = matches!(why, Misfit::User);
             let message = match is_unknown {
                 true => format!("{name} logs in to {broker} as {user}, a user that does not exist there"),
-                false => format!(
-                    "{name} logs in to {broker} as {user}, but with another password than that user has there"
-                ),
+                false => format!("{name} logs in to {broker} as {user}, but with the wrong password"),
             };
             let is_brokers = || node.own_login(listener, mechanism).is_some_and(|own| own.user == user);
             let advice = match (is_unknown, node.has_bitnami_users(listener)) {

@@ -15,7 +15,7 @@ pub(super) fn too_short(
 ) -> Option<Finding> {
     let (check, tool) = (checked.check, tool(command)?);
     let key = terms(check.kind).timeout;
-    let message = |time: &str| format!("{checked} runs {tool}, for which {time} is too short");
+    let message = |time: &str| format!("{checked} has a timeout of {time}, which is too short for {tool}");
 
     let finding = match check.timeout {
         Some(timeout) => {

@@ -71,8 +71,7 @@ fn other_limit(node: &Node, other: &Node) -> Option<Finding> {
     if own == others || !node.is_broker() || !other.is_broker() {
         return None;
     }
-    let message =
-        format!("brokers of one cluster accept messages of different sizes: {own} and {others} bytes");
+    let message = format!("brokers accept messages of different sizes: {} and {}", size(own), size(others));
     let help =
         "Whether a large message is accepted depends on the leader. Give every broker the higher limit.";
     Some(at_both(Code::KL401, MESSAGE_MAX_BYTES, [node, other], message)?.help(help))

@@ -105,6 +105,7 @@ fn where_it_belongs(Written { node, name, .. }: &Written<'_>) -> String {
         );
     }
     format!(
-        "Kafka ignores {name}, so write the same id on every node, and pass it to kafka-storage format with --cluster-id."
+        "Use one id on every node, and pass it to `kafka-storage format` with --cluster-id. Kafka takes it \
+         from there and ignores {name}."
     )
 }

@@ -52,5 +52,5 @@ fn finding(cx: &Context<'_>, node: &Node, place: Span, id: &str, real: &str) -> 
     .label("another id")
     .key("cluster.id")
     .help("A node that is formatted with it cannot join (INCONSISTENT_CLUSTER_ID).")
-    .advise(format!("Make sure that the state is that of this cluster. Then {correct}."))
+    .advise(format!("Make sure that the state was saved from this cluster. Then {correct}."))
 }

@@ -36,10 +36,10 @@ fn finding(cx: &Context<'_>, deviating: &Occurrence<'_>, expected: &Occurrence<'
     let other = mention(cx.model.workload_name(expected.node));
 
     Finding::new(Code::KL130, deviating.place, format!("{node} and {other} have different cluster ids"))
-        .label("gives another id")
+        .label("gives a different id")
         .related(expected.place, format!("gives the id of {other}"))
         .help("The other nodes reject a node with a different cluster id (INCONSISTENT_CLUSTER_ID).")
-        .advise("Let all nodes take the id from one Secret.")
+        .advise("Read the id from the same Secret on every node.")
         .precaution("If the cluster has data, use the cluster.id in the meta.properties of its controllers.")
         .key("cluster.id")
         .node(node)

@@ -62,10 +62,11 @@ impl Occurrence<'_> {
     }
 
     fn label(&self) -> String {
+        let id = self.value;
         match self.node {
-            Some(node) if self.id.source == IdSource::Variable => format!("the id of {node}"),
-            Some(node) => format!("the id of {node}, from {}", source(self.id)),
-            None => format!("the id of {}", source(self.id)),
+            Some(node) if self.id.source == IdSource::Variable => format!("{node} has {id}"),
+            Some(node) => format!("{node} has {id}, from {}", source(self.id)),
+            None => format!("{} has {id}", source(self.id)),
         }
     }
 }
@@ -86,19 +87,36 @@ fn support(occurrences: &[Occurrence<'_>]) -> Support {
     Support::count(occurrences.iter().map(|one| (one.node, one.id)))
 }
 
+/// Names the nodes, if each of them has exactly one of the ids.
+fn message(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> String {
+    let [right, wrong] =
+        [expected, deviating].map(|all| Vec::from_iter(all.iter().filter_map(|one| one.node)));
+    let mut nodes = Vec::from_iter(right.iter().chain(&wrong));
+    nodes.order_by_key(|node| node.at);
+    nodes.dedup();
+
+    if right.is_empty() || nodes.len() < right.len() + deviating.len() {
+        let ids = join_nodes(by_id.values().filter_map(|group| Some(group.first()?.value)));
+        return format!("the nodes have {} different cluster ids: {ids}", by_id.len());
+    }
+    if by_id.len() > 2 {
+        return format!("{} have {} different cluster ids", join_nodes(nodes), by_id.len());
+    }
+    let has = if wrong.len() == 1 { "has" } else { "have" };
+    format!("{} {has} a different cluster id from {}", join_nodes(wrong), join_nodes(right))
+}
+
 fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> Option<Finding> {
-    let ids: Vec<&str> = by_id.values().filter_map(|group| Some(group.first()?.value.as_str())).collect();
-    let message =
-        format!("the nodes of one cluster have {} different cluster ids: {}", ids.len(), join_names(&ids));
+    let message = message(by_id, expected, deviating);
 
     let (first, rest) = deviating.split_first()?;
     let mut finding = Finding::at(Code::KL130, first.value, message)
         .label(first.label())
         .key("cluster.id")
-        .help("The other nodes reject a node with a different id (INCONSISTENT_CLUSTER_ID).")
+        .help("Nodes with different cluster ids reject each other (INCONSISTENT_CLUSTER_ID).")
         .precaution(
-            "If the cluster has data, use the cluster.id in the meta.properties of its controllers; only \
-             empty a directory that holds no data.",
+            "If the cluster has data, use the cluster.id in the meta.properties of its controllers. Never \
+             wipe a directory that holds data.",
         );
 
     for other in rest.iter().chain(expected) {

@@ -151,10 +151,10 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
         format!("{what}: this image does not turn variables into settings")
     };
     let help = if has_variables {
-        "A setting in two places misleads whoever changes it. Move the settings into the file, or stop mounting the file and set \
-         everything with variables."
+        "Kafka never sees these variables. Move the settings into the file, or stop mounting the \
+         file and set everything with variables."
     } else {
-        "A setting in two places misleads whoever changes it. Move the settings into the file and remove the variables."
+        "Kafka never sees these variables. Move the settings into the file and remove the variables."
     };
 
     let mut finding = Finding::at(Code::KL602, first.name.slice(), message)

@@ -5,7 +5,7 @@ pub(crate) mod topic_setting;
 
 use std::sync::OnceLock;
 
-use super::finding::{at, rename, shown};
+use super::finding::{at, help_to_rename, rename, shown};
 use super::loss;
 use super::owner::Owner;
 use crate::base::prelude::*;
@@ -125,6 +125,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         && takes(near.scope, near.key, setting)
         && let Some(edit) = rename(owner, setting, near.key)
     {
+        finding = finding.help(help_to_rename(&edit));
         let safety = if near.only_case { Safety::Safe } else { Safety::Unsafe };
         finding =
             finding.fix(Fix { safety, message: format!("rename it to {}", near.key), edits: vec![edit] });

@@ -110,11 +110,11 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             ("does not find Kafka", format!("It then connects to {address}, {whose}."))
         }
         [Demand { without: Without::Says(says), .. }] => {
-            ("does not start", format!("It ends with the message `{says}`."))
+            ("does not start", format!("It exits with the message `{says}`."))
         }
         [Demand { without: Without::Ignores(why), .. }] => ("does not use Kafka", (*why).to_owned()),
         _ => {
-            let why = "The image's start script checks its variables and ends the container";
+            let why = "The image's start script exits with an error";
             ("does not start", format!("{why}: `{first} is required`."))
         }
     };
@@ -243,7 +243,7 @@ fn refused(neighbour: &Neighbour) -> Vec<Finding> {
                     format!("{} does not start with {what}", neighbour.title()),
                 )
                 .label("refused")
-                .help(format!("It ends with the message `{}`. {}", refusal.says, refusal.instead))
+                .help(format!("It exits with the message `{}`. {}", refusal.says, refusal.instead))
                 .key(setting.name.as_str())
             })
         });
@@ -265,7 +265,7 @@ fn switch_with_value(neighbour: &Neighbour) -> Option<Finding> {
             format!("{} does not start with a value for {name}", neighbour.title()),
         )
         .label("a switch takes no value")
-        .help(format!("It ends with the message `unexpected {value}`. Write only {instead}."))
+        .help(format!("It exits with the message `unexpected {value}`. Write only {instead}."))
         .key(name),
     )
 }

@@ -27,7 +27,7 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
     let port = process.instance.ports.iter().find(|p| is_for_web(p.target.start))?;
     let (own, target) = (web.ports.first()?, port.target.start);
     let message =
-        format!("{} listens at port {own}, but its published port leads to {target}", web.neighbour.title());
+        format!("{} listens on port {own}, but publishes container port {target}", web.neighbour.title());
     let setting = port_setting(web.neighbour);
     let mut finding = Finding::at(Code::KL820, port.text.slice(), message)
         .label(format!("nothing listens at port {target} of the container"))

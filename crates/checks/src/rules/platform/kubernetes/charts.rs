@@ -18,8 +18,8 @@ pub(super) fn typo(place: Span, path: &str, meant: &str) -> Finding {
     Finding::new(Code::KL670, place, format!("the chart has no value {path}; did you mean {meant}?"))
         .label("has no effect")
         .help(format!(
-            "Helm does not report keys that a chart does not read. Rename it to {meant}. If the cluster has \
-             data, first check what the value would change."
+            "Helm silently ignores values that the chart does not use. Rename it to {meant}. If the \
+             cluster has data, first check what the value would change."
         ))
 }
 

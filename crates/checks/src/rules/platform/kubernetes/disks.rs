@@ -96,9 +96,9 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     }
 
     let message =
-        format!("the log directory of {} is a whole disk, which may have a folder lost+found", node.title());
+        format!("the log directory of {} is the root of a disk, which may contain lost+found", node.title());
     let finding = Finding::at(Code::KL308, disk.target.slice(), message)
-        .label("the top of the disk")
+        .label("the root of the disk")
         .severity(severity_on(cx, disk))
         .help(folder_in_log_dirs::HELP)
         .advise(folder_in_log_dirs::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))

@@ -74,7 +74,7 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
     Finding::new(Code::KL675, *place, format!("Kubernetes refuses {title}: {what}"))
         .label(label)
         .severity(if object.is_for_nodes { Severity::Error } else { Severity::Info })
-        .help(format!("The object is neither created nor changed. {advice}"))
+        .help(format!("The object cannot be applied. {advice}"))
         .key(format!("{} {path}", object.name))
 }
 

@@ -64,7 +64,7 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     }
 
     let message = format!(
-        "{} needs the name {host} to become ready, but the Service hides it until then",
+        "{} never becomes ready: it needs {host}, which only resolves once the pod is ready",
         node.title()
     );
     let finding = finding(voter.address.host, message)
@@ -103,7 +103,7 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     }
 
     let message = format!(
-        "{} needs the Service {} to become ready, but that leads to no pod until then",
+        "{} never becomes ready: it needs the Service {}, which only routes to ready pods",
         node.title(),
         service.name
     );

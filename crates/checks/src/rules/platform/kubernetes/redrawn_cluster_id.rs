@@ -14,7 +14,7 @@ fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         .iter()
         .find(|id| redrawn.iter().any(|place| id.span.contains(*place) || place.contains(id.span)))?;
     let message = format!(
-        "the cluster id of {} is random, and another one each time the chart is rendered",
+        "the cluster id of {} is random, and changes each time the chart is rendered",
         mention(cx.model.workload_name(node))
     );
     let finding = Finding::new(Code::KL133, id.span, message)

@@ -13,7 +13,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 "It expects its port in {variable}, but Kubernetes sets that to an address, `tcp://…`, because of the name."
             ),
             false => format!(
-                "Its script refuses {variable}, which Kubernetes sets because of that name, and stops."
+                "For a Service with this name, Kubernetes sets {variable} in every pod. The image's start \
+                 script exits if that variable is set."
             ),
         };
         let message = format!("{image} does not start if a Service is called {service}");

@@ -211,7 +211,8 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
         ),
         false => format!("Set targetPort to {right}."),
     };
-    let help = format!("Clients outside of Kubernetes are sent on to a name that only pods know. {advice}");
+    let help =
+        format!("Clients outside of Kubernetes are sent to a name that only pods can resolve. {advice}");
     Some(finding.help(help).key(meant.setting.key()))
 }
 
@@ -276,7 +277,8 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
     }
     let is_inner = is_for_pods(host) || host == service;
     let message = format!(
-        "clients outside of Kubernetes reach {} at port {port}, and are sent on to a name that only pods know",
+        "clients outside of Kubernetes reach {} at port {port}, and are then sent to a name that only pods \
+         can resolve",
         node.title()
     );
     let help = format!(

@@ -6,7 +6,7 @@ use model::inferred::Inferred;
 use model::quorum::is_meant_as_controller;
 use model::state::{address_in_files, address_of};
 
-pub(super) const WHY: &str = "If two nodes have the same id, one of them is kicked out.";
+pub(super) const WHY: &str = "If the same id is used by 2 nodes, one of them is kicked out.";
 
 pub(super) fn report_duplicates(
     cx: &OneCluster<'_>,
@@ -64,11 +64,8 @@ fn place_of_id(node: &Node) -> Span {
 }
 
 fn message(id: i32, duplicates: &[&Node]) -> String {
-    format!(
-        "node id {id} is used by {} nodes of one cluster: {}",
-        duplicates.len(),
-        join_nodes(duplicates.iter())
-    )
+    let all = if duplicates.len() == 2 { "both" } else { "all" };
+    format!("{} {all} have node id {id}", join_nodes(duplicates))
 }
 
 /// The node's own mount of a file from which another node gets the id, too.

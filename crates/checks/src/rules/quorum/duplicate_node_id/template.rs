@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     };
 
-    let message = format!("node id {id} is used by every host that gets {node}");
+    let message = format!("{node} gives node id {id} to every host");
     out.push(
         Finding::at(Code::KL101, setting.place(), message)
             // The group may have only one host.

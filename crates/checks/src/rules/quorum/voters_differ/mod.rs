@@ -44,7 +44,7 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
     let Some(reference) = reference::choose(cx, &lists) else { return out };
 
     let agreeing = lists.iter().filter(|list| agree(list, reference));
-    let agreeing = join_nodes(agreeing.map(|list| list.node));
+    let agreeing = Vec::from_iter(agreeing.map(|list| list.node));
     let controllers_agree =
         agreed_voters(cx.members()).is_some_and(|ids| Some(ids) == reference.node.voter_ids());
 
@@ -59,14 +59,9 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
 }
 
 /// Points at the first entry that must change. If entries are only missing, it points at the whole list.
-fn finding(mismatch: &Mismatch<'_>, agreeing: &str) -> Finding {
+fn finding(mismatch: &Mismatch<'_>, agreeing: &[&Node]) -> Finding {
     let Mismatch { list, differences, .. } = mismatch;
-    let message = format!(
-        "the voter list of {} differs from that of {}: {}",
-        list.node.title(),
-        agreeing,
-        describe(differences)
-    );
+    let message = describe(list.node, differences, agreeing);
 
     let first = differences.first();
     let place = first.and_then(Difference::actual).map_or(list.setting.place(), |voter| voter.entry);
@@ -109,13 +104,14 @@ fn with_help(
     match mismatch.outcome(cx) {
         Outcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
-                "This node lists only itself, so it can lead beside the others' leader, and data is lost unnoticed.",
+                "This node lists only itself, so it can elect itself as a second leader, which silently \
+                 loses data.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
         Outcome::MissesLeader => {
             let finding = finding.help(
-                "A node that does not find the leader in its own list shuts down or never registers.",
+                "If the elected leader is not in a node's own list, that node shuts down or never registers.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
@@ -132,7 +128,7 @@ fn with_help(
             .precaution(KEEP_VOTERS),
         Outcome::MayBeAlias => finding
             .severity(Severity::Warning)
-            .help("This works only if both names lead to the same node, which the files do not show.")
+            .help("This only works if both names resolve to the same node.")
             .advise("Write each voter the same way on every node."),
     }
 }

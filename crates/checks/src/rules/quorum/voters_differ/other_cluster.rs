@@ -56,7 +56,7 @@ fn finding(node: &Node, joined: &Home<'_>, beside: &Home<'_>) -> Option<Finding>
     }
 
     let (theirs, ours) = (path::file_name(joined.folder), path::file_name(beside.folder));
-    let message = format!("{node} names the controllers of {theirs}, but is among the nodes of {ours}");
+    let message = format!("{node} is in the folder {ours}, but lists the controllers of {theirs}");
     let finding = Finding::at(Code::KL116, quorum::list(node)?.slice().trim(), message)
         .severity(Severity::Warning)
         .label(format!("the controllers of {theirs}"))

@@ -261,7 +261,7 @@ fn finding(
 
 fn label(relation: Relation) -> &'static str {
     match relation {
-        Relation::Fails | Relation::MayFail => "more than there are replicas",
+        Relation::Fails | Relation::MayFail => "too few replicas for the minimum",
         Relation::Pointless => "has no effect",
         Relation::All => "no replica may be missing",
         Relation::One => "one replica is enough",

@@ -28,7 +28,7 @@ const FACTORS: [(&str, Severity, &str); 5] = [
         Severity::Error,
         "Kafka cannot create the topic __consumer_offsets, so consumer groups wait forever without an error.",
     ),
-    (DEFAULT, Severity::Error, "Kafka cannot create topics that do not name their own factor."),
+    (DEFAULT, Severity::Error, "Kafka cannot create topics that use the default replication factor."),
     (
         TIERED,
         Severity::Error,

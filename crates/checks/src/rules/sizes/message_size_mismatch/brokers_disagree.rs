@@ -6,7 +6,6 @@ use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{self, Cap, UNKNOWN};
 
-const DIFFERENT: &str = "brokers of one cluster accept messages of different sizes";
 const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \
                    changes over time.";
 
@@ -46,7 +45,7 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
         "Give every broker the same dynamic limit.".into()
     };
 
-    let message = format!("{DIFFERENT}: {} bytes on {low_node}, {} on {high_node}", low.bytes, high.bytes);
+    let message = message((low_node, low.bytes), (high_node, high.bytes));
     let finding = Finding::new(Code::KL401, saved.place(), message)
         .severity(Severity::Warning)
         .label("a dynamic value, which wins over the files")
@@ -66,8 +65,8 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     for BrokerLimit { node, bytes, setting } in limits.iter().filter(|limit| limit.node != lowest.node) {
         finding = finding.node(node);
         finding = match setting {
-            Some(setting) => finding.related_value(setting.place(), format!("{bytes} bytes on {node}")),
-            None => finding.related(node.anchor, format!("{bytes} bytes on {node}, by default")),
+            Some(setting) => finding.related_value(setting.place(), format!("{} on {node}", size(*bytes))),
+            None => finding.related(node.anchor, format!("{} on {node}, by default", size(*bytes))),
         };
     }
 
@@ -85,9 +84,17 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     Some(finding.advise(raised.advice_after("On every broker with a lower limit,")))
 }
 
+fn message((low_node, low): (&Node, i64), (high_node, high): (&Node, i64)) -> String {
+    format!(
+        "brokers accept messages of different sizes: {} on {low_node}, {} on {high_node}",
+        size(low),
+        size(high)
+    )
+}
+
 fn finding(lowest: &BrokerLimit<'_>, highest: &BrokerLimit<'_>) -> Finding {
     let BrokerLimit { node, bytes, setting } = lowest;
-    let message = format!("{DIFFERENT}: {bytes} bytes on {node}, {} on {}", highest.bytes, highest.node);
+    let message = message((node, *bytes), (highest.node, highest.bytes));
 
     let finding = match setting {
         Some(setting) => {

@@ -55,16 +55,18 @@ pub(super) fn of_brokers(cx: &Subject<'_>, brokers: &[&Node], limits: &Limits<'_
 }
 
 pub(super) fn of_fit(producer: &Producer<'_>, fit: &Fit<'_>, limits: &Limits<'_>) -> Result<(), Missing> {
-    let (bytes, place) = (producer.bytes, producer.place());
-    let sends = format!("{} may send {bytes} bytes", join_nodes(producer.names.iter().copied().map(mention)));
+    let (bytes, place) = (size(producer.bytes), producer.place());
+    let sends = format!("{} may send {bytes}", join_nodes(producer.names.iter().copied().map(mention)));
     let (what, place) = match fit {
         Fit::Everywhere => return Ok(()),
-        Fit::Partly => (format!("{sends}, and some topics only accept {}", limits.lowest), place),
+        Fit::Partly => (format!("{sends}, but some topics only accept {}", size(limits.lowest)), place),
         Fit::IfRaised(limit) => (format!("{sends}, which only fits if this limit applies"), *limit),
         // Without compression, this is a fault.
-        Fit::Nowhere { cap, .. } => (format!("{sends}, which must compress to {}", cap.bytes), place),
+        Fit::Nowhere { cap, .. } => {
+            (format!("{sends}, which only fits if it compresses to {}", size(cap.bytes)), place)
+        }
         Fit::OnlyInState { .. } => {
-            let what = format!("only the saved state shows that {bytes} bytes are accepted");
+            let what = format!("only the saved state shows that the cluster accepts {bytes}");
             return Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."));
         }
     };
@@ -79,12 +81,14 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
         Some(bytes) if bytes <= accepted => return Ok(bytes),
         Some(bytes) => (
             format!(
-                "a limit of {bytes} bytes may be for a producer of this cluster, which accepts {accepted}"
+                "a producer with a limit of {} may write to this cluster, which accepts {}",
+                size(bytes),
+                size(accepted)
             ),
             FOR_PRODUCER,
         ),
         None => (
-            format!("the limit of a producer is not known, and {accepted} bytes are accepted"),
+            format!("the limit of a producer is not known; the cluster accepts {}", size(accepted)),
             WRITE_OR_COMPARE,
         ),
     };
@@ -105,18 +109,27 @@ pub(super) fn of_other_limits(
         && sent > value
         && cx.settings.restarts.is_empty()
     {
-        let what = format!("producers may send {sent} bytes, but the saved state shows {value}");
+        let what = format!(
+            "producers may send {}, but the saved state shows a limit of {}",
+            size(sent),
+            size(value)
+        );
         return Err(Missing::beyond_files(what, span, "Apply the files, and save the state again."));
     }
 
     let Some(LooseLimit { place, bytes }) = limits.nearby.least_accepted else { return Ok(()) };
     let (what, help) = match bytes {
         Some(bytes) if bytes >= sent => return Ok(()),
-        Some(bytes) => {
-            (format!("a topic or broker may only accept {bytes} bytes, but producers send {sent}"), FOR_TOPIC)
-        }
+        Some(bytes) => (
+            format!(
+                "a topic or broker may only accept {}, but producers may send {}",
+                size(bytes),
+                size(sent)
+            ),
+            FOR_TOPIC,
+        ),
         None => (
-            format!("the limit of a topic or broker is not known, and producers send {sent} bytes"),
+            format!("the limit of a topic or broker is not known; producers may send {}", size(sent)),
             WRITE_OR_COMPARE,
         ),
     };
@@ -131,8 +144,10 @@ fn of_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
             continue;
         };
         if cx.concerns(topic.file, cx.first) && limit.number::<i64>().is_none_or(|limit| limit < bytes) {
-            let what =
-                format!("the topic of this file may accept less than the {bytes} bytes that producers send");
+            let what = format!(
+                "the topic of this file may accept less than the {} that producers send",
+                size(bytes)
+            );
             return Err(Missing::to_supply(what, limit.span(), COMPARE));
         }
     }

@@ -61,7 +61,7 @@ impl<'m> Misplaced<'m> {
     pub(super) fn explain(&self, mut finding: Finding) -> Finding {
         for own in self.all() {
             let is_for_topics = own.setting.key() == MAX_MESSAGE_BYTES;
-            let label = if is_for_topics { "a setting of topics" } else { "a setting of producers" };
+            let label = if is_for_topics { "a topic setting" } else { "a producer setting" };
             finding = finding.related(own.setting.name.span(), label);
         }
 
@@ -122,10 +122,8 @@ fn below_producer(
     let producer = producers.iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
 
     let (names, bytes) = (join_nodes(producer.names.iter().copied().map(mention)), producer.bytes);
-    let message = format!(
-        "{names} may send requests of {bytes} bytes, but {} has {meant}, which a broker ignores",
-        meant.node
-    );
+    let message =
+        format!("{names} may send {}, but {} has {meant}, which a broker ignores", size(bytes), meant.node);
     let finding = Finding::at(Code::KL401, producer.value?, message)
         .label("the higher limit")
         .help("If the lower limit took effect, the broker would reject messages between the two.");
@@ -138,7 +136,5 @@ fn what_to_set(brokers: &[&Node], bytes: i64) -> String {
     if brokers.iter().any(accepts) || !brokers.iter().all(|node| has_room_for(node, bytes)) {
         return format!("Keep {MAX_REQUEST_SIZE} of each producer at or below that limit.");
     }
-    format!(
-        "For messages of {bytes} bytes, set it to that size on every broker, and {MAX_REQUEST_SIZE} on each producer."
-    )
+    format!("Set that to {bytes} on every broker, and {MAX_REQUEST_SIZE} to {bytes} on each producer.")
 }

@@ -35,7 +35,8 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
     }
 
     let BrokerLimit { node, bytes, .. } = lowest;
-    let message = format!("{node} accepts messages of {bytes} bytes, but producers stop at 1 MB by default");
+    let message =
+        format!("{node} accepts messages of {}, but producers send at most 1 MiB by default", size(*bytes));
     let finding = Finding::at(Code::KL401, setting.place(), message)
         .severity(Severity::Info)
         .label("only raises the limit of the broker")
@@ -70,13 +71,11 @@ fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Cli
     let Producer { name, anchor, key } = fully_known_producer(cx, clients)?;
     let name = mention(name);
 
-    let message = format!(
-        "{MAX_REQUEST_SIZE} is raised on the broker {node}, which does not read it; {name} still stops at \
-         1 MB"
-    );
+    let message =
+        format!("{node} sets {MAX_REQUEST_SIZE}, but brokers ignore it, so {name} still sends at most 1 MiB");
     let finding = Finding::at(Code::KL401, setting.name.slice(), message)
         .severity(Severity::Warning)
-        .label("a setting of producers")
+        .label("a producer setting")
         .related(anchor, "keeps the default")
         .help("The producer refuses larger messages itself (RecordTooLargeException).")
         .advise(format!("Move the value to {key} of {name}."));

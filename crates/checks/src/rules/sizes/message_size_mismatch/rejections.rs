@@ -7,7 +7,7 @@ use super::raise;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{Cap, Holder};
+use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
 
 const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
 
@@ -115,12 +115,13 @@ impl<'m> Rejections<'m> {
             None => format!("Set the producer's {MAX_REQUEST_SIZE} to {bytes}."),
         };
 
+        let but = format!("{} only {}", who_accepts(all, cap), size(bytes));
         let mut finding = match self.misplaced.meant_for(cap) {
             Some(meant) => {
-                let but = format!("only {bytes} bytes are accepted; a broker ignores {meant}");
+                let but = format!("{but}; a broker ignores {meant}");
                 self.misplaced.explain(finding(producer, &but).help(WHY))
             }
-            None => finding(producer, &format!("only {bytes} bytes are accepted")).help(WHY),
+            None => finding(producer, &but).help(WHY),
         };
         if let Holder::Topic(name) = cap.holder {
             let named = producer.topics.iter().find(|topic| topic.as_str() == name);
@@ -139,18 +140,28 @@ impl<'m> Rejections<'m> {
 
 /// The state may be old, so the finding stays as a hint.
 fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> Finding {
-    let finding = finding(producer, &format!("the files only allow {}", in_files.bytes));
+    let finding = finding(producer, &format!("the files only allow {}", size(in_files.bytes)));
     real.show(in_files.show(finding)).severity(Severity::Info).label("more than the files allow").help(
         "The saved state shows a limit that is high enough, but a cluster that is built from these files \
          will not have it. Add that limit to the files.",
     )
 }
 
+fn who_accepts(all: &Accepted<'_>, cap: Cap<'_>) -> String {
+    let is_common = all.brokers.len() > 1 && all.brokers.iter().all(|(_, own)| own.bytes == cap.bytes);
+    match cap.holder {
+        Holder::Topic(name) if !name.has_hole() => format!("topic {name} accepts"),
+        Holder::Topic(_) | Holder::TopicFile => "the topic accepts".to_owned(),
+        Holder::File(node) | Holder::OneBroker(node) if !is_common => format!("{node} accepts"),
+        _ => "the brokers accept".to_owned(),
+    }
+}
+
 fn finding(producer: &Producer<'_>, but: &str) -> Finding {
     let names = join_nodes(producer.names.iter().copied().map(mention));
-    let message = format!("{names} may send requests of {} bytes, but {but}", producer.bytes);
+    let message = format!("{names} may send {}, but {but}", size(producer.bytes));
     let finding = match producer.value {
-        Some(value) => Finding::at(Code::KL401, value, message).label("more than is accepted"),
+        Some(value) => Finding::at(Code::KL401, value, message).label("the producer's limit"),
         None => Finding::new(Code::KL401, producer.place(), message)
             .label(format!("keeps the default of {MAX_REQUEST_SIZE}")),
     };

@@ -17,7 +17,7 @@ pub(super) fn on_broker(
     inter_broker: &InterBroker<'_>,
     name: Slice<'_>,
 ) -> Finding {
-    let message = format!("{name} is both the controller listener and the inter-broker listener");
+    let message = format!("{node} uses {name} both as its controller listener and between brokers");
 
     let finding = match inter_broker {
         InterBroker::Named(setting, _) => {

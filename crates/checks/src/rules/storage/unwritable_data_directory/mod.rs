@@ -196,7 +196,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
             format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
         ),
         Kind::NewFolder => (
-            format!("on Linux, {names} cannot write to {folder}, because Docker creates it for root"),
+            format!("on Linux, {names} cannot write to {folder}, because Docker creates it as root"),
             "does not exist yet",
             format!("This image runs Kafka as user {user}."),
         ),

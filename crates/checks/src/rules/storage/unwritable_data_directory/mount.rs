@@ -54,7 +54,7 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
 
         let user = contents.user;
         let message = format!(
-            "on Linux, {process} cannot write {file}, because Docker creates the host folder {source} for root"
+            "on Linux, {process} cannot write {file}, because Docker creates the host folder {source} as root"
         );
         let finding = Finding::at(Code::KL306, source.slice(), message)
             .label("does not exist yet")

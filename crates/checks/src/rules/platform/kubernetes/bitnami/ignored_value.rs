@@ -76,9 +76,16 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
     };
 
     let change = if version < unknown.changed_in { "added" } else { "removed" };
-    let finding = Finding::new(Code::KL670, value.key, format!("{} ignores {}", chart(release), key(release, &value.path)))
-        .label(format!("{change} in version {}", unknown.changed_in))
-        .help(format!("Helm does not report keys that a chart does not read. {advice} If the cluster has data, first check what the value would change."));
+    let finding = Finding::new(
+        Code::KL670,
+        value.key,
+        format!("{} ignores {}", chart(release), key(release, &value.path)),
+    )
+    .label(format!("{change} in version {}", unknown.changed_in))
+    .help(format!(
+        "Helm silently ignores values that the chart does not use. {advice} If the cluster \
+            has data, first check what the value would change."
+    ));
     let finding = if release.lack == Some(Lack::Version) {
         finding
     } else {
@@ -115,7 +122,8 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
         (
             format!("{} is 0", key(release, "broker.replicaCount")),
             format!(
-                "The controllers are the brokers, too, and get nothing from `broker`. Move the settings to {}.",
+                "The controller pods also act as brokers, but the values under `broker` do not apply to \
+                 them. Move the settings to {}.",
                 key(release, &other)
             ),
         )

@@ -55,7 +55,7 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         let (caller, setting) = (caller_of(connection), own.protocol.setting());
         let message =
-            format!("{caller} speaks {speaks}, but the listener at port {port} of {name} speaks {wanted}");
+            format!("{caller} uses {speaks}, but the listener on port {port} of {name} expects {wanted}");
         let finding = Finding::at(Code::KL803, setting.map_or(connection.asked, |s| s.place()), message)
             .label(if setting.is_some() { "decides the client's protocol" } else { "without a setting for the protocol" })
             .related_text(&listener.port, "the listener that answers")

@@ -117,15 +117,18 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
     let is_costly = keys.clone().any(|key| cost::matters(key.as_str()));
     let first = keys.next()?;
     let name = cluster.name.as_str();
-    let mut finding =
-        Finding::at(Code::KL631, first.slice(), format!("Strimzi ignores {first} in the configuration of {name}"))
-            .severity(cost::severity(is_costly))
-            .label("never reaches Kafka")
-            .help(
-                "Strimzi makes the settings for listeners, logins, ids and folders itself. Remove it, and describe listeners and their addresses \
-                 in spec.kafka.listeners.",
-            )
-            .key(first.as_str());
+    let mut finding = Finding::at(
+        Code::KL631,
+        first.slice(),
+        format!("Strimzi ignores {first} in the configuration of {name}"),
+    )
+    .severity(cost::severity(is_costly))
+    .label("never reaches Kafka")
+    .help(
+        "Strimzi manages listeners, logins, roles, ids and folders itself. Remove the setting. \
+                 Listeners and their addresses go in spec.kafka.listeners.",
+    )
+    .key(first.as_str());
     for key in keys {
         finding = finding.related_text(key, "ignored, too");
     }
@@ -219,10 +222,13 @@ fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]
     let (user, acls) = created.iter().find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
     let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name);
     let finding = Finding::at(Code::KL721, acls.slice(), message)
-            .label("nothing checks these rights")
-            .related_text(&cluster.name, "has no spec.kafka.authorization")
-            .help("Whoever can connect may do everything. Add `authorization: {type: simple}` to spec.kafka, and give each user its ACLs.")
-            .key("authorization");
+        .label("nothing checks these rights")
+        .related_text(&cluster.name, "has no spec.kafka.authorization")
+        .help(
+            "Anyone who can connect has full access. Add `authorization: {type: simple}` to \
+                spec.kafka, and give each user its ACLs.",
+        )
+        .key("authorization");
     Some(finding)
 }
 

@@ -37,7 +37,7 @@ fn is_meant_for(resource: &TopicOrUser, cluster: &StrimziCluster) -> bool {
 
 fn finding(resource: &TopicOrUser, cluster: &StrimziCluster) -> Finding {
     let (own, label, name) = (&resource.name, &resource.cluster, &cluster.name);
-    let message = format!("{own} belongs to {label}, but the cluster here is called {name}");
+    let message = format!("{own} is labelled for the cluster {label}, but the cluster here is called {name}");
     Finding::at(Code::KL631, label.slice(), message)
         .label("no cluster here has this name")
         .related_text(name, "ignores it")
