@@ -1,4 +1,4 @@
-//! What people call their nodes and clusters: `node2` for `prod/node2/kafka`, and `prod` for the cluster of `compose.prod.yml`.
+//! What people call their nodes and clusters: `node2` for `prod/node2/kafka`, and a file or folder for a cluster.
 //!
 //! The names in a report are unique in a whole run, and options, settings and fingerprints use them. A short name is only unique in its
 //! cluster, so a text about several clusters keeps the long ones.
@@ -7,50 +7,110 @@ use std::cell::OnceCell;
 
 use engine::diagnostic::{Diagnostic, layout};
 use engine::mention::{Mention, renamed};
-use engine::report::{Cluster, Node, Report};
+use engine::report::{Client, Cluster, Node, Report, forecast};
+use reading::compose;
 use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use reading::source::{FileId, Span, path};
 
 /// What a cluster is called in a report if its nodes share no folder.
 pub(crate) const UNNAMED: &str = "cluster";
 
+/// What stands for the name of a cluster that has no nodes.
+pub(crate) const OTHER_CLIENTS: &str = "clients that match no cluster here";
+
 /// The short names of the clusters of a report.
 pub(crate) struct ClusterNames<'r> {
     report: &'r Report,
-    /// By the name in the report. Most runs with many clusters print none of their names.
-    short: OnceCell<HashMap<&'r str, String>>,
+    counts: OnceCell<Counts<'r>>,
+}
+
+/// How many clusters have each folder, and how many begin in each file and at each place.
+#[derive(Default)]
+struct Counts<'r> {
+    folders: HashMap<&'r str, usize>,
+    files: HashMap<FileId, usize>,
+    places: HashMap<Span, usize>,
 }
 
 impl<'r> ClusterNames<'r> {
     pub(crate) fn new(report: &'r Report) -> ClusterNames<'r> {
-        ClusterNames { report, short: OnceCell::new() }
+        ClusterNames { report, counts: OnceCell::new() }
     }
 
-    pub(crate) fn get<'a>(&'a self, name: &'a str) -> &'a str {
-        self.short.get_or_init(|| of_clusters(self.report)).get(name).map_or(name, String::as_str)
+    /// Its file or its folder, whichever it has to itself. Clusters in one file are told apart by their lines.
+    pub(crate) fn of(&self, cluster: &Cluster) -> String {
+        let (sources, counts) = (&self.report.sources, self.counts.get_or_init(|| Counts::of(self.report)));
+        let Some(&first) = places(cluster).first() else { return cluster.name.clone() };
+        let (file, folder) = (sources.name(first.file), folder_of(cluster));
+
+        let has_own_folder = !folder.is_empty() && counts.folders.get(folder) == Some(&1);
+        let has_own_file = counts.files.get(&first.file) == Some(&1);
+        // Overlays, inventories and values make several clusters of the same lines.
+        if counts.places.get(&first) != Some(&1) {
+            let node = cluster.nodes.first().map_or("", |node| &node.name);
+            return if has_own_folder { folder } else { node }.to_owned();
+        }
+        if !has_own_file {
+            return format!("{file}:{}", sources.line(first).1 + 1);
+        }
+
+        let files = Vec::from_iter(places(cluster).iter().map(|place| sources.name(place.file)));
+        let is_one_file = files.iter().all(|other| *other == file);
+        // In a list, the usual name of a compose file would only be repeated.
+        let is_usual = counts.places.len() > 1
+            && compose::is_default_file(path::file_name(file))
+            && path::parent(file).ends_with(folder);
+        if has_own_folder && (is_usual || !is_one_file && file.contains(&format!("{folder}/"))) {
+            return if is_one_file { format!("{folder}/") } else { folder.to_owned() };
+        }
+        let has_own_pattern = counts.folders.get(folder) == Some(&1);
+        pattern(&files).filter(|_| has_own_pattern).unwrap_or_else(|| {
+            match HashSet::from_iter(&files).len() {
+                1 => file.to_owned(),
+                all => format!("{file} and {} more", all - 1),
+            }
+        })
     }
 }
 
-/// A cluster is called after its folder. If it shares that with others, its file tells them apart.
-fn of_clusters(report: &Report) -> HashMap<&str, String> {
-    let mut by_folder: HashMap<&str, Vec<&Cluster>> = HashMap::default();
-    for cluster in report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()) {
-        by_folder.entry(folder_of(cluster)).or_default().push(cluster);
+impl<'r> Counts<'r> {
+    fn of(report: &'r Report) -> Counts<'r> {
+        let mut counts = Counts::default();
+        for cluster in report.clusters.iter() {
+            let Some(first) = places(cluster).first() else { continue };
+            *counts.folders.entry(folder_of(cluster)).or_default() += 1;
+            *counts.files.entry(first.file).or_default() += 1;
+            *counts.places.entry(*first).or_default() += 1;
+        }
+        counts
+    }
+}
+
+/// Empty for a cluster that needs no other name.
+fn places(cluster: &Cluster) -> &[Span] {
+    forecast(cluster).filter(|forecast| !forecast.is_named).map_or(&[], |forecast| &forecast.places)
+}
+
+/// `host*/compose.yml` for files that differ in one part of their paths.
+pub(crate) fn pattern(files: &[&str]) -> Option<String> {
+    let first = *files.first()?;
+    if files.iter().all(|file| *file == first) {
+        return Some(first.to_owned());
     }
 
-    let mut names = HashMap::default();
-    for (folder, clusters) in &by_folder {
-        let files = Vec::from_iter(clusters.iter().filter_map(|cluster| cluster.nodes.first()).map(file_of));
-        let short = match clusters.len() {
-            1 => vec![(*folder).to_owned()],
-            _ => Vec::from_iter(differences(&files).iter().map(|file| path::child(folder, file))),
-        };
-        let is_taken = |name: &String| name != folder && by_folder.contains_key(name.as_str());
-        if are_good(&short) && !short.iter().any(is_taken) {
-            names.extend(clusters.iter().map(|cluster| cluster.name.as_str()).zip(short));
-        }
-    }
-    names
+    // The star stands for whole words and numbers.
+    let kind = |c: Option<char>| c.filter(|c| c.is_alphanumeric()).map(char::is_numeric);
+    let is_cut = |(start, end): &(&str, &str)| {
+        kind(end.chars().next()).is_none_or(|next| kind(start.chars().next_back()) != Some(next))
+    };
+    let cuts = || (0..=first.len()).filter_map(|at| first.split_at_checked(at)).filter(is_cut);
+
+    let (start, _) = cuts().rfind(|(start, _)| files.iter().all(|file| file.starts_with(start)))?;
+    let rests = Vec::from_iter(files.iter().filter_map(|file| file.strip_prefix(start)));
+    let (_, end) = cuts().find(|(_, end)| rests.iter().all(|rest| rest.ends_with(end)))?;
+
+    let is_one_part = rests.iter().filter_map(|rest| rest.strip_suffix(end)).all(|own| !own.contains('/'));
+    (is_one_part && start.len() + end.len() > 0).then(|| format!("{start}*{end}"))
 }
 
 /// The name of a cluster without what only makes it unique. It is empty at the top.
@@ -79,10 +139,23 @@ impl<'r> Names<'r> {
         let mut names: HashMap<&str, String> = long.zip(of_nodes(&cluster.nodes)).collect();
 
         let taken: HashSet<String> = names.values().cloned().collect();
+        // The workload of the pod `k8s/kafka-0` is `k8s/kafka`.
+        let workloads = names.iter().filter_map(|(long, short)| {
+            Some((long.strip_suffix("-0")?, short.strip_suffix("-0")?.to_owned()))
+        });
+        for (long, short) in Vec::from_iter(workloads.filter(|(_, short)| !taken.contains(short))) {
+            names.entry(long).or_insert(short);
+        }
+
         let folder = format!("{}/", folder_of(cluster));
+        let mut namesakes: HashMap<&str, usize> = HashMap::default();
+        cluster.clients.iter().for_each(|client| *namesakes.entry(own_name(&client.name)).or_default() += 1);
         for client in &cluster.clients {
-            let short = client.name.strip_prefix(&folder).filter(|short| !taken.contains(*short));
-            names.extend(short.map(|short| (client.name.as_str(), short.to_owned())));
+            let service = Some(own_name(&client.name))
+                .filter(|own| client.name.contains(':') && namesakes.get(own) == Some(&1));
+            let short = service.or(client.name.strip_prefix(&folder)).filter(|short| !taken.contains(*short));
+            let short = short.unwrap_or(&client.name);
+            names.entry(&client.name).or_insert(format!("{short}{}", extension(client, short)));
         }
         names.retain(|long, short| long != short);
         Names(names)
@@ -106,6 +179,16 @@ impl<'r> Names<'r> {
     pub(crate) fn in_finding(&self, finding: &Diagnostic, text: &str) -> String {
         self.shorten(layout::marked(finding, text))
     }
+}
+
+/// Without its extension, the path of a client's file would look like a folder.
+fn extension<'r>(client: &'r Client, short: &str) -> &'r str {
+    let mut ends = client
+        .files
+        .iter()
+        .filter(|_| short.contains('/'))
+        .filter_map(|file| Some(file.rsplit_once(short)?.1));
+    ends.find(|end| end.starts_with('.') && !end.contains('/')).unwrap_or_default()
 }
 
 /// The service, pod or file of a node, without what makes it unique: `kafka` in `prod/compose.yml:kafka`.
@@ -206,12 +289,6 @@ mod tests {
         Vec::from_iter(cluster.nodes.iter().map(|node| names.get(&node.name))).join(" ")
     }
 
-    fn clusters(all: Vec<Cluster>) -> String {
-        let report = Report { clusters: all.into(), ..Report::default() };
-        let names = ClusterNames::new(&report);
-        Vec::from_iter(report.clusters.iter().map(|cluster| names.get(&cluster.name))).join(" ")
-    }
-
     #[test]
     fn a_node_is_called_after_what_tells_it_apart() {
         assert_eq!(nodes(&["prod/a/mq1", "prod/compose.yml:mq2"]), "mq1 mq2");
@@ -235,14 +312,10 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_called_after_its_folder_or_its_file() {
-        let dev = cluster("mq1", &["mq1 compose.dev.yml"]);
-        let prod = cluster("cluster", &["compose.prod.yml:mq1", "mq2"]);
-        assert_eq!(clusters(vec![dev, prod]), "dev prod");
-
-        let (test, live) = (cluster("test/mq", &["test/mq"]), cluster("live", &["live/a", "live/b"]));
-        assert_eq!(clusters(vec![test, live]), "test live");
-        // Nothing but their names tells two clusters of one file apart.
-        assert_eq!(clusters(vec![cluster("a/mq1", &["a/mq1"]), cluster("a/mq2", &["a/mq2"])]), "a/mq1 a/mq2");
+    fn a_pattern_has_one_star_for_whole_words() {
+        assert_eq!(pattern(&["vm11/a.yml", "vm12/a.yml"]).unwrap(), "vm*/a.yml");
+        assert_eq!(pattern(&["broker.properties", "controller.properties"]).unwrap(), "*.properties");
+        assert_eq!(pattern(&["mq.conf", "mq.2.conf"]).unwrap(), "mq.*conf");
+        assert_eq!(pattern(&["a/one.yml", "b/two.yml"]), None);
     }
 }

@@ -97,15 +97,17 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     }
 
     let nothing = report.nothing_found() && !args.allow_empty;
+    let outcome = outcome(&input, &report, &model);
     // JSON output already includes the summary.
     if !args.quiet && !nothing && (args.format != FormatName::Json || args.diff) {
         if args.format == FormatName::Full && !args.statistics && !args.diff {
-            let terminal = io::stderr().is_terminal();
-            let width = if terminal { screen_width(terminal_size_of(io::stderr())) } else { WIDTH };
-            let color = if terminal { args.color.wanted() } else { args.color == Color::Always };
-            let options = Options { hints: with_hints(args, &input), width, color, ..Options::default() };
-            let are_tried = fixed == 0 && fix::promise::keep_working_fixes(&mut report, &input, &files);
-            note(&output::closing_with(&report, &options, args.fix.then_some(fixed), are_tried));
+            let options = Options { hints: with_hints(args, &input), ..for_standard_error(args.color) };
+            let run = output::Run {
+                fixed: args.fix.then_some(fixed),
+                has_tried_fixes: fixed == 0 && fix::promise::keep_working_fixes(&mut report, &input, &files),
+                fails: matches!(outcome, Outcome::Findings),
+            };
+            note(&output::closing_after(run, &report, &options));
         } else {
             if args.fix {
                 let skipped = fix::plan(&report, true).applied;
@@ -113,9 +115,10 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                     if skipped > 0 && !args.unsafe_fixes { "; --unsafe-fixes would fix more" } else { "" };
                 note(&format!("Fixed {}{more}", output::count(fixed, "finding")));
             }
-            note(&output::summary(&report));
             if matches!(args.format, FormatName::Concise | FormatName::Github) && !args.diff {
-                output::verdicts(&report).iter().for_each(|verdict| note(verdict));
+                output::with_verdicts(&report).iter().for_each(|line| note(line));
+            } else {
+                note(&output::summary(&report));
             }
         }
     }
@@ -129,7 +132,6 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if nothing {
         return Ok(nothing_found(&input, &report));
     }
-    let outcome = outcome(&input, &report, &model);
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((report, model, input, files));
     Ok(outcome)
@@ -212,11 +214,12 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         return Outcome::Findings;
     }
     let place = input.roots.join(", ");
+    let called = if place == "." { "this folder" } else { &place };
     if !report.unread.is_empty() {
         note(&output::plain(&format!(
-            "kraftlint: no Kafka configuration found in {place} that could be checked:"
+            "kraftlint: the Kafka configuration in {called} could not be checked."
         )));
-        note(&output::not_checked(report, WIDTH));
+        note(&output::not_checked(report, &for_standard_error(Color::Never)));
         return Outcome::NothingFound;
     }
     let is_yaml = |root: &String| root.ends_with(".yml") || root.ends_with(".yaml");
@@ -238,13 +241,13 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         ),
         [one] => format!("{} was looked at ({}) and configures no Kafka server or client", one.path, one.what),
         [first, ..] => format!(
-            "{} files were looked at, such as {} ({}), and configure no Kafka server or client; --show-files lists them",
+            "{} files were looked at, such as {} ({}), and none configures a Kafka server or client; --show-files lists them",
             report.files.len(),
             first.path,
             first.what
         ),
     };
-    note(&output::plain(&format!("kraftlint: no Kafka configuration found in {place}: {why}")));
+    note(&output::plain(&format!("kraftlint: no Kafka configuration found in {called}: {why}")));
     Outcome::NothingFound
 }
 
@@ -253,6 +256,15 @@ pub(super) fn options(color: bool, to_file: bool) -> Options {
     let terminal = !to_file && io::stdout().is_terminal();
     let width = if terminal { screen_width(terminal_size_of(io::stdout())) } else { WIDTH };
     Options { color, unicode: terminal && draws_unicode(), width, ..Options::default() }
+}
+
+/// The same for the summary.
+fn for_standard_error(color: Color) -> Options {
+    if !io::stderr().is_terminal() {
+        return Options { color: color == Color::Always, width: WIDTH, ..Options::default() };
+    }
+    let width = screen_width(terminal_size_of(io::stderr()));
+    Options { color: color.wanted(), unicode: draws_unicode(), width, ..Options::default() }
 }
 
 /// Columns to fill of a terminal that says it has `size`.

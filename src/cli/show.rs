@@ -10,6 +10,7 @@ use super::{Failure, Outcome, note, print, read, saved_state};
 use crate::input::Input;
 use crate::names::Names;
 use crate::output;
+use crate::output::show::Wanted;
 use engine::cluster::Model;
 use engine::report::{Node, Report};
 use engine::rules::join_names;
@@ -30,15 +31,21 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     for flaw in model.states.iter().flat_map(|saved| &saved.state.flaws) {
         note(&output::plain(&format!("note: {} {}", report.sources.name(flaw.span.file), flaw.what)));
     }
-    if let Some(name) = &args.node {
-        keep(name, &mut report, &model)?;
+    let chosen = args.node.as_ref().map(|name| meant_by(name, &report, &model)).transpose()?;
+    // The text begins with the checklist of the whole cluster.
+    if let Some(chosen) = chosen.as_ref().filter(|_| !matches!(args.format, ShowFormat::Text)) {
+        keep(chosen, &mut report);
     }
     if matches!(args.format, ShowFormat::Properties) && report.node_count() > 1 {
         return Err(Failure(format!("choose one with --node: {}", names(&report))));
     }
     print(|out| match args.format {
         ShowFormat::Json => output::show_json(&report, args.all, out),
-        ShowFormat::Text => out.write_all(table(&report, args).as_bytes()),
+        ShowFormat::Text => {
+            let wanted =
+                Wanted { defaults: args.all, nodes: chosen.as_ref(), folds_rows: io::stdout().is_terminal() };
+            output::show::write_part(&report, wanted, &options(args.color.wanted(), false), out)
+        }
         ShowFormat::Properties => {
             report.nodes().try_for_each(|node| output::properties::write(node, &report, &model, out))
         }
@@ -49,16 +56,9 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     Ok(Outcome::Clean)
 }
 
-/// In a pipe, each row stays one line, for grep.
-fn table(report: &Report, args: &Show) -> String {
-    let options = options(args.color.wanted(), false);
-    let table = output::html::written(|out| output::show::write(report, args.all, &options, out));
-    if io::stdout().is_terminal() { output::fold_rows(&table, options.width) } else { table }
-}
-
-/// Leaves only the nodes that `name` means: the one of that name, or else those with that short name, the pods of that workload and all
+/// The nodes that `name` means: the one of that name, or else those with that short name, the pods of that workload and all
 /// that match it as a pattern.
-fn keep(name: &str, report: &mut Report, model: &Model) -> Result<(), Failure> {
+fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String>, Failure> {
     let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
@@ -76,14 +76,17 @@ fn keep(name: &str, report: &mut Report, model: &Model) -> Result<(), Failure> {
     if report.node_count() > 0 && !nodes().any(is_meant) {
         return Err(Failure(format!("--node: there is no node `{name}`, only {}", names(report))));
     }
+    Ok(nodes().filter(|node| is_meant(node)).map(|node| node.name.clone()).collect())
+}
+
+fn keep(nodes: &HashSet<String>, report: &mut Report) {
     for cluster in report.clusters.iter_mut() {
-        cluster.nodes.retain(is_meant);
+        cluster.nodes.retain(|node| nodes.contains(&node.name));
         cluster.clients.clear();
         cluster.tools.clear();
     }
     let clusters = std::mem::take(&mut report.clusters);
     report.clusters = clusters.iter().filter(|c| !c.nodes.is_empty()).cloned().collect();
-    Ok(())
 }
 
 fn names(report: &Report) -> String {

@@ -11,7 +11,7 @@ use std::io;
 
 use super::{Options, Views, count, plain};
 use crate::members::Members;
-use crate::names::ClusterNames;
+use crate::names::{ClusterNames, OTHER_CLIENTS};
 use engine::diagnostic::Code;
 use engine::report::Report;
 use engine::rules::join_names;
@@ -24,8 +24,6 @@ pub(super) use page::Page;
 
 /// Findings of one rule in one file that are shown; more would not be read. The others are counted.
 const MOST_FINDINGS: usize = 200;
-/// Narrower screens are treated as this one.
-pub(super) const NARROWEST: usize = 40;
 
 pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let sections = sections(report, options.hints);
@@ -68,9 +66,9 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
 fn heading(section: &Section<'_>, report: &Report, names: &ClusterNames<'_>) -> String {
     let clusters = Vec::from_iter(section.clusters.iter().filter_map(|at| report.clusters.get(*at)));
     let with_nodes = clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
-    match Vec::from_iter(with_nodes.map(|cluster| plain(names.get(&cluster.name)))).as_slice() {
+    match Vec::from_iter(with_nodes.map(|cluster| plain(&names.of(cluster)).into_owned())).as_slice() {
         [] if clusters.is_empty() => "other files".to_owned(),
-        [] => "clients of clusters that are not here".to_owned(),
+        [] => OTHER_CLIENTS.to_owned(),
         [one] => format!("cluster {one}"),
         several => format!("clusters {}", join_names(several)),
     }
@@ -123,9 +121,9 @@ error[KL130] cluster-id-mismatch: the ids differ
  2 | id=y
    :    - an id
    `----
-  note: like the line above: a.properties:3:4, a.properties:5:4
-        a.properties:1:4: used here through ID
-        a.properties:4:4: an id
+  note: the same value is at a.properties:3:4, a.properties:5:4
+        see a.properties:1:4 (used here through ID)
+        see a.properties:4:4 (an id)
 ";
         assert_eq!(render(&report, Format::Full), expected);
     }
@@ -161,8 +159,8 @@ warning[KL304] volume-misses-log-dirs: host1 (id 1) keeps its data in a folder
  3 | log.dirs=/tmp/data1
    :          ^^^^^^^^^^ not on a volume
    `----
-  also: host2/server.properties:3:10 (/tmp/data2), host3/server.properties:3:10
-        (/tmp/data3)
+  note: host2 and host3 have the same problem: host2/server.properties:3:10
+        (/tmp/data2), host3/server.properties:3:10 (/tmp/data3)
   help: Data is lost with the container. Mount a volume there.
 ";
         let mut report = three_hosts();

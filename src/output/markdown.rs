@@ -6,35 +6,42 @@
 use std::io;
 
 use super::steps::{as_html, help_parts, how_to_accept};
-use super::summary::{noun, summary};
-use super::{Views, count, plain, verdict};
-use crate::names::ClusterNames;
+use super::summary::{Depth, NOT_CHECKED, Summary};
+use super::{Views, count, noun, plain};
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
-use reading::sort::Order as _;
 
 /// Characters that a comment on GitHub may have ("Body is too long (maximum is 65536 characters)"). Bytes are counted, of
 /// which there are never fewer; the rest is for the line that says how many are left out.
 pub(super) const LONGEST: usize = 65_536 - 200;
 
-/// Longer summaries are cut: the names in them come from the input.
-const LONGEST_SUMMARY: usize = 2_000;
+/// Longer summaries are cut, and so are longer lines in them: their names come from the input.
+const LONGEST_SUMMARY: usize = 16_000;
+const LONGEST_LINE: usize = 600;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, report.count(s)));
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
-    let tail = inline(&summary(report).chars().take(LONGEST_SUMMARY).collect::<String>());
-    let verdicts = verdicts(report);
-    if counts.is_empty() {
-        let verdicts: String = verdicts.iter().flat_map(|verdict| ["<br>", verdict]).collect();
-        return writeln!(out, "**kraftlint**: {tail}{verdicts}");
+    let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
+    let accept = how_to_accept(&report.diagnostics).map(|how| inline(&how));
+    let tail = [
+        Some(summary.totals.scope()),
+        summary.totals.not_shown(),
+        accept,
+        summary.totals.caveat().map(str::to_owned),
+    ];
+    let tail = Vec::from_iter(tail.into_iter().flatten()).join(" ");
+
+    let found = if counts.is_empty() { "no findings".to_owned() } else { counts.join(", ") };
+    let mut text = format!("### kraftlint: {found}\n");
+    for line in checklists(&summary) {
+        if text.len() < LONGEST_SUMMARY {
+            text.extend([&line, "\n"]);
+        }
     }
-    let accept = how_to_accept(&report.diagnostics).map(|how| format!("{}\n\n", inline(&how)));
-    let tail = accept.unwrap_or_default() + &tail;
-    let mut text = format!("### kraftlint: {}\n", counts.join(", "));
-    text.extend(verdicts.iter().flat_map(|verdict| ["\n", verdict, "\n"]));
+
     let mut left_out = 0;
     for (severity, n) in sections {
         if n == 0 {
@@ -66,23 +73,40 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     writeln!(out, "{text}\n{tail}")
 }
 
-/// A line for each of the clusters that fare worst.
-fn verdicts(report: &Report) -> Vec<String> {
-    const MOST_CLUSTERS: usize = 8;
-    const LONGEST_SENTENCE: usize = 500;
-    let names = ClusterNames::new(report);
-    let mut clusters = Vec::from_iter(report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()));
-    clusters.order_by_key(|cluster| verdict::kind(cluster));
-
-    let mut lines = Vec::new();
-    for cluster in clusters.iter().take(MOST_CLUSTERS) {
-        let sentence = verdict::sentence(cluster, names.get(&cluster.name));
-        let sentence: String = plain(&sentence).chars().take(LONGEST_SENTENCE).collect();
-        lines.push(format!("**{}**: {}", verdict::kind(cluster).name(), inline(&sentence)));
+/// A list of the clusters with their rows, and then the notes.
+fn checklists(summary: &Summary<'_>) -> Vec<String> {
+    let cut = |text: &str| String::from_iter(text.chars().take(LONGEST_LINE));
+    let mut lines = Vec::from_iter(summary.clusters.first().map(|_| String::new()));
+    for list in &summary.clusters {
+        let (sign, name) = (list.grade.sign(true), code(&cut(&list.name)));
+        lines.push(format!("- **{sign}** {name} {} {}.", list.facts(), inline(&cut(&list.verdict))));
+        for row in &list.rows {
+            let colon = if row.title.is_empty() { "" } else { ": " };
+            lines.push(format!(
+                "  - **{}** {}{colon}{}",
+                row.grade.sign(true),
+                row.title,
+                inline(&cut(&row.with_rules()))
+            ));
+        }
     }
-    if clusters.len() > MOST_CLUSTERS {
-        let rest = count(clusters.len() - MOST_CLUSTERS, "more cluster");
-        lines.push(format!("`kraftlint show` has the verdict on {rest}."));
+    lines.extend(
+        summary
+            .rest
+            .iter()
+            .map(|row| format!("- **{}** {}", row.grade.sign(true), inline(&cut(&row.with_rules())))),
+    );
+
+    let notes = &summary.notes;
+    if !notes.all().is_empty() {
+        lines.push(format!("\n#### {NOT_CHECKED}\n"));
+        lines.extend(
+            notes
+                .items(notes.all())
+                .iter()
+                .map(|(number, text)| format!("- Note {number}: {}", inline(&cut(text)))),
+        );
+        lines.extend(notes.afterword(notes.all()).iter().map(|sentence| format!("\n{}", inline(sentence))));
     }
     lines
 }
@@ -198,15 +222,15 @@ mod tests {
              - `host1/compose.yml:4:22`: kafka-1\n  \
              - `host2/server.properties:2:9`: kafka-2\n  \
              <details><summary>What to do</summary>Give each node an id of its own.</details>\n\n\
-             1 error -- 2 files\n"
+             Checked 2 files. No Kafka node could be read from these files, so no cluster was checked.\n"
         );
     }
 
     #[test]
-    fn a_clean_run_is_one_line() {
+    fn a_run_without_nodes_says_so() {
         assert_eq!(
             render(&Report::default(), Format::Markdown),
-            "**kraftlint**: no findings -- 0 files; no Kafka node was found, so no cluster was checked\n"
+            "### kraftlint: no findings\n\nChecked 0 files. No Kafka node could be read from these files, so no cluster was checked.\n"
         );
     }
 
@@ -238,6 +262,6 @@ mod tests {
             text.contains(&format!("**{} more findings are left out here**", 100 - told)),
             "{told} of 100 are told"
         );
-        assert!(text.ends_with("\n100 errors -- 2 files\n"));
+        assert!(text.starts_with("### kraftlint: 100 errors\n") && text.contains("\nChecked 2 files."));
     }
 }

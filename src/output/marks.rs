@@ -54,6 +54,26 @@ impl<'r> Marks<'r> {
         Mark::of(self.nodes.get(name)?.iter().copied())
     }
 
+    /// The findings that call a value of this node wrong. Without a `place`, the value is missing or in no file.
+    pub(super) fn of_value(&self, node: &str, key: &str, place: Option<Span>) -> Option<Mark> {
+        let place = place.map(|place| self.sources.origin(place));
+        let is_about_it = |finding: &&Diagnostic| {
+            let Some(place) = place else { return finding.keys.first().is_some_and(|own| own == key) };
+            let marked = finding.primary.span;
+            let is_in_line = |span| self.sources.line(span) == self.sources.line(place);
+            // Only one of several nodes has the first label.
+            let is_further_node = || {
+                finding.at_fault().next() != Some(node)
+                    && finding.labels().any(|(label, _)| is_in_line(label.span))
+            };
+
+            marked.contains(place)
+                || place.contains(marked)
+                || finding.keys.iter().any(|own| own == key) && (is_in_line(marked) || is_further_node())
+        };
+        Mark::of(self.nodes.get(node)?.iter().copied().filter(is_about_it))
+    }
+
     /// The findings about the addresses of a client, and about its settings in files that are only its own.
     pub(super) fn of_client(&self, client: &Client) -> Option<Mark> {
         let own = client.files.iter().filter(|file| self.readers.get(file.as_str()) == Some(&1));

@@ -6,10 +6,8 @@
 //! [`plain`], every output as a whole [`text::tame`]. Findings hold no secrets; those in source lines are masked here. Only
 //! `full` names the library that draws.
 
-mod answers;
 mod changes;
 mod checkstyle;
-mod closing;
 pub mod compose;
 mod concise;
 pub(crate) mod diff;
@@ -32,6 +30,7 @@ mod rdjson;
 pub mod rules;
 mod sarif;
 pub(crate) mod save_state;
+mod screen;
 pub mod show;
 mod shown;
 mod statistics;
@@ -39,7 +38,6 @@ mod steps;
 mod summary;
 pub mod text;
 pub mod upgrade;
-mod verdict;
 mod wrap;
 pub(crate) mod xml;
 
@@ -59,14 +57,12 @@ use text::is_control;
 
 pub use crate::diagnostic::mask;
 pub(crate) use changes::changes;
-pub use closing::closing;
-pub(crate) use closing::{closing_with, not_checked, verdicts};
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;
 pub use statistics::statistics;
-pub use summary::summary;
+pub(crate) use summary::{Run, closing_after, not_checked, with_verdicts};
+pub use summary::{closing, summary};
 pub use text::plain;
-pub(crate) use wrap::fold_rows;
 
 /// How findings are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -160,6 +156,30 @@ pub(crate) fn capital(text: &str) -> String {
 /// `1 error`, `2 errors`.
 pub(crate) fn count(n: usize, one: &str) -> String {
     if n == 1 { format!("1 {one}") } else { format!("{n} {one}s") }
+}
+
+/// What people call a finding of `severity`.
+fn noun(severity: Severity) -> &'static str {
+    if severity == Severity::Info { "hint" } else { severity.name() }
+}
+
+/// The first `most` of `items`, and how many more there are.
+fn list(items: impl ExactSizeIterator<Item = String>, most: usize) -> String {
+    let all = items.len();
+    // Naming the last one takes no more space than "and 1 more".
+    let shown = if all <= most + 1 { all } else { most };
+    let mut out = items.take(shown).collect::<Vec<_>>().join(", ");
+    if shown < all {
+        out.push_str(&format!(" and {} more", all - shown));
+    }
+    out
+}
+
+/// `a, b and c`, however many there are.
+fn all_of(items: impl IntoIterator<Item = impl ToString>) -> String {
+    let mut items = Vec::from_iter(items.into_iter().map(|item| item.to_string()));
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
 }
 
 /// What is wrong, what is to be seen here, `others`, what to do: one below the other, for what is shown at the place.
@@ -424,6 +444,13 @@ pub(crate) mod tests {
         }
         report.clusters.push(cluster);
         report
+    }
+
+    #[test]
+    fn lists_are_cut() {
+        let names = |n: usize| (0..n).map(|i| i.to_string());
+        assert_eq!(list(names(3), 2), "0, 1, 2");
+        assert_eq!(list(names(30), 2), "0, 1 and 28 more");
     }
 
     #[test]

@@ -4,7 +4,7 @@
 
 use std::io;
 
-use super::summary::noun;
+use super::noun;
 use super::wrap::wrap;
 use super::{BOLD, DIM, RESET, page, paint};
 use crate::library::former::output::IntoOptions;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io;
 
-use super::summary::noun;
+use super::noun;
 use super::{RESET, paint};
 use engine::diagnostic::{Code, Severity};
 use engine::report::Report;

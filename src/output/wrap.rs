@@ -33,7 +33,7 @@ pub(super) fn wrap(text: &str, room: usize) -> impl Iterator<Item = Cow<'_, str>
 }
 
 /// Fits a table into `room` columns. Two blanks end a cell, and the cells that do not fit go below the first one.
-pub(crate) fn fold_rows(table: &str, room: usize) -> String {
+pub(super) fn fold_rows(table: &str, room: usize) -> String {
     const DEEPEST: usize = 8;
     let mut folded = String::new();
     for row in table.lines() {

@@ -27,10 +27,9 @@ pub(super) fn of(input: &Input, files: &[File]) -> Value {
     // Without a node, the hints say why, so they must not be folded.
     html += &written(|out| if report.nothing_found() { page.only_findings(out) } else { page.clusters(out) });
 
-    let summary = match report.node_count() {
-        _ if report.nothing_found() => "No Kafka configuration found that could be checked".to_owned(),
-        0 => format!("No Kafka node was found, so no cluster was checked. {}", page.summary()),
-        _ => page.summary(),
+    let summary = match report.nothing_found() {
+        true => "No Kafka configuration found that could be checked".to_owned(),
+        false => page.summary(),
     };
     let has_fixes = report.diagnostics.iter().any(|finding| !finding.fixes.is_empty());
     answer(&summary, &html, &marks(&report), files, has_fixes)

@@ -69,7 +69,7 @@ fn by_program(case: &Case, complaints: &mut Complaints) {
     complaints.equal("exit code", &exit_code(case, &json), &ran.code);
 
     // The library must report the same for the same files in memory, if there is nothing outside them.
-    let is_alone = has_library_options(case) && !ran.out.contains("it is outside the folder being checked");
+    let is_alone = has_library_options(case) && !ran.out.contains("outside the folder being checked");
     if is_alone && let Some(files) = case.files() {
         let (mut settings, roots) = case::settings(&case.args);
         settings.path_base = case.path_base();

@@ -254,7 +254,7 @@ fn readme_example(c: &mut Complaints) {
     let ran = run::run(&case::root(), &["examples/three-hosts"]);
     c.equal("exit code", &1, &ran.code);
     let finding = ran.out.split("\n\n").find(|f| f.contains("[KL101]")).unwrap_or_default();
-    let answer = ran.err.find("Cluster three-hosts").map_or("", |at| &ran.err[at..]);
+    let answer = ran.err.find("FAIL three-hosts").map_or("", |at| &ran.err[at..]);
     c.check(finding.contains("  help:") && !answer.is_empty(), || {
         format!("KL101 or the answer is missing:\n{}{}", ran.out, ran.err)
     });

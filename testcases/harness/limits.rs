@@ -58,7 +58,7 @@ fn is_named(name: &str, files: &Files, limit: &str, c: &mut Complaints) {
 
     let usual = run::run(&folder, &["--format", "concise"]);
     c.has(&usual.out, &[limit]);
-    c.lacks(&usual.out, &["error[", "no play here", "usual/hosts.ini"]);
+    c.lacks(&usual.out, &["error[", "no playbook was found", "usual/hosts.ini"]);
     c.has(&run::run(&folder, &["show", "--format", "json"]).out, &["neighbour:9092"]);
     c.equal("with --strict", &1, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
     std::fs::remove_dir_all(folder).unwrap();

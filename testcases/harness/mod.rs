@@ -80,6 +80,7 @@ mod starts;
 mod storage;
 mod storage_tool;
 mod subject;
+mod summaries;
 mod supply;
 mod tolerance;
 mod transformations;
@@ -133,6 +134,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(logs::trials());
     trials.extend(quoted_lines::trials(&pages));
     trials.extend(tolerance::trials());
+    trials.extend(summaries::trials(&subjects));
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     trials.extend(circles::trials());

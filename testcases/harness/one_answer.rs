@@ -110,22 +110,26 @@ fn lint(slips: &[Slip]) -> Report {
 fn each_step(complaints: &mut Complaints) {
     const WAITS: &str = "depends_on: {a: {condition: service_healthy}}\n    image:";
     let rows: &[(&[Slip], &str, &str)] = &[
-        (&[], "forms", "as far as the files show"),
-        (&[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")], "forms", "if all nodes were formatted with one id"),
+        (&[], "forms", "should form."),
+        (
+            &[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")],
+            "forms",
+            "if all nodes were formatted with one cluster id",
+        ),
         (&[("x", "ID: 4", "ID: ${ID:?}")], "unknown", "all settings of x"),
         // Which nodes start?
-        (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", "without a, which does not start"),
+        (&[("a", "FACTOR: 2", "FACTOR: two")], "partly", ": a cannot start"),
         (&[("abc", "image:", "volumes: ['./new:/etc/kafka']\n    image:")], "at-risk", "KL307"),
         (&[("bc", "image:", WAITS)], "fails", "needs 2 of 3 voters"),
-        (&[("a", "image:", "imgae: x\n    image:")], "fails", "all of its nodes fail"),
-        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "forms without"),
+        (&[("a", "image:", "imgae: x\n    image:")], "fails", "none of its nodes will come up"),
+        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "only partly form"),
         // Is there one leader?
         (&[("a", ",2@b:9093,3@c:9093", "")], "fails", "two leaders"),
         (&[("abc", "://:9093", "://:9094")], "fails", "needs 2 of 3 voters"),
         (&[("b", "://:9093", "://:9094")], "at-risk", "if b is elected"),
         // Which brokers register?
         (&[("xy", "1@a:9093", "1@a:9094")], "at-risk", "if a is elected, no broker can join"),
-        (&[("y", ":9093", ":9094")], "partly", "without y, which cannot join"),
+        (&[("y", ":9093", ":9094")], "partly", ": y cannot join"),
         (&[("xy", "qYt2", "8vXq")], "fails", "no broker can join"),
         // Can clients use it?
         (&[("xy", "FACTOR: 2", "FACTOR: 3")], "unusable", "consumer groups"),
@@ -165,7 +169,7 @@ spec: {{replicas: 3, roles: [{role}], storage: {{type: persistent-claim, size: 9
     let mut files = MemoryFiles::default();
     files.insert("kafka.yaml", text);
     let report = kraftlint::lint(&files, &[".".to_owned()], &Settings::new());
-    complaints.has(&report.clusters[0].formation.as_ref().unwrap().summary, &["This cluster forms"]);
+    complaints.has(&report.clusters[0].formation.as_ref().unwrap().summary, &["This cluster should form"]);
 }
 
 fn formats(complaints: &mut Complaints) {
@@ -173,6 +177,6 @@ fn formats(complaints: &mut Complaints) {
     let json: serde_json::Value = serde_json::from_str(&run::render(&report, Format::Json)).unwrap();
     complaints.equal("verdict", &Some("partly"), &json["clusters"][0]["verdict"].as_str());
     complaints
-        .has(&run::render(&report, Format::Markdown), &["**partly**: ", "without y, which cannot join"]);
-    complaints.has(&run::render(&lint(&[]), Format::Markdown), &["**forms**: "]);
+        .has(&run::render(&report, Format::Markdown), &["- **✗** ", "will only partly form: y cannot join"]);
+    complaints.has(&run::render(&lint(&[]), Format::Markdown), &["\n- **✓** "]);
 }

@@ -276,6 +276,9 @@ fn markdown(comment: &str, json: &View, c: &mut Complaints) {
     if !comment.contains("left out here") {
         c.equal("markdown items", &json.diagnostics().len(), &items);
     }
-    let lines = comment.lines().count();
-    c.check(items > 0 || lines == 1, || format!("markdown: {lines} lines for nothing"));
+    c.equal(
+        "markdown says that there are no findings",
+        &(items == 0),
+        &comment.starts_with("### kraftlint: no findings\n"),
+    );
 }

@@ -133,6 +133,6 @@ fn expect(number: usize, changes: &[With], is_checked: bool, c: &mut Complaints)
     run::write(&folder, path, server);
 
     let out = run::run(&folder, &args).out;
-    let (has_fault, has_hint) = (out.contains(FAULT), out.contains("a spare that repeats"));
+    let (has_fault, has_hint) = (out.contains(FAULT), out.contains("an unused copy"));
     c.check(has_fault == is_checked && has_hint != is_checked, || out.clone());
 }

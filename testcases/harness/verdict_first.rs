@@ -87,10 +87,10 @@ fn whether_it_forms(c: &mut Complaints) {
 
 fn broken(c: &mut Complaints) {
     let sound = lint(&compose(&[]));
-    c.has(&shown(&sound), &["\n  This cluster forms", "If 1 of 3 controllers fails, the quorum still works"]);
+    c.has(&shown(&sound), &[") should form.\n", "If 1 of 3 controllers fails, the quorum still works"]);
     for (change, verdict) in [
-        (("c1", "CLUSTER_ID", OTHER_ID), "This cluster forms without c1"),
-        (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "This cluster starts, but cannot be used"),
+        (("c1", "CLUSTER_ID", OTHER_ID), "will only partly form: c1 cannot join"),
+        (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "should start, but will not be usable"),
     ] {
         let report = lint(&compose(&[change]));
         let page = run::render(&report, Format::Html);
@@ -105,7 +105,7 @@ fn broken(c: &mut Complaints) {
 fn ignored(c: &mut Complaints) {
     let report = lint(&compose(&[("b7", "CLUSTER_ID", &format!("{OTHER_ID} # kraftlint: ignore[KL130]"))]));
     c.equal("ignored", &1, &report.suppressed.by_comments);
-    c.has(&shown(&report), &["forms without b7", "error[KL130] cluster-id-mismatch: b7\n"]);
+    c.has(&shown(&report), &["b7 cannot join", "FAIL cluster id", "this finding is ignored"]);
 }
 
 fn odd_node(c: &mut Complaints) {
@@ -125,7 +125,7 @@ fn odd_node(c: &mut Complaints) {
     ] {
         let report = lint(&compose(&changes));
         c.has(&run::render(&report, Format::Concise), &[message]);
-        c.has(&run::render(&report, Format::Full), &["like the line above: ", " and 5 more\n"]);
+        c.has(&run::render(&report, Format::Full), &["the same ", " and 5 more"]);
         let diagram = written(|out| output::picture::mermaid(&report, out));
         let marked: Vec<&str> =
             diagram.lines().filter(|line| line.contains("<b>") && line.contains(":::")).collect();
@@ -155,7 +155,7 @@ fn equal_connections(c: &mut Complaints) {
 /// A fault that twelve nodes share is listed once, and counted so.
 fn one_count(c: &mut Complaints) {
     let page = run::render(&lint(&compose(&[("b*", "KAFKA_NUM_IO_THREADS", "many")])), Format::Html);
-    c.has(&page, &["<p>Found 1 error<"]);
+    c.has(&page, &["<p>Found 1 error ("]);
     c.equal("listed errors", &1, &page.matches("<article class=\"error\"").count());
 }
 
@@ -163,5 +163,5 @@ fn replaced(c: &mut Complaints) {
     let case =
         concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(case.as_ref(), &["show"]).out;
-    c.has(&shown, &["This cluster may not form: ", "(KL505).\n    hint[KL505]"]);
+    c.has(&shown, &[" may fail to ", "--hints says why (KL505)"]);
 }

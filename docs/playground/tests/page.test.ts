@@ -23,7 +23,7 @@ function scenario(name: string, steps: () => Promise<void>): void {
     page.on("request", (request) => request.url().startsWith("blob:") || requests.push(request.url()));
     page.on("pageerror", (error) => errors.push(error));
     await page.goto(address);
-    match(await answer(page), /Found 3 errors.*does not form.*Controller listener.*Holds/is);
+    match(await answer(page), /Found 3 errors.*will not form.*✓ controller listener/s);
 
     await steps();
     const loaded = requests.map((url) => url.replace(address, "").replace(/.*\.wasm.*/, "engine"));
@@ -78,7 +78,7 @@ scenario("each example breaks its check", async () => {
 scenario("pasted text needs no name", async () => {
   for (const file of ["ID=2\n", host(3).replace("NODE_ID: 2", "NODE_ID: ${ID}"), host(2), host(1)])
     await paste(page, file);
-  match(await answer(page), /names of pasted files are guesses.*node id 2 is used by 2 nodes/s);
+  match(await answer(page), /names of pasted files are guesses.*both have node id 2/s);
   deepEqual(await tabs(), ["pasted-1/.env", "pasted-1/compose.yml", "pasted-2/compose.yml", "pasted-3/compose.yml"]);
 
   const endings = {
@@ -102,7 +102,7 @@ scenario("a label leads to its file, and the answer follows the typing", async (
   await click("host3/compose.yml:10:22");
   deepEqual([await page.inputValue("#name"), await selected()], ["host3/compose.yml", "2"]);
   await page.keyboard.type("3");
-  match(await answer(page), /Node idsHolds/);
+  match(await answer(page), /✓ node ids/);
   await page.keyboard.press("ControlOrMeta+z");
   match(await answer(page), /Node idsBroken/);
 });
@@ -115,7 +115,7 @@ scenario("a fix warns first, and can be undone", async () => {
   );
   match(await answer(page), /Found 3 errors/);
   await click("Apply the fix");
-  match(await answer(page), /Found 2 errors.*Node idsHolds/s);
+  match(await answer(page), /Found 2 errors.*✓ node ids/s);
   await click("Undo");
   match(await answer(page), /Found 3 errors/);
   await click("Redo");
@@ -197,7 +197,7 @@ scenario("the report and the fixed text can be taken away", async () => {
 
   await click("Apply all fixes");
   await click("Apply these fixes");
-  match(await answer(page), /Node idsHolds/);
+  match(await answer(page), /✓ node ids/);
   await click("Copy the file");
   await notice(/Copied the file/);
   equal(await clipboard(), terminal([1, 2, 3]));
@@ -209,7 +209,7 @@ scenario("all fixes warn first, and several files come as an archive", async () 
   match(await text("#fix[open]"), /KL101 may change.*KL240 may change/s);
   await page.screenshot({ path: join(TOP, "target/playground/fixes.png") });
   await click("Apply these fixes");
-  match(await answer(page), /Node idsHolds.*Controller portHolds/s);
+  match(await answer(page), /✓ node ids.*Controller portHolds/s);
 
   const files = unzipSync((await downloaded())[1]);
   deepEqual(Object.keys(files), await tabs());

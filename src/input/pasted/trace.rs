@@ -35,8 +35,8 @@ pub(super) fn back(paste: &Paste, report: &mut Report) {
             same_file.order_by_key(|finding| finding.primary.span.start);
         }
     }
-    for answer in report.clusters.iter_mut().flat_map(|cluster| &mut cluster.answers) {
-        answer.span = answer.span.map(|span| trace.span(span));
+    for cluster in report.clusters.iter_mut() {
+        engine::report::move_places(cluster, &|span| trace.span(span));
     }
 }
 

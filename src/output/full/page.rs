@@ -1,22 +1,25 @@
 //! One fault in the terminal: its message, the line to fix, one line to compare it with, the other places and the help.
 
 use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::hash_map::Entry;
 use std::fmt::Display;
 use std::io;
 
-use super::super::summary::{list, noun};
+use super::super::screen::NARROWEST;
 use super::super::wrap::{numbered, wrap};
-use super::super::{BOLD, Options, RESET, Views, count, paint, plain};
-use super::NARROWEST;
+use super::super::{BOLD, Options, RESET, Views, count, list, noun, paint, plain};
 use super::places::Places;
 use super::sections::Fault;
 use super::snippet::{Mark, Pen};
 use crate::members::Members;
 use crate::names::Names;
-use engine::diagnostic::{Diagnostic, HelpPart, Label, layout};
-use engine::mention::{Mention, renamed};
+use engine::diagnostic::{Code, Diagnostic, HelpPart, Label, layout};
+use engine::mention::{Mention, names_in, renamed};
 use engine::report::Report;
-use reading::hash::HashSet;
+use engine::rules::join_names;
+use reading::hash::{HashMap, HashSet};
+use reading::source::FileId;
 
 /// The places with the same fault that are listed; those that only agree with another; and the rows of notes.
 const MOST_FAULTY: usize = 50;
@@ -33,6 +36,8 @@ pub(in crate::output) struct Page<'v, 'r> {
     pen: Pen<'v, 'r>,
     width: usize,
     color: bool,
+    /// The helps that were printed, each with the line of its finding.
+    helps: RefCell<HashMap<(Code, FileId, String), usize>>,
 }
 
 impl<'v, 'r> Page<'v, 'r> {
@@ -43,7 +48,8 @@ impl<'v, 'r> Page<'v, 'r> {
         options: &Options,
     ) -> Page<'v, 'r> {
         let width = options.width.max(NARROWEST);
-        Page { report, views, members, pen: Pen::new(views, options, width), width, color: options.color }
+        let pen = Pen::new(views, options, width);
+        Page { report, views, members, pen, width, color: options.color, helps: RefCell::default() }
     }
 
     pub(super) fn bold(&self) -> (&'static str, &'static str) {
@@ -57,10 +63,25 @@ impl<'v, 'r> Page<'v, 'r> {
 
         self.header(finding, names, out)?;
         self.frames(finding, &places, names, out)?;
-        let notes = self.notes(finding, &places, names);
+        let mut notes = self.notes(finding, &places, names);
+        notes.extend(self.others(fault, names));
         self.beside("note", notes.iter().flat_map(|note| self.wrap(note)), out)?;
-        self.beside("also", self.wrap(&self.others(fault, names)), out)?;
-        self.beside("help", self.help(fault, names).iter(), out)
+        self.beside("help", self.once(finding, self.help(fault, names)).iter(), out)
+    }
+
+    /// `help`, unless an earlier finding of this rule in this file had the same.
+    fn once(&self, finding: &Diagnostic, help: Vec<String>) -> Vec<String> {
+        let place = finding.primary.span;
+        if help.is_empty() || self.views.sources.is_whole_file(place) {
+            return help;
+        }
+        match self.helps.borrow_mut().entry((finding.code, place.file, help.join("\n"))) {
+            Entry::Occupied(line) => vec![format!("See the help for line {} above.", line.get())],
+            Entry::Vacant(line) => {
+                line.insert(self.views.position(place).0);
+                help
+            }
+        }
     }
 
     fn header(&self, d: &Diagnostic, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
@@ -103,16 +124,16 @@ impl<'v, 'r> Page<'v, 'r> {
                     self.views.place(only.span)
                 ));
             }
-            all => notes.push(format!("like the line above: {}", self.places(all))),
+            all => notes.push(self.agreeing(finding, places, all, names)),
         }
         for (label, same) in places.notes.iter().take(MOST_NOTES) {
-            let seen = self.seen(finding, label, names);
-            notes.push(if same.is_empty() {
-                seen
-            } else {
-                format!("{seen}; the same at {}", self.places(same))
-            });
+            let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
+            let what = if text.is_empty() { text } else { format!(" ({text})") };
+            let others =
+                if same.is_empty() { String::new() } else { format!(", and likewise {}", self.places(same)) };
+            notes.push(format!("see {place}{what}{others}"));
         }
+        notes.dedup();
 
         let more: usize = places.notes.iter().skip(MOST_NOTES).map(|(_, same)| 1 + same.len()).sum();
         if more > 0 {
@@ -126,6 +147,41 @@ impl<'v, 'r> Page<'v, 'r> {
         notes
     }
 
+    /// The `labels` that say the same as the line to compare with.
+    fn agreeing(
+        &self,
+        finding: &Diagnostic,
+        places: &Places<'_>,
+        labels: &[&Label],
+        names: &Names<'_>,
+    ) -> String {
+        let node_of = |label: &Label| {
+            Some(names.get(names_in(layout::marked(finding, &label.message)).next()?).to_owned())
+        };
+        // A label may only mark the name of a node. And if all nodes are at fault, it is the fault that they share.
+        let text = |label: &Label| self.views.sources.text(label.span);
+        let is_same_text = places
+            .drawn
+            .last()
+            .zip(labels.first())
+            .is_some_and(|((drawn, _), next)| text(drawn) == text(next));
+        let are_all_wrong = finding.nodes.len() > 1 && finding.at_fault().count() == finding.nodes.len();
+        if !is_same_text || are_all_wrong {
+            return format!("the same goes for {}", self.places(labels));
+        }
+
+        let model = places.drawn.last().and_then(|(label, _)| node_of(label));
+        match model
+            .as_deref()
+            .and_then(|model| Some((have(labels.iter().map(|label| node_of(label)), model)?, model)))
+        {
+            Some((others_have, model)) => {
+                format!("{others_have} the same value as {} ({})", plain(model), self.places(labels))
+            }
+            None => format!("the same value is at {}", self.places(labels)),
+        }
+    }
+
     fn places(&self, labels: &[&Label]) -> String {
         list(labels.iter().map(|label| self.views.place(label.span)), MOST_AGREEING)
     }
@@ -137,29 +193,29 @@ impl<'v, 'r> Page<'v, 'r> {
     }
 
     /// The other nodes that have the same fault, each with its place, and the value there if it is another one.
-    fn others(&self, fault: &Fault<'_>, names: &Names<'_>) -> String {
+    fn others(&self, fault: &Fault<'_>, names: &Names<'_>) -> Option<String> {
         if fault.others.is_empty() {
-            return String::new();
+            return None;
         }
 
+        let node_of = |finding: &Diagnostic| Some(names.get(finding.nodes.first()?).to_owned());
         let first_value = self.pen.value(fault.first);
-        let other = |other: &&Diagnostic| {
-            let place = self.views.place(other.primary.span);
-            let node = other.nodes.first().map_or("", |name| names.get(name));
-            let text = match other.nodes.len() {
-                0 => place,
-                1 if place.contains(node) => place,
-                1 => format!("{} at {place}", plain(node)),
-                all => format!("{} and {} more at {place}", plain(node), all - 1),
-            };
+        let place = |other: &&Diagnostic| {
+            let (place, node) = (self.views.place(other.primary.span), node_of(other).unwrap_or_default());
             match self.pen.value(other) {
                 Some(value) if Some(&value) != first_value.as_ref() && !node.ends_with(&value) => {
-                    format!("{text} ({value})")
+                    format!("{place} ({value})")
                 }
-                _ => text,
+                _ => place,
             }
         };
-        list(fault.others.iter().map(other), MOST_FAULTY)
+        let places = list(fault.others.iter().map(place), MOST_FAULTY);
+
+        let nodes = fault.others.iter().map(|other| node_of(other));
+        Some(match have(nodes, &node_of(fault.first).unwrap_or_default()) {
+            Some(others_have) => format!("{others_have} the same problem: {places}"),
+            None => format!("the same problem is at {places}"),
+        })
     }
 
     fn help(&self, fault: &Fault<'_>, names: &Names<'_>) -> Vec<String> {
@@ -205,6 +261,14 @@ impl<'v, 'r> Page<'v, 'r> {
 /// The message or a label of `finding` as it is shown.
 fn about(finding: &Diagnostic, text: &str, names: &Names<'_>) -> String {
     plain(&names.in_finding(finding, text)).into_owned()
+}
+
+/// `b and c have`; `None` unless each of `nodes` is known, and is another than the `first`.
+fn have(nodes: impl Iterator<Item = Option<String>>, first: &str) -> Option<String> {
+    let mut nodes: Vec<String> =
+        nodes.map(|node| node.filter(|name| !name.is_empty() && name != first)).collect::<Option<_>>()?;
+    nodes.dedup();
+    Some(format!("{} {}", plain(&join_names(&nodes)), if nodes.len() == 1 { "has" } else { "have" }))
 }
 
 /// Such a label is a sentence about its node, and can stand by itself.

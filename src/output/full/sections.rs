@@ -32,7 +32,11 @@ pub(in crate::output) struct Fault<'r> {
     pub(in crate::output) others: Vec<&'r Diagnostic>,
 }
 
-impl Fault<'_> {
+impl<'r> Fault<'r> {
+    pub(in crate::output) fn all(&self) -> impl Iterator<Item = &'r Diagnostic> {
+        [self.first].into_iter().chain(self.others.iter().copied())
+    }
+
     /// The help of the first node, then what differs for each of the others.
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
         let mut parts = paragraphs(layout::advice(self.first));
@@ -124,14 +128,7 @@ pub(in crate::output) fn by_cluster<'r>(
     faults
 }
 
-/// `findings` in their order, those that differ only in the node and the place as one, whatever their clusters.
-pub(in crate::output) fn alike<'r>(report: &'r Report, findings: Vec<&'r Diagnostic>) -> Vec<Fault<'r>> {
-    let (members, mut faults) = (Members::new(report), Faults::default());
-    findings.into_iter().for_each(|d| faults.push(d, &members.kind(d, report)));
-    faults.list
-}
-
-/// The same for the findings of one cluster.
+/// The `findings` of one cluster in their order, those that differ only in the node and the place as one.
 pub(in crate::output) fn alike_among<'r>(
     members: &Members<'_>,
     report: &Report,

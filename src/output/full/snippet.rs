@@ -10,6 +10,7 @@ use miette::{
     SourceSpan, SpanContents,
 };
 
+use super::super::shown::ShownLine;
 use super::super::wrap::{columns, width, wrap};
 use super::super::{Options, View, Views, plain};
 use super::line;
@@ -126,7 +127,16 @@ impl<'v, 'r> Pen<'v, 'r> {
         let mut ranges = Vec::from_iter(marks.iter().map(|mark| first_line(view, mark.span)));
         ranges.order_by_key(|range| (range.start, range.end));
         let mut text = String::new();
-        let places = line::draw(view, d, view.shown_line(number, d), &ranges, room, self.gap(), &mut text);
+        let ShownLine { range: line, is_cut } = view.shown_line(number, d);
+        let ellipsis = if is_cut { format!(" {}", self.gap()) } else { String::new() };
+        let room = room.saturating_sub(width(&ellipsis));
+        let mut places = line::draw(view, d, line.clone(), &ranges, room, self.gap(), &mut text);
+        if is_cut && !text.ends_with(self.gap()) {
+            text += &ellipsis;
+            for (place, _) in places.iter_mut().zip(&ranges).filter(|(_, marked)| marked.end > line.end) {
+                place.end = text.len();
+            }
+        }
 
         let mut snippets = Vec::new();
         for mark in marks {

@@ -1,29 +1,26 @@
 //! One page for people who did not run the program: for each cluster its verdict, a picture, the findings with their source lines, and what
 //! each node runs with. It needs no network and runs no scripts. Its markup is also valid XML, so that tests can read it.
 
+mod checklist;
 mod controls;
 mod source;
 
-use std::cmp::Reverse;
 use std::io;
 
-use super::closing::found;
-use super::full::sections::{Fault, Section, by_cluster, sections};
+use super::full::sections::{Fault, by_cluster};
 use super::picture::{self, Picture, Size};
 use super::steps::as_html;
-use super::summary::{checked, left_out, not_checked, noun};
-use super::verdict::{self, Verdict};
+use super::summary::{Checklist, Depth, NOT_CHECKED, Summary};
 use super::xml::text;
-use super::{Views, capital, show};
+use super::{Views, capital, noun, show};
 use crate::members::Members;
 use crate::names::Names;
 use crate::output::text::{Audience, tamed};
 use controls::NoControls;
 use engine::cluster::Ref as _;
-use engine::diagnostic::Severity;
+use engine::diagnostic::{Code, Severity};
 use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
 use reading::source::Span;
 
 pub(crate) use controls::Controls;
@@ -33,7 +30,7 @@ const HEAD: &str = concat!(
     "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n",
 );
 
-const OTHER_FILES: &str = "Files of no cluster, or of several";
+const OTHER_FILES: &str = "Other files";
 
 /// Other places of a fault that are listed.
 const MOST_PLACES: usize = 20;
@@ -47,7 +44,7 @@ pub(crate) struct Page<'r> {
     report: &'r Report,
     views: Views<'r>,
     members: Members<'r>,
-    sections: Vec<Section<'r>>,
+    summary: Summary<'r>,
     controls: &'r dyn Controls,
 }
 
@@ -56,22 +53,21 @@ struct Part<'p> {
     id: usize,
     cluster: &'p Cluster,
     names: Names<'p>,
-    verdict: Option<&'p Verdict<'p>>,
+    checklist: Option<&'p Checklist>,
     picture: &'p Picture,
     faults: &'p [Fault<'p>],
-}
-
-impl Part<'_> {
-    /// The class of what shows its verdict.
-    fn tone(&self) -> &'static str {
-        self.verdict.map_or("hint", |verdict| verdict.severity.map_or("good", noun))
-    }
 }
 
 impl<'r> Page<'r> {
     pub(crate) fn new(report: &'r Report, controls: &'r dyn Controls) -> Page<'r> {
         let (views, members) = (Views::new(&report.sources), Members::new(report));
-        Page { report, controls, views, members, sections: sections(report, true) }
+        Page {
+            report,
+            controls,
+            views,
+            members,
+            summary: Summary::of(report, Depth::Page, Some(Severity::Warning)),
+        }
     }
 
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
@@ -88,68 +84,57 @@ impl<'r> Page<'r> {
 
     /// `Found 3 errors`, as plain text.
     pub(crate) fn summary(&self) -> String {
-        let found = found(&Vec::from_iter(self.faults()), "");
-        format!("{found}{}{}", left_out(self.report), not_checked(self.report))
+        let totals = &self.summary.totals;
+        let sentences = [Some(totals.found()), totals.not_shown(), totals.caveat().map(str::to_owned)];
+        Vec::from_iter(sentences.into_iter().flatten()).join(" ")
     }
 
     /// All that is below the summary.
     pub(crate) fn clusters(&self, out: &mut dyn io::Write) -> io::Result<()> {
-        let report = self.report;
-        let (verdicts, pictures) = (verdict::all(report), picture::all(report));
-        let faults = by_cluster(&self.sections);
-        let faults: HashMap<_, _> = faults.iter().map(|(at, own)| (*at, own.as_slice())).collect();
-        let parts = report.clusters.entries().zip(verdicts.iter()).zip(&pictures);
-        let parts = parts.map(|(((at, cluster), verdict), picture)| {
-            let faults = faults.get(&Some(at)).copied().unwrap_or_default();
-            Part {
-                id: at.position(),
-                cluster,
-                names: Names::of(cluster),
-                verdict: verdict.as_ref(),
-                picture,
-                faults,
-            }
-        });
-        let mut parts: Vec<Part<'_>> = parts.collect();
-        parts.order_by_key(|part| {
-            let verdict = part.verdict.and_then(|verdict| verdict.severity).filter(|s| *s > Severity::Info);
-            Reverse((verdict, part.faults.first().map(|fault| fault.first.severity)))
-        });
+        let (report, summary) = (self.report, &self.summary);
+        let (pictures, faults) = (picture::all(report), by_cluster(&summary.sections));
+        write!(out, "{}", checklist::contents(summary))?;
 
-        let others = faults.get(&None);
-        contents(&parts, others.copied(), out)?;
-        parts.iter().try_for_each(|part| self.cluster(part, out))?;
-        if let Some(faults) = others {
+        let with_nodes = summary.clusters.iter().map(|checklist| (checklist.at, Some(checklist)));
+        let only_clients = report.clusters.entries().filter(|(_, cluster)| cluster.nodes.is_empty());
+        for (at, checklist) in with_nodes.chain(only_clients.map(|(at, _)| (at, None))) {
+            let id = at.position();
+            let Some((cluster, picture)) = report.clusters.get(at).zip(pictures.get(id)) else { continue };
+            let faults = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
+            self.cluster(&Part { id, cluster, names: Names::of(cluster), checklist, picture, faults }, out)?;
+        }
+
+        if let Some(faults) = faults.get(&None) {
             writeln!(out, "<section id=\"other\">\n<h2>{OTHER_FILES}</h2>")?;
             self.findings("other", faults, out)?;
             writeln!(out, "</section>")?;
         }
-        writeln!(out, "<p class=\"dim\">Checked {}</p>", text(&checked(report)))
+        if !summary.other_notes.is_empty() {
+            let notes = checklist::notes(&summary.notes, summary.other_notes.clone());
+            writeln!(out, "<section>\n<h2>{NOT_CHECKED}</h2>\n{}</section>", self.controls.advice(notes))?;
+        }
+        Ok(())
     }
 
     /// The findings alone, whatever their cluster.
     #[cfg(target_family = "wasm")]
     pub(crate) fn only_findings(&self, out: &mut dyn io::Write) -> io::Result<()> {
-        self.faults().try_for_each(|fault| self.fault(fault, "", out))
-    }
-
-    fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
-        self.sections.iter().flat_map(|section| &section.faults)
+        self.summary.faults().try_for_each(|fault| self.fault(fault, "", out))
     }
 
     /// `path:line`
     fn place(&self, span: Span) -> String {
-        self.controls.place(text(&show::place(&self.views, span)), span)
+        self.controls.place(text(&self.views.line(span)), span)
     }
 
     fn cluster(&self, part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let Part { id, cluster, names, picture, faults, .. } = part;
         writeln!(out, "<section id=\"c{id}\">\n<h2>{}</h2>", text(&capital(&picture.title)))?;
-        write!(out, "{}", self.controls.advice(written(|out| write_verdict(part, out))))?;
+        write!(out, "{}", self.controls.advice(part.checklist.map(checklist::verdict).unwrap_or_default()))?;
         if self.controls.starts_with_findings() {
             self.findings(&format!("c{id}"), faults, out)?;
         }
-        write!(out, "{}", self.controls.advice(written(|out| self.answers(cluster, names, out))))?;
+        write!(out, "{}", self.controls.advice(self.checks(part)))?;
 
         let all = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
         let places: HashMap<&str, usize> = all.map(String::as_str).zip(0..).collect();
@@ -174,19 +159,15 @@ impl<'r> Page<'r> {
         writeln!(out, "</section>")
     }
 
-    fn answers(&self, cluster: &Cluster, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-        if cluster.answers.is_empty() {
-            return Ok(());
-        }
-
-        writeln!(out, "<table>\n<tr><th>Check</th><th>Answer</th><th>Place</th></tr>")?;
-        for answer in &cluster.answers {
-            let (check, status) = (capital(&answer.check.title()), capital(answer.status.title()));
-            let why = text(&names.shorten(&super::answers::explanation(answer)));
-            let place = answer.span.map(|span| self.place(span)).unwrap_or_default();
-            writeln!(out, "<tr><td>{check}</td><td><b>{status}</b>: {why}</td><td>{place}</td></tr>")?;
-        }
-        writeln!(out, "</table>")
+    /// The rows of its checklist, and their notes.
+    fn checks(&self, part: &Part<'_>) -> String {
+        let Some(list) = part.checklist else { return String::new() };
+        let rule = |code: Code| match part.faults.iter().any(|fault| fault.first.code == code) {
+            true => format!("<a href=\"#c{}-{id}\">{id}</a>", part.id, id = code.id()),
+            false => code.id().to_owned(),
+        };
+        checklist::rows(&list.rows, &rule, &|span| self.place(span))
+            + &checklist::notes(&self.summary.notes, list.notes.clone())
     }
 
     /// Errors and warnings, then the hints, which are folded.
@@ -198,7 +179,7 @@ impl<'r> Page<'r> {
         }
         let mut seen = HashSet::default();
         let mut write = |fault: &Fault<'_>, out: &mut dyn io::Write| {
-            // The verdict links to the first finding of a rule.
+            // The checklist links to the first finding of a rule.
             let code = fault.first.code;
             let id =
                 if seen.insert(code) { format!(" id=\"{section}-{}\"", code.id()) } else { String::new() };
@@ -242,11 +223,12 @@ impl<'r> Page<'r> {
     }
 
     fn node(&self, id: &str, node: &Node, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+        let cluster_id = node.cluster_id.as_ref().map(|id| format!("  cluster id {id}")).unwrap_or_default();
         writeln!(
             out,
             "<details>\n<summary>{} <span>{}</span></summary>",
             text(&names.both(&node.name)),
-            text(&show::about(node))
+            text(&(show::about(node) + &cluster_id))
         )?;
         // A link to what is inside opens the details.
         writeln!(out, "<table id=\"{id}\">\n<tr><th>Setting</th><th>Value</th><th>From</th></tr>")?;
@@ -305,38 +287,4 @@ pub(crate) fn prose(sentences: &str) -> String {
         rest = after;
     }
     html + &text(rest)
-}
-
-/// The verdict on each cluster with a link to it, if the page has several parts.
-fn contents(parts: &[Part<'_>], others: Option<&[Fault<'_>]>, out: &mut dyn io::Write) -> io::Result<()> {
-    if parts.len() + usize::from(others.is_some()) < 2 {
-        return Ok(());
-    }
-    let counts = |faults: &[Fault<'_>]| found(&faults.iter().collect::<Vec<_>>(), "");
-    writeln!(out, "<ul class=\"contents\">")?;
-    for part in parts {
-        let (id, tone, title) = (part.id, part.tone(), text(&capital(&part.picture.title)));
-        let verdict = part.verdict.map(|verdict| text(&verdict.summary)).unwrap_or_default();
-        write!(out, "<li class=\"{tone}\"><a href=\"#c{id}\">{title}</a> <b>{verdict}</b> ")?;
-        writeln!(out, "<span class=\"dim\">{}</span></li>", counts(part.faults))?;
-    }
-    if let Some(counts) = others.map(counts) {
-        writeln!(out, "<li><a href=\"#other\">{OTHER_FILES}</a> <span class=\"dim\">{counts}</span></li>")?;
-    }
-    writeln!(out, "</ul>")
-}
-
-fn write_verdict(part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let Some(verdict) = part.verdict else { return Ok(()) };
-    writeln!(out, "<div class=\"verdict {}\">\n<p><b>{}</b></p>\n<ul>", part.tone(), text(&verdict.summary))?;
-    for obstacle in verdict.obstacles {
-        let code = obstacle.code;
-        let mut rule = format!("{} {}", code.id(), code.name());
-        if part.faults.iter().any(|fault| fault.first.code == code) {
-            rule = format!("<a href=\"#c{}-{}\">{rule}</a>", part.id, code.id());
-        }
-        writeln!(out, "<li>{rule}{}</li>", text(&verdict::at_fault(obstacle, &part.names)))?;
-    }
-    verdict.lines.iter().try_for_each(|line| writeln!(out, "<li>{}</li>", text(line)))?;
-    writeln!(out, "</ul>\n</div>")
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::{Controls, prose, text};
 use crate::names::Names;
+use crate::output::shown::ShownLine;
 use crate::output::{View, Views};
 use engine::diagnostic::{Diagnostic, Label, mask};
 use reading::hash::HashSet;
@@ -55,7 +56,7 @@ fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> 
     let last = (line + around).min(view.file.lines().len().saturating_sub(1));
     let mut out = String::new();
     for number in (line.saturating_sub(around)..=last).filter(|n| *n == line || view.is_context(*n)) {
-        let range = view.shown_line(number, d);
+        let ShownLine { range, is_cut } = view.shown_line(number, d);
         out.push_str(&format!("<i>{:>4}</i> ", number + 1));
         if number == line {
             let start = label.span.range().start.clamp(range.start, range.end);
@@ -72,7 +73,7 @@ fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> 
         } else {
             out.push_str(&shown(view, d, range.start..range.end.min(range.start + 2 * LONGEST)));
         }
-        out.push('\n');
+        out.push_str(if is_cut { " …\n" } else { "\n" });
     }
     out
 }

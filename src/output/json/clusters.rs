@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
+use super::answers::{self, JsonAnswer};
 use crate::output::Views;
-use crate::output::answers::{self, JsonAnswer};
 use engine::diagnostic::mask;
 use engine::kafka::version::VersionSet;
 use engine::report::{

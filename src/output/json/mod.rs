@@ -3,6 +3,7 @@
 //! Columns are 1-based and count characters; `start` and `end` are byte offsets. `null` means unknown, `[]` is
 //! known to be empty. The structs are in the order of the output.
 
+mod answers;
 mod clusters;
 mod diagnostics;
 
@@ -93,7 +94,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
         diagnostics: report.diagnostics.iter().map(|d| diagnostic(d, report, &views)).collect(),
         unread: report.unread.iter().map(|d| unread(d, report)).collect(),
         summary: Summary {
-            files: summary::files(report),
+            files: summary::used_files(report),
             clusters: report.cluster_count(),
             nodes: report.node_count(),
             clients: report.client_count(),

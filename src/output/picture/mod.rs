@@ -10,8 +10,8 @@ use std::io;
 
 use super::Views;
 use super::marks::{Mark, Marks};
-use super::verdict::{self, Verdict};
-use crate::names::{ClusterNames, Names};
+use super::summary::{Checklist, Depth, Grade, Summary};
+use crate::names::{Names, OTHER_CLIENTS};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
 use engine::report::{Client, Cluster, Connection, Node, Report};
@@ -30,7 +30,7 @@ const MOST_LINES: usize = 4;
 pub(super) struct Picture {
     pub(super) title: String,
     /// Whether the cluster forms, and how bad that is.
-    verdict: Option<(String, Option<Severity>)>,
+    verdict: Option<(String, Grade)>,
     /// What its controllers are called together.
     quorum: String,
     /// In the order of their kinds.
@@ -102,14 +102,11 @@ pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
 
 /// One for each cluster.
 pub(super) fn all(report: &Report) -> Vec<Picture> {
-    let (views, marks, verdicts) = (Views::new(&report.sources), Marks::new(report), verdict::all(report));
-    let clusters = report.clusters.iter().zip(verdicts.iter());
-    let names = ClusterNames::new(report);
-    let picture = |(cluster, verdict): (&Cluster, &Option<Verdict<'_>>)| Picture {
-        title: verdict::title(cluster, &names),
-        ..Picture::of(cluster, verdict.as_ref(), &marks, &views)
-    };
-    clusters.map(picture).collect()
+    let (views, marks) = (Views::new(&report.sources), Marks::new(report));
+    let summary = Summary::of(report, Depth::Page, None);
+    let checklists = HashMap::from_iter(summary.clusters.iter().map(|checklist| (checklist.at, checklist)));
+    let clusters = report.clusters.entries();
+    clusters.map(|(at, cluster)| Picture::of(cluster, checklists.get(&at).copied(), &marks, &views)).collect()
 }
 
 impl Picture {
@@ -117,11 +114,15 @@ impl Picture {
         self.shared.iter().find(|(of, _)| *of == kind).map(|(_, mark)| mark)
     }
 
-    fn of(cluster: &Cluster, verdict: Option<&Verdict<'_>>, marks: &Marks<'_>, views: &Views<'_>) -> Picture {
+    fn of(cluster: &Cluster, checklist: Option<&Checklist>, marks: &Marks<'_>, views: &Views<'_>) -> Picture {
         let mut nodes: Vec<&Node> = cluster.nodes.iter().collect();
         nodes.order_by_key(|node| (kind(node), node.id));
         let has_hosts = nodes.windows(2).any(|pair| matches!(pair, [a, b] if a.host != b.host));
-        let errors = verdict.iter().flat_map(|v| v.obstacles).filter(|o| o.severity == Severity::Error);
+        let errors = cluster
+            .formation
+            .iter()
+            .flat_map(|formation| &formation.obstacles)
+            .filter(|o| o.severity == Severity::Error);
         let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
         let mut cards: Vec<Card> = cluster.clients.iter().map(|client| of_client(client, marks)).collect();
         let (names, domain) = (Names::of(cluster), shared_domain(cluster).unwrap_or_default());
@@ -137,8 +138,8 @@ impl Picture {
             nodes.iter().map(|node| node.name.as_str()).zip(cluster.clients.len()..).collect();
         let clients = cluster.clients.iter().enumerate();
         Picture {
-            title: String::new(),
-            verdict: verdict.map(|verdict| (verdict.summary.clone(), verdict.severity)),
+            title: checklist.map_or(OTHER_CLIENTS.to_owned(), |list| format!("cluster {}", list.name)),
+            verdict: checklist.map(|list| (format!("This cluster {}.", list.verdict), list.grade)),
             quorum: match cluster.formation.as_ref().and_then(|formation| formation.voters) {
                 Some(1) => "Quorum: 1 voter".to_owned(),
                 Some(voters) => format!("Quorum: {} of {voters} voters must be up", voters / 2 + 1),

@@ -7,7 +7,6 @@ use super::layout::{
 };
 use super::{Card, Kind, Picture};
 use crate::output::marks::Mark;
-use crate::output::summary::noun;
 use crate::output::wrap::wrap;
 use crate::output::xml::{escape, text};
 use engine::diagnostic::Severity;
@@ -29,10 +28,10 @@ pub(super) fn file(pictures: &[Picture], out: &mut dyn io::Write) -> io::Result<
         y += MARGIN + ROW - 6;
         let room = drawing.layout.width;
         line(&mut body, "title", (MARGIN, y), &cut(&picture.title, 18, room))?;
-        if let Some((verdict, severity)) = &picture.verdict {
+        if let Some((verdict, grade)) = &picture.verdict {
             for part in wrap(verdict, usize::try_from(room / 9).unwrap_or(0)) {
                 y += ROW;
-                line(&mut body, &format!("verdict {}", severity.map_or("good", noun)), (MARGIN, y), &part)?;
+                line(&mut body, &format!("verdict {}", grade.tone()), (MARGIN, y), &part)?;
             }
         }
         y += MARGIN - 2;

@@ -5,8 +5,9 @@ use std::io;
 use super::{SECTIONS, heading, node_lists, on, quiet, remark, shortened, value, verdict};
 use crate::members::Members;
 use crate::names::{ClusterNames, Names};
+use crate::output::full::Page;
 use crate::output::full::sections::{Fault, alike_among};
-use crate::output::full::{NARROWEST, Page};
+use crate::output::screen::NARROWEST;
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tamed};
 use crate::output::wrap::{numbered, width, wrap};
@@ -42,14 +43,19 @@ impl<'r> Screen<'_, 'r> {
     fn plan(&mut self, plan: &Plan<'r>) -> io::Result<()> {
         let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
         let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
-        let cluster_names = ClusterNames::new(plan.report);
+        let names = ClusterNames::new(plan.report);
+        let clusters = plan.report.clusters.iter().filter(|_| plan.report.cluster_count() > 1);
+        let short = HashMap::from_iter(clusters.map(|cluster| (cluster.name.as_str(), names.of(cluster))));
         for cluster in &shown {
             // Removed nodes are not in the report, so if there are any, all nodes keep their long names.
             let names = match in_report.get(cluster.name) {
                 Some(now) if cluster.nodes.removed.is_empty() => Names::of(now),
                 _ => Names::default(),
             };
-            self.title(BOLD, &heading(cluster, cluster_names.get(cluster.name)))?;
+            self.title(
+                BOLD,
+                &heading(cluster, short.get(cluster.name).map_or(cluster.name, String::as_str)),
+            )?;
             self.cluster(cluster, &names)?;
         }
 

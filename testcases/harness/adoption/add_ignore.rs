@@ -21,7 +21,7 @@ fn add_ignore(c: &mut Complaints) {
     let ran = run::run(&folder, &["--add-ignore=the old host"]);
     c.equal("exit code", &0, &ran.code);
     c.check(ran.err.starts_with("Wrote comments that ignore 1 finding\n"), || ran.err.clone());
-    c.has(&ran.err, &["(1 ignored by comments)"]);
+    c.has(&ran.err, &["Findings not shown: 1 ignored by comments."]);
     let after = fs::read_to_string(folder.join("host2/docker-compose.yml")).unwrap()
         + &fs::read_to_string(folder.join("host3/docker-compose.yml")).unwrap();
     let added: Vec<&str> = after.lines().filter(|l| !before.contains(l)).collect();

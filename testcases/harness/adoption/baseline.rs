@@ -28,7 +28,7 @@ fn baseline(c: &mut Complaints) {
     c.equal("exit code with a baseline", &0, &ran.code);
     c.equal("suppressed", &1, &suppressed(&ran));
     let ran = run::run(&folder, &args);
-    c.has(&ran.err, &["No findings (1 in the baseline)"]);
+    c.has(&ran.err, &["Findings not shown: 1 in the baseline."]);
     c.equal("exit code without it", &1, &run::run(&folder, &[""; 0]).code);
     // The findings are the same wherever kraftlint starts: paths are relative to the settings file.
     fs::write(folder.join("kraftlint.toml"), "baseline = 'kraftlint-baseline.json'\n").unwrap();

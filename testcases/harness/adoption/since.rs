@@ -20,7 +20,7 @@ fn since(c: &mut Complaints) {
     let folder = repository("since");
     let ran = run::run(&folder, &["--since", "HEAD"]);
     c.equal("exit code when nothing is new", &0, &ran.code);
-    c.has(&ran.err, &["No findings (1 not new)"]);
+    c.has(&ran.err, &["Findings not shown: 1 not new."]);
     // A change to one file causes a finding in others, which is still new.
     edit(&folder.join("host2/docker-compose.yml"), "3@", "4@");
     let found = told(&folder, &["--since", "HEAD"]);

@@ -107,8 +107,7 @@ impl<'d> Paste<'d> {
 
     /// The nodes that the help speaks of.
     fn nodes<'m>(&self, report: &Report, model: &'m Model) -> Vec<&'m Node> {
-        let has_reason =
-            [", so ", "these voters,", "To match them,"].iter().any(|words| self.lead.contains(words));
+        let has_reason = [", so ", "these voters,"].iter().any(|words| self.lead.contains(words));
         let blamed = self.finding.at_fault().next().filter(|_| has_reason);
         let first = self.named_node().or(blamed).or(self.finding.nodes.first().map(String::as_str));
         let Some(first) = &first.map(str::to_owned) else { return Vec::new() };

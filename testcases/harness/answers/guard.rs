@@ -43,8 +43,10 @@ fn try_both(case: &Case, c: &mut Complaints) {
 
     let folder = write(&name, &version(&case.files, 0), "", &[]);
     let shown = run::run(&folder, &["show"]).out;
-    let line = shown.lines().find(|line| line.trim_start().starts_with(&case.check.replace('-', " ")));
-    c.has(line.unwrap_or_default(), &["not known", &case.place]);
+    let line = shown
+        .lines()
+        .find(|line| line.trim_start_matches([' ', '?']).starts_with(&case.check.replace('-', " ")));
+    c.has(line.unwrap_or_default(), &["not checked", &case.place]);
     if case.check != "cluster-id" {
         c.has(&run::run(&folder, &["--strict", "--format", "concise"]).out, &["error[KL903]"]);
     }

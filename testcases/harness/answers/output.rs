@@ -10,7 +10,7 @@ use crate::harness::{Complaints, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
     vec![
-        trial("answers::the summary only names what is not known", summary),
+        trial("answers::the summary names what is not known", summary),
         trial("answers::an ignored fault stays broken", ignored),
         trial("answers::strict asks for what the owner can supply", strict),
         trial("answers::a port without its host", port_without_host),
@@ -32,16 +32,16 @@ fn said(folder: &Path, args: &[&str]) -> String {
 
 fn summary(c: &mut Complaints) {
     let folder = write("summary", &form("compose"), "", &[]);
-    c.lacks(&said(&folder, &[]), &["Not known", "holds"]);
+    c.lacks(&said(&folder, &[]), &["not checked", "does not apply"]);
 
     let twice = form("compose").replace("NODE_ID: \"2\"", "NODE_ID: \"1\"");
-    c.lacks(&said(&write("summary", &twice, "", &[]), &[]), &["Not known"]);
+    c.lacks(&said(&write("summary", &twice, "", &[]), &[]), &["not checked"]);
 
     let folder = write("summary", &form("compose"), "", &["limit"]);
-    c.has(&said(&folder, &[]), &["Not known: message sizes."]);
+    c.has(&said(&folder, &[]), &["? message sizes not checked"]);
     c.has(&said(&folder, &["--format", "concise"]), &["not known: message sizes"]);
     for args in [&["show"][..], &["--format", "html"], &["show", "--format", "json"]] {
-        let texts = ["its own id: 0, 1, 2 and 7", "message.max.bytes of b7 is not known", "with --env"];
+        let texts = ["its own id: 0, 1, 2 and 7", "message.max.bytes of b7 is not known", "--env-file"];
         c.has(&said(&folder, args), &texts);
     }
 }
@@ -59,13 +59,16 @@ fn strict(c: &mut Complaints) {
     for host in ["c0", "c1", "c2", "b7"] {
         fs::remove_file(folder.join(host).join("format.sh")).unwrap();
     }
-    c.has(&said(&folder, &["--strict"]), &["Not known: cluster id."]);
+    c.has(&said(&folder, &["--strict"]), &["? cluster id not checked"]);
     c.lacks(&said(&folder, &["--strict"]), &["KL903"]);
-    c.has(&said(&folder, &["--strict", "c0"]), &["error[KL903]", "not every controller"]);
+    c.has(
+        &said(&folder, &["--strict", "c0"]),
+        &["error[KL903]", "lists controllers that are not in these files"],
+    );
 
     let folder = write("strict", &form("compose"), "", &["port"]);
     c.has(&said(&folder, &["--strict"]), &["error[KL903]", "listeners of c0 is not known"]);
-    c.lacks(&said(&folder, &["--strict", "--env", "port=9093"]), &["KL903", "Not known"]);
+    c.lacks(&said(&folder, &["--strict", "--env", "port=9093"]), &["KL903", "not checked"]);
 }
 
 fn port_without_host(c: &mut Complaints) {
@@ -91,21 +94,21 @@ fn loose_limit(c: &mut Complaints) {
     for (file, text) in files {
         let folder = write("loose", &form("compose"), "", &[]);
         run::write(&folder, file, text.replace("BYTES", "9000000"));
-        c.has(&said(&folder, &["show"]), &["message sizes broken"]);
+        c.has(&said(&folder, &["show"]), &["WARN message sizes"]);
 
         run::write(&folder, file, text.replace("BYTES", "3000000"));
-        c.lacks(&said(&folder, &[]), &["Not known"]);
+        c.lacks(&said(&folder, &[]), &["not checked"]);
     }
 }
 
 fn policies(c: &mut Complaints) {
     let cases = [
-        ("strimzi", "strimzi.io/name: bus-kafka", "Egress", "broken a NetworkPolicy"),
-        ("strimzi", "strimzi.io/name: bus-kafka", "Ingress", "does not apply"),
-        ("strimzi", "strimzi.io/name: bus-connect", "Egress", "does not apply"),
-        ("strimzi", "team: data", "Egress", "not known a NetworkPolicy"),
-        ("confluent-operator", "app: quorum", "Ingress", "broken a NetworkPolicy"),
-        ("confluent-operator", "app: shop", "Ingress", "does not apply"),
+        ("strimzi", "strimzi.io/name: bus-kafka", "Egress", "WARN controller port"),
+        ("strimzi", "strimzi.io/name: bus-kafka", "Ingress", "controller port does not apply"),
+        ("strimzi", "strimzi.io/name: bus-connect", "Egress", "controller port does not apply"),
+        ("strimzi", "team: data", "Egress", "controller port not checked"),
+        ("confluent-operator", "app: quorum", "Ingress", "WARN controller port"),
+        ("confluent-operator", "app: shop", "Ingress", "controller port does not apply"),
     ];
     for (name, label, direction, answer) in cases {
         let policy = format!(
@@ -113,7 +116,9 @@ fn policies(c: &mut Complaints) {
              spec:\n  podSelector:\n    matchLabels: {{{label}}}\n  policyTypes: [{direction}]\n"
         );
         let folder = write("policies", &(form(name) + &policy), "", &[]);
-        c.has(&said(&folder, &["show"]), &[&format!("controller port {answer}")]);
+        let shown = said(&folder, &["show"]);
+        c.has(&shown, &[answer]);
+        c.equal("names the policy", &!answer.ends_with("apply"), &shown.contains("NetworkPolicy"));
     }
 }
 
@@ -127,7 +132,7 @@ spec:
   config: {producer.max.request.size: 9000000}
 ";
     let files = form("strimzi").replace("type: internal", "type: nodeport") + connect;
-    c.has(&said(&write("external", &files, "", &[]), &["show"]), &["message sizes broken"]);
+    c.has(&said(&write("external", &files, "", &[]), &["show"]), &["FAIL message sizes"]);
 }
 
 fn observers(c: &mut Complaints) {
@@ -143,7 +148,7 @@ fn observers(c: &mut Complaints) {
 
     let folder = write("observers", &dynamic, "", &[]);
     let texts =
-        ["Only 1 of 3 controllers votes", "If the only voter fails, the quorum stops", "broker.id = 7"];
+        ["Only 1 of 3 controllers votes", "If the only voter fails, the quorum stops", "broker.id 7 0 1 2"];
     c.has(&said(&folder, &["show", "--all"]), &texts);
 
     run::write(
@@ -155,19 +160,19 @@ fn observers(c: &mut Complaints) {
 }
 
 fn service_of_voters(c: &mut Complaints) {
-    for (name, answer) in [("quorum", "broken"), ("data", "holds")] {
+    for (name, answer) in [("quorum", "WARN controller port"), ("data", "ok controller port")] {
         let selector = format!("true, selector: {{app: {name}}}");
         let files = form("manifests").replace(&selector, "true, selector: {app: other}");
         let shown = said(&write("service", &files, "", &[]), &["show"]);
-        c.has(&shown, &[&format!("controller port {answer}")]);
+        c.has(&shown, &[answer]);
     }
 }
 
 fn settled_doubt(c: &mut Complaints) {
     let folder = write("settled", &form("compose"), "", &[]);
     run::write(&folder, "bulk.sh", "./send --option max.request.size=9000000\n");
-    c.has(&said(&folder, &["show"]), &["may differ from the files", "message sizes broken"]);
+    c.has(&said(&folder, &["show"]), &["may differ from the files", "WARN message sizes"]);
 
     run::write(&folder, "bulk.sh", "./send --option max.request.size=3000000\n");
-    c.lacks(&said(&folder, &["show"]), &["may differ from the files", "not known"]);
+    c.lacks(&said(&folder, &["show"]), &["may differ from the files", "not checked"]);
 }

@@ -9,7 +9,7 @@ use crate::harness::view::text;
 use crate::harness::{Complaints, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
-    ("the example fits on a tall screen", example),
+    ("the example ends with a checklist", example),
     ("many clusters are counted", many),
     ("nodes and clusters are called after their files", files),
     ("each part of a split cluster runs", split),
@@ -42,27 +42,21 @@ fn write_in(root: &Path, folder: &str, text: &str) {
 
 fn example(c: &mut Complaints) {
     let ran = run::run(&copy("closing-example", "examples/three-hosts"), &["."]);
-    let lines = ran.out.lines().count() + ran.err.lines().count();
-    c.equal(&format!("{lines} lines are at most 55"), &true, &(lines <= 55));
-
-    let end = "The cluster of host1, host2, host3 does not form: the quorum needs 2 of 3 voters";
-    c.has(
-        &ran.err,
-        &[end, "\n  Broken: node ids, cluster id, controller port. Holds: voters, controller listener."],
-    );
+    let end = "FAIL host*/compose.yml (3 nodes, Kafka 3.9.1) will not form: it needs 2 of 3 voters";
+    c.has(&ran.err, &[end, "FAIL node ids", "ok   voters", "FAIL cluster id", "FAIL controller port"]);
     c.lacks(&(ran.out + &ran.err), &["host2/kafka", "0 clients"]);
 }
 
 fn many(c: &mut Complaints) {
     let root = empty("closing-many");
-    for name in ["a", "b", "c", "d"] {
-        write_in(&root, name, &compose(1, "1@localhost:9093"));
+    for name in 'a'..='k' {
+        write_in(&root, &name.to_string(), &compose(1, "1@localhost:9093"));
     }
-    write_in(&root, "e", &compose(2, "1@localhost:9093"));
+    write_in(&root, "z", &compose(2, "1@localhost:9093"));
 
     let ran = run::run(&root, &["."]);
-    c.has(&ran.err, &["Do the 5 clusters form, as far as the files show? No: 1. Not usable: 4.\n"]);
-    c.lacks(&ran.err, &["Cluster a"]);
+    c.has(&ran.err, &["FAIL z/  1 node  will not start", "FAIL 2 other clusters have errors\n"]);
+    c.lacks(&ran.err, &["FAIL k/"]);
 }
 
 fn one_file_for_each_host(name: &str) -> PathBuf {
@@ -76,7 +70,7 @@ fn one_file_for_each_host(name: &str) -> PathBuf {
 
 fn files(c: &mut Complaints) {
     let root = one_file_for_each_host("closing-files");
-    c.has(&run::run(&root, &["."]).err, &["The cluster of vm1, vm2, vm3 forms"]);
+    c.has(&run::run(&root, &["."]).err, &["compose.vm*.yml (3 nodes, Kafka 3.9.1) should form", "vm1 has 1"]);
 
     // Options take both names, and JSON keeps the long one.
     for name in ["vm2", "compose.vm2.yml:kafka"] {
@@ -99,7 +93,7 @@ fn split(c: &mut Complaints) {
 
     let ran = run::run(&root, &["."]);
     c.has(&ran.out, &["error[KL140]"]);
-    c.lacks(&ran.err, &["its only node fails"]);
+    c.lacks(&ran.err, &["will not start"]);
 }
 
 fn gap(c: &mut Complaints) {
@@ -108,6 +102,10 @@ fn gap(c: &mut Complaints) {
 
     for arguments in [&[][..], &["--hints"], &["--strict"]] {
         let ran = run::run(&root, arguments);
-        c.equal(&format!("with {arguments:?}"), &1, &(ran.out + &ran.err).matches(" is unknown;").count());
+        c.equal(
+            &format!("with {arguments:?}"),
+            &1,
+            &(ran.out + &ran.err).matches("kraftlint-nodes/").count(),
+        );
     }
 }

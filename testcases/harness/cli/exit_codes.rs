@@ -23,7 +23,7 @@ fn clean(c: &mut Complaints) {
     let ran = run::run(&cluster("clean", "correct"), &[""; 0]);
     c.equal("exit code", &0, &ran.code);
     c.equal("standard output", &"", &ran.out.as_str());
-    c.has(&ran.err, &["3 nodes", "No findings"]);
+    c.has(&ran.err, &["3 nodes", "No problems found"]);
 }
 
 fn findings(c: &mut Complaints) {

@@ -40,9 +40,9 @@ fn summary(c: &mut Complaints) {
     let ran = run::run(&copy("summary-of-two", "examples/ansible"), &["--format", "concise"]);
     let expected = "1 error -- 8 files, 2 clusters, 6 nodes: inventories/production, \
                     inventories/staging\n\
-                    Cluster inventories/production (kafka1, kafka2, kafka3) forms without kafka2, which cannot join, \
+                    inventories/production (3 nodes, Kafka 4.1.0) will only partly form: kafka2 cannot join, \
                     and may crash the others.\n\
-                    Cluster inventories/staging (kafka1, kafka2, kafka3) forms, as far as the files show.\n";
+                    inventories/staging (3 nodes, Kafka 4.1.0) should form.\n";
     c.equal("summary", &expected, &ran.err.as_str());
 }
 

@@ -254,8 +254,8 @@ fn named(complaints: &mut Complaints) {
     run::write(folder.path(), "k3/server.properties", server(3, 3));
 
     let runs: [(&[&str], i32, &str); 6] = [
-        (&["."], 0, "1 cluster, 1 node"),
-        (&[".", "setup.md"], 1, "2 clusters, 4 nodes"),
+        (&["."], 0, "k3/server.properties (1 node"),
+        (&[".", "setup.md", "--format=concise"], 1, "2 clusters, 4 nodes"),
         (&["--add-ignore", "setup.md"], 2, "by hand"),
         (&["setup.md", "--before", "setup.md"], 0, "3 property files (lines 3-8, 12-17, 21-26)"),
         (&["baseline", "create", "--baseline", "known.json", "setup.md"], 0, ""),
@@ -291,7 +291,7 @@ fn advice(complaints: &mut Complaints) {
     }
 
     let ran = pipe(text.as_bytes(), &["--strict"]);
-    complaints.check(ran.code == 0 && !ran.err.contains("Not known"), || ran.err);
+    complaints.check(ran.code == 0 && !ran.err.contains("not checked"), || ran.err);
 }
 
 fn limits(complaints: &mut Complaints) {

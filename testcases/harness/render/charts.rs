@@ -184,6 +184,6 @@ pub(super) fn slips(c: &mut Complaints) {
     c.has(&with(b"# f\xfcr alle\nreplicas: 5\n"), &["values-prod.yaml:1:4: error[KL002]"]);
     c.has(&with(b"replicas: 5\n  image: a\n"), &["values-prod.yaml:2:", "error[KL002]"]);
     c.has(&with(b"replicas: 5\nreplicas: 3\n"), &["values-prod.yaml:2:1: warning[KL003]"]);
-    c.has(&with(b"replcas: 5\n"), &["the chart has no value replcas; did you mean replicas?"]);
+    c.has(&with(b"replcas: 5\n"), &["the chart has no value `replcas`; did you mean `replicas`?"]);
     c.lacks(&with(b"owner: data\nreplica: a\nreplicas: 5\n"), &["KL670"]);
 }

@@ -119,7 +119,7 @@ pub(super) fn both_overlays(c: &mut Complaints) {
     c.equal("findings", &1, &printed.matches("error[").count());
     c.has(&output(&folder, &["--format", "concise"]), &["(in dev and prod)"]);
     c.lacks(&printed, &["also used for"]);
-    c.equal("verdicts", &2, &output(&folder, &["show"]).matches("does not form: its operator").count());
+    c.equal("verdicts", &2, &output(&folder, &["show"]).matches(": its operator refuses it").count());
 }
 
 pub(super) fn pod_in_base(c: &mut Complaints) {

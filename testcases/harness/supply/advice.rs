@@ -30,27 +30,25 @@ const GIVERS: &[&str] = &[
 ];
 
 /// Sentences in those files that promise no answer.
-const NO_PROMISE: [&str; 18] = [
+const NO_PROMISE: [&str; 16] = [
     // They only explain.
     "Some checks were skipped.",
-    "Limits keep a small file",
     "The settings that all pods share",
-    "kraftlint knows versions",
     "kubectl stops here",
     // No file has the answer, so they ask for a look at the running cluster.
     "Make sure that",
-    "compare the limits by hand",
+    "Compare the limits by hand",
     "Fix the other findings first",
     // They are about a saved state, which proves nothing.
     "Add the limit of the cluster to the files",
     "Apply the files, and save the state again",
     // They accept a gap, or are about a file that no answer waits for.
     "ignore this finding",
-    "Then accept this gap",
     "add the file to the command line",
     "without Kafka clients",
     "Move its Kafka settings into a smaller file",
-    "check the finished file, too",
+    "or a finished copy of it, on the command line",
+    "the folder that the link leads to",
     // What to do depends on the message of the tool, or on the client's file.
     "Fix that if you can",
     "Set it in that file",
@@ -112,7 +110,27 @@ fn of_saved_files() -> Vec<Way> {
     vec![
         way("server.properties (with passwords masked)", || TERRAFORM.to_owned(), |at| saved(at, MACHINES)),
         way("Otherwise, copy", || private_image("compose"), |at| saved(at, SERVICES)),
-        way("Copy meta.properties of each running node", without_format_commands, |at| {
+        way("If scripts format the nodes", without_format_commands, |at| {
+            for host in SERVICES {
+                edit(at, &format!("{host}/format.sh"), "true", "kafka-storage.sh format");
+            }
+            &[]
+        }),
+        way("Fill in a copy of the template for each node", only_template, |at| {
+            let template = fs::read_to_string(at.join("templates/server.properties.j2")).unwrap();
+            for (number, host) in [("1", "oak"), ("2", "elm"), ("3", "ash")] {
+                let copy = template.replace("{{ number }}", number).replace("{{ inventory_hostname }}", host);
+                run::write(at, format!("copies/{host}.properties"), copy);
+            }
+            // The next run asks for this.
+            run::write(
+                at,
+                "copies/format.sh",
+                "kafka-storage.sh format -t Mx4tG0nVQ7e2rWb9ZyHcuA -c \"$1\"\n",
+            );
+            &["copies"]
+        }),
+        way("meta.properties of each running node", without_format_commands, |at| {
             save(at, MACHINES);
             for host in SERVICES {
                 fs::remove_file(at.join("kraftlint-nodes").join(host).join("server.properties")).unwrap();
@@ -148,7 +166,7 @@ fn of_values() -> Vec<Way> {
             |at| configured(at, "[images]\n\"hub.example.com/bus\" = \"apache\"\n", &[]),
         ),
         way(
-            "Write the number there",
+            "a plain number there",
             || form("compose").replace("=5000000", "={{ size }}"),
             |at| edited(at, "producer.properties", "{{ size }}", "5000000"),
         ),
@@ -157,7 +175,7 @@ fn of_values() -> Vec<Way> {
             || PLAY_FOR_VARIABLE.to_owned(),
             |at| edited(at, "site.yml", "group", "group | default('trees')"),
         ),
-        way("Write one replica", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
+        way("Run only one copy", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
         way("Set it in the resource", without_limit_in_resource, |at| {
             edited(at, "kafka.yaml", "num.io.threads=8", "message.max.bytes=6000000")
         }),
@@ -165,7 +183,7 @@ fn of_values() -> Vec<Way> {
             edited(at, "b7/server.properties", "alias.example.net", "c0.example.net")
         }),
         way(
-            "Name the version where the chart",
+            "Add --version to the `helm install` command",
             || form("bitnami").replace(BITNAMI_VERSION, ""),
             |at| edited(at, "install.sh", "-f ", &format!("{BITNAMI_VERSION}-f ")),
         ),
@@ -179,9 +197,10 @@ fn of_unused_things() -> Vec<Way> {
             fs::remove_file(at.join("up.sh")).unwrap();
             &[]
         }),
-        way("Add --render, so that the overlay", with_overlay, |_| &["--render"]),
+        way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
+        way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
         way("Check with that value", with_exported_id, |_| &["--env", "ID=7"]),
-        way("If it writes to this cluster, lower it", with_other_producer, |at| {
+        way("If it does, lower its limit", with_other_producer, |at| {
             edited(at, "send.py", "9000000", "4000000")
         }),
         way("If producers write to this topic or broker, raise it", with_other_topic, |at| {
@@ -199,8 +218,8 @@ fn of_unused_things() -> Vec<Way> {
 /// The first run leaves out `more/`, as if it were elsewhere.
 fn of_other_files() -> Vec<Way> {
     vec![
-        way("Check the files of all nodes in one run", || moved("properties", &["c2/"]), |_| &[]),
-        way("If its playbook and roles are elsewhere", without_playbook, |at| {
+        way("Give kraftlint the files of all nodes in one run", || moved("properties", &["c2/"]), |_| &[]),
+        way("If the playbook and roles are elsewhere", without_playbook, |at| {
             fs::rename(at.join("more/site.yml"), at.join("site.yml")).unwrap();
             &[]
         }),
@@ -212,14 +231,19 @@ fn of_other_files() -> Vec<Way> {
                 &[]
             },
         ),
-        way("together with the resource Kafka", with_lone_pools, |_| &[]),
+        way("together with the Kafka resource", with_lone_pools, |_| &[]),
         way("add a [[project]] with `files` and `env_files`", with_env_file, |at| {
             configured(at, "[[project]]\nfiles = [\"compose.yml\"]\nenv_files = [\"env/elm1.env\"]\n", &[])
         }),
-        way("your own `helm template`", || form("manifests") + CHART, |_| &["--render"]),
-        way("your own `kustomize build`", with_overlay, |_| &["--render"]),
-        way("under [[release]] in kraftlint.toml", with_release, |at| {
-            configured(at, "[[release]]\nchart = \"bus\"\nvalues = [\"live.yaml\"]\n", &["--render"])
+        way("--render, which runs `helm template`", || form("manifests") + CHART, |_| &["--render"]),
+        way("--render, which runs `kustomize build`", with_overlay, |_| &["--render"]),
+        way("run `helm template CHART -f VALUES | kraftlint -`", with_release, |at| {
+            let helm = std::process::Command::new("helm")
+                .args(["template", "./bus", "-f", "live.yaml"])
+                .current_dir(at)
+                .output();
+            run::write(at, "piped/output.yaml", helm.unwrap().stdout);
+            &["piped/output.yaml"]
         }),
         Way {
             prepare: edit_after_saving,
@@ -244,7 +268,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
     let mut trials = vec![trial("supply::each advice is followed", each_is_followed)];
     for (number, way) in ways().into_iter().enumerate() {
-        let renders = ["your own", "[[release]]", "--render"].iter().any(|sign| way.advice.contains(sign));
+        let renders = ["helm template", "--render"].iter().any(|sign| way.advice.contains(sign));
         let test = trial(format!("supply::{}", way.advice), move |c| follow(number, &way, c));
         trials.push(test.with_ignored_flag(renders && !can_render));
     }
@@ -308,6 +332,15 @@ fn moved(name: &str, files: &[&str]) -> String {
     files
         .iter()
         .fold(form(name), |text, file| text.replace(&format!("=== {file}"), &format!("=== more/{file}")))
+}
+
+fn with_unread_settings() -> String {
+    form("properties")
+        + "=== Vagrantfile\nsettings = <<-END\nprocess.roles=broker\nnode.id=#{number}\ncontroller.listener.names=QUORUM\nEND\n"
+}
+
+fn only_template() -> String {
+    format!("\n=== {}", PLAY_FOR_VARIABLE.rsplit("=== ").next().unwrap())
 }
 
 fn without_format_commands() -> String {

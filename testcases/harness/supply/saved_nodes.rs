@@ -202,7 +202,7 @@ fn says_so(c: &mut Complaints) {
         let says_so = answer["reason"].to_string().contains("saved files");
         c.check(says_so == (answer["check"] == "message-sizes"), || answer.to_string());
     }
-    c.has(&said(&folder, &[]), &["From saved files: message sizes."]);
+    c.has(&said(&folder, &[]), &["bytes), according to the saved files"]);
 }
 
 fn outdated(c: &mut Complaints) {
@@ -289,5 +289,5 @@ fn pools(c: &mut Complaints) {
 fn filter(c: &mut Complaints) {
     let output = said(&files("filter", FILTERED, &[]), &[]);
     c.has(&output, &["templates/server.properties.j2:1", "its filter acme.tools.tidy"]);
-    c.lacks(&output, &["no play here"]);
+    c.lacks(&output, &["no playbook was found"]);
 }

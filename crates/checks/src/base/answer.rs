@@ -2,6 +2,7 @@
 
 use crate::base::diagnostic::Code;
 pub use crate::base::diagnostic::traits::FoundingCheck;
+use crate::base::forecast::Forecast;
 use model::mention::unmarked;
 use reading::source::Span;
 
@@ -57,17 +58,10 @@ pub struct Answer {
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,
     pub(crate) marked_reason: String,
+    pub(crate) waits_for_fix: bool,
     /// Only the first answer has it. Other programs can build a `Cluster`, a `Formation` and a `Tolerance`, so
     /// these cannot gain a field.
-    pub(crate) of_cluster: Option<Box<Sentences>>,
-}
-
-/// What is said about a cluster as a whole, with its mentions.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Sentences {
-    /// The verdict without its subject: `does not form: …`.
-    pub(crate) predicate: String,
-    pub(crate) tolerance: Vec<String>,
+    pub(crate) of_cluster: Option<Box<Forecast>>,
 }
 
 impl Answer {
@@ -81,6 +75,7 @@ impl Answer {
             span: None,
             rules: Vec::new(),
             marked_reason,
+            waits_for_fix: false,
             of_cluster: None,
         }
     }
@@ -89,4 +84,9 @@ impl Answer {
 /// The reason of `answer` with its mentions, unless a program has replaced it.
 pub fn marked_reason(answer: &Answer) -> &str {
     if unmarked(&answer.marked_reason) == answer.reason { &answer.marked_reason } else { &answer.reason }
+}
+
+/// Is it unknown although nothing is missing? Then the values do not fit, and another finding usually says why.
+pub fn waits_for_fix(answer: &Answer) -> bool {
+    answer.waits_for_fix
 }

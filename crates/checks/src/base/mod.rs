@@ -9,6 +9,7 @@ pub mod diagnostic;
 pub(crate) mod english;
 pub(crate) mod faults;
 pub(crate) mod finding;
+pub(crate) mod forecast;
 pub mod former;
 pub(crate) mod lookups;
 pub mod nested;

@@ -33,8 +33,7 @@ pub(crate) fn does_not_apply(why: &str) -> Judgement {
 }
 
 pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
-pub(crate) const OPEN_PORT: &str =
-    "Make sure that it lets all nodes reach the controllers. Then accept this gap.";
+pub(crate) const OPEN_PORT: &str = "Make sure that it lets all nodes reach the controllers.";
 pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
 /// What a check relies on.
@@ -93,7 +92,7 @@ impl Missing {
         Missing {
             what,
             place,
-            help: "Fix the other findings first. If there are none, check it by hand.",
+            help: "Fix the other findings first; --hints shows all of them. If none is left, check this line by hand.",
             lack: Lack::Verdict,
         }
     }
@@ -145,7 +144,7 @@ impl<'m> Subject<'m> {
         if quorum.value.slice().has_hole() {
             return Err(self.missing(node, quorum.key()));
         }
-        let what = format!("not every controller that {node} lists is in these files");
+        let what = format!("{node} lists controllers that are not in these files");
         Err(Missing::to_supply(what, quorum.value.span(), supply::ALL_NODES))
     }
 
@@ -171,7 +170,7 @@ impl<'m> Subject<'m> {
                 return Missing::undecided(format!("{key} of {node} is not valid"), setting.value.span());
             };
             let mut missing = Missing::to_supply(
-                format!("{key} of {node} is not known"),
+                format!("{key} of {node} is not known, {}", supply::HAS_HOLE),
                 place,
                 supply::value(self, node, setting),
             );
@@ -181,7 +180,7 @@ impl<'m> Subject<'m> {
             return missing;
         }
 
-        let what = format!("{key} of {node} may be set outside these files");
+        let what = format!("{node} may get its {key} from outside these files");
         match &node.incomplete {
             Some(gap) if supply::is_left_to_operator(node, key) => {
                 Missing::beyond_files(what, gap.span, "Set it in the resource.")

@@ -1,14 +1,12 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
-use crate::base::answer::Sentences;
-pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason};
+pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason, waits_for_fix};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-use crate::base::verdict::summary;
+pub use crate::base::forecast::{Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
-use model::mention::unmarked;
 use model::{ClusterRef, Doubt, Model, Table};
 use reading::source::{Sources, Span};
 
@@ -156,25 +154,19 @@ pub struct Tolerance {
     pub brokers_may_fail: Vec<MayFail>,
 }
 
-/// The verdict on `cluster` with its mentions, unless a program has replaced it. `subject` is what it calls the cluster.
-pub fn marked_summary(cluster: &Cluster, subject: &str) -> Option<String> {
-    let formation = cluster.formation.as_ref()?;
-    let verdict = ClusterVerdict::of(formation);
-    match sentences(cluster) {
-        Some(own) if unmarked(&summary(verdict, "this cluster", &own.predicate)) == formation.summary => {
-            Some(summary(verdict, subject, &own.predicate))
-        }
-        _ => Some(formation.summary.clone()),
-    }
-}
-
-/// Its tolerance in sentences, with their mentions.
-pub fn marked_tolerance(cluster: &Cluster) -> &[String] {
-    sentences(cluster).map_or(&[], |own| &own.tolerance)
-}
-
-fn sentences(cluster: &Cluster) -> Option<&Sentences> {
+/// What its formation was made from. A cluster that another program has built has none.
+pub fn forecast(cluster: &Cluster) -> Option<&Forecast> {
     cluster.answers.first()?.of_cluster.as_deref()
+}
+
+/// Gives all that the answers and the forecast of `cluster` point to a `new` place.
+pub fn move_places(cluster: &mut Cluster, new: &dyn Fn(Span) -> Span) {
+    for answer in &mut cluster.answers {
+        answer.span = answer.span.map(new);
+        if let Some(forecast) = &mut answer.of_cluster {
+            forecast.move_places(new);
+        }
+    }
 }
 
 /// What works as long as no more than this number of brokers fail.

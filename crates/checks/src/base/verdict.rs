@@ -1,7 +1,6 @@
 //! What becomes of a cluster when its files are deployed.
 
 use crate::base::diagnostic::{Code, Severity};
-use crate::base::english::sentence;
 
 /// The verdict on a cluster, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,12 +65,6 @@ pub struct Formation {
     pub voters: Option<usize>,
     /// Errors first. They include those that the user ignores.
     pub obstacles: Vec<Obstacle>,
-}
-
-/// The sentence about a cluster that is called `subject`.
-pub(crate) fn summary(verdict: ClusterVerdict, subject: &str, predicate: &str) -> String {
-    let lead = if verdict == ClusterVerdict::Unknown { "It is not known whether" } else { "" };
-    sentence(lead, &format!("{subject} {predicate}."))
 }
 
 /// Does a cluster form?

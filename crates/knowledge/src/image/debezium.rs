@@ -76,7 +76,7 @@ fn start(s: &mut Start<'_>) {
     }
     s.out.is_server |= runs_kraft == Some(true);
     if runs_kraft != Some(false) && !has_known_sample {
-        s.note_gap(s.anchor, "it starts from a sample file inside the image");
+        s.note_gap(s.anchor, "the image has its own server.properties, which kraftlint cannot read");
     }
     s.note_more_variables();
 }

@@ -253,7 +253,7 @@ impl<'c> Start<'c> {
         let value = match writer == Writer::Sed && value.as_str().contains(['&', '\\']) {
             true => {
                 if value.as_str().contains('\\') {
-                    let why = "the image's scripts may interpret the backslash and so damage other lines";
+                    let why = "this value has a backslash, which may corrupt the server.properties that the image writes";
                     self.note_gap(value.place(), why);
                 }
                 Text::hole(value.place())

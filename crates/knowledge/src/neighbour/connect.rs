@@ -44,7 +44,7 @@ const GROUP: Group = Group {
     id: ("group.id", None),
     topics: &[("config.storage.topic", None), ("offset.storage.topic", None), ("status.storage.topic", None)],
     host: "rest.advertised.host.name",
-    unreachable: "Requests that reach another worker than the leader fail: `IO Error trying to forward REST request`.",
+    unreachable: "Requests to any worker but the leader fail: `IO Error trying to forward REST request`.",
     plugins: &[
         "/usr/share/java",
         "/usr/share/confluent-hub-components",

@@ -119,7 +119,7 @@ impl<'e> PossibleEdits<'e> {
         let (edit, _) = self.0.iter().min_by_key(|(_, reach)| rank(reach))?;
         let why = match edit.file.as_str() {
             name if !name.ends_with(".properties") || !edit.is_evident => {
-                "this command may change its file before Kafka starts".to_owned()
+                "this command may edit the configuration before Kafka starts".to_owned()
             }
             name => format!("{name} is changed before Kafka starts"),
         };

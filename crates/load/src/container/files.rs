@@ -12,6 +12,7 @@ use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
 use model::JaasFile;
 use reading::compose::Problem;
+use reading::container::UNFILLED_TEMPLATE;
 use reading::jinja::{self, Syntax};
 use reading::properties;
 use reading::source::ReadError;
@@ -47,11 +48,10 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                 true => template::certain(text, Syntax::Jinja),
                 false => (properties::parse_text(text.slice()), true),
             };
-            file.incomplete = (!has_all_keys)
-                .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
+            file.incomplete = (!has_all_keys).then(|| gap(mount.target.span(), UNFILLED_TEMPLATE));
             if let Some(unknown) = parsed.properties.extract_if(.., |line| line.key.known().is_none()).last()
             {
-                file.incomplete = Some(gap(unknown.key.span(), "more of its settings come from here"));
+                file.incomplete = Some(gap(unknown.key.span(), "they come from a placeholder in this line"));
             }
             reader.log.comments.extend(&parsed.comments);
             file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
@@ -189,8 +189,8 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
         }
         None => {
             let mount = container.mounts().find(|mount| FILES.contains(&mount.target.as_str()));
-            let unknown =
-                mount.map(|mount| gap(mount.target.span(), "its users are in a file that could not be read"));
+            let unknown = mount
+                .map(|mount| gap(mount.target.span(), "its SASL users are in a file that could not be read"));
             node.incomplete = node.incomplete.take().or(unknown);
         }
     }

@@ -111,8 +111,7 @@ fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
     } else if by_name::is_template(path) || by_name::copy(path).is_some_and(|copy| copy.is_backup) {
         reader.log.note(path, false, "a copy or template of a Kafka server's settings, by its name");
     } else {
-        let why = "this file has the settings of a Kafka server, but also placeholders or other text; to check it too, \
-                   name it on the command line";
+        let why = "this file has the settings of a Kafka server, but also placeholders or other text";
         reader.log.note(path, false, why);
         reader.log.problems.push(Problem::NotSeen(gap(Span { file, start: 0, end: 0 }, why)));
     }

@@ -40,9 +40,8 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         if let Some(words) = built.entrypoint.as_ref().or(built.command.as_ref())
             && script::parse_argv(&words.words).server_starts().is_empty()
         {
-            node.incomplete.get_or_insert_with(|| {
-                gap(words.span, "the start script of its image may change its settings")
-            });
+            node.incomplete
+                .get_or_insert_with(|| gap(words.span, "the image's start script may change them"));
         }
         edit(reader, node, &name, &built);
         let formats = built.runs.iter().flat_map(|run| script::parse_words(run.text.slice()).formats());

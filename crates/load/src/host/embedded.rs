@@ -12,7 +12,7 @@ use crate::shared::value::Value;
 use crate::shared::{owner, standalone, starts, template};
 use knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
 use model::Document;
-use reading::container::Gap;
+use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::jinja::{self, Syntax};
 use reading::properties;
 
@@ -103,10 +103,13 @@ pub(crate) fn find(
             let shown = if found == 1 { shown.to_owned() } else { format!("{shown}-{found}") };
             let versions = reader.options_in(*file).versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
-            let before =
-                is_appended.then(|| gap(node.anchor, "these lines are added to a file that may have others"));
-            let filled =
-                (!has_all_keys).then(|| gap(node.anchor, "it is a template that another program fills in"));
+            let before = is_appended.then(|| {
+                gap(
+                    node.anchor,
+                    "this command appends settings to a file whose other lines kraftlint cannot see",
+                )
+            });
+            let filled = (!has_all_keys).then(|| gap(node.anchor, UNFILLED_TEMPLATE));
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
             pieces::append(&mut node, &added);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {

@@ -9,6 +9,7 @@ use crate::shared::setups::Setups;
 use crate::shared::{owner, signs, standalone, template};
 use model::Document;
 use model::inferred::Inferred;
+use reading::container::UNFILLED_TEMPLATE;
 use reading::jinja::{self, Syntax};
 use reading::source::role_of;
 
@@ -55,7 +56,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         // Ansible looks in a role first, so one with the same name elsewhere may never be used.
         let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));
         if !has_all_keys || edited.covers(&candidate.path) || is_shadowed {
-            node.incomplete = Some(gap(node.anchor, "it is a template that another program fills in"));
+            node.incomplete = Some(gap(node.anchor, UNFILLED_TEMPLATE));
         }
         let is_for_one_host =
             by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());

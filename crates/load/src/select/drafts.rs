@@ -37,7 +37,7 @@ pub(super) fn decide<'s>(
     keep_clusters_whole(&mut drafts, files);
 
     let verdict = |container: &Node| Verdict::SetAside {
-        what: format!("a spare that repeats the container {}, and that nothing uses", container.name),
+        what: format!("an unused copy of the settings of the container {}", container.name),
         is_guess: true,
     };
     drafts.into_iter().map(|(file, container)| (file, verdict(container))).collect()

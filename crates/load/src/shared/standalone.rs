@@ -10,7 +10,7 @@ use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{placeholder, provider};
 use model::{Client, ClientKind, Host, Meta, Node, Stack, gap};
-use reading::container::Gap;
+use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::properties::Properties;
 use reading::source::{FileId, Span, path};
 use reading::text::Text;
@@ -33,7 +33,7 @@ fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<Gap> {
         "zookeeper.connect",
     ];
     if let Some(span) = to_fill {
-        return Some(gap(span, "it is a template that another program fills in"));
+        return Some(gap(span, UNFILLED_TEMPLATE));
     }
     let first = properties.properties.first()?;
     let is_part = !properties.properties.iter().any(|p| NEEDED.contains(&p.key.as_str()));

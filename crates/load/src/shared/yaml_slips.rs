@@ -43,7 +43,9 @@ pub(crate) fn syntax_error(tree: &Tree) -> Option<Slip> {
             // Of the faults that have no explanation of ours, libyaml accepts some.
             Problem::Syntax { message, .. } if !message.starts_with("this is not ") => message,
             Problem::Refused { message, .. } if message.starts_with("there is a tab") => message,
-            Problem::UnknownAlias { .. } => "there is no anchor before this alias",
+            Problem::UnknownAlias { .. } => {
+                "there is no anchor for this alias; text that starts with `*` needs quotes"
+            }
             _ => return None,
         };
         Some(Slip { span, mistake: Mistake::Yaml(why.to_owned()) })

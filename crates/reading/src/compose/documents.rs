@@ -363,7 +363,7 @@ impl Loading<'_, '_> {
                 let is_lost = matches!(key, "service" | "file")
                     && tree.get(value, "extends").is_some_and(|e| super::extends::names_file(tree, e.value));
                 if main && !tree.is_merge_key(entry.key) && !is_lost {
-                    let message = format!("services have no key `{key}`");
+                    let message = Field::not_valid(key);
                     self.problems.refuse(values.span(entry.key), Some(name), message);
                 }
                 continue;

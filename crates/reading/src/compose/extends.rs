@@ -188,7 +188,7 @@ impl Loading<'_, '_> {
             for entry in tree.entries(service.value) {
                 let Some(key) = tree.str(entry.key) else { continue };
                 if Field::named(key).is_none() && !values.file.has_template {
-                    let message = format!("services have no key `{key}`");
+                    let message = Field::not_valid(key);
                     self.problems.refuse(values.span(entry.key), Some(name), message);
                 }
             }

@@ -25,6 +25,13 @@ macro_rules! fields {
                 })
             }
 
+            /// The message for a key that names no field.
+            pub(super) fn not_valid(key: &str) -> String {
+                let is_meant = |name: &&str| key.len() > 3 && (name.starts_with(key) || key.strip_suffix('s') == Some(name));
+                let meant = [$($name),*].into_iter().find(is_meant).map(|name| format!("; did you mean `{name}`?"));
+                format!("`{key}` is not a valid key for a service{}", meant.unwrap_or_default())
+            }
+
             /// The field's name.
             pub(super) fn name(self) -> &'static str {
                 match self {

@@ -475,7 +475,10 @@ fn references_must_close_in_a_project_that_stands_alone() {
         "d/compose.yaml",
         "services:\n  a: {image: x, container_name: same, user: 1000}\n  b: {image: x, container_name: same, foo: 1}\n",
     )]);
-    assert_eq!(messages(&p), ["services have no key `foo`", "`user` is not a string", "ContainerNameTwice"]);
+    assert_eq!(
+        messages(&p),
+        ["`foo` is not a valid key for a service", "`user` is not a string", "ContainerNameTwice"]
+    );
 }
 
 #[test]

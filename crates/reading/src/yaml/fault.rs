@@ -331,7 +331,12 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
             "a `:` is not allowed here: quote the text, or check the indentation of this line"
         }
         ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
-            "this line is missing the `:` of `key: value`"
+            "this line is not `key: value`; add the missing `:`, or delete the line"
+        }
+        ErrorKind::ExpectedBlockMappingKey
+            if source.get(..at).is_some_and(|before| before.ends_with(['}', ']'])) =>
+        {
+            "text that starts with `{` or `[` needs quotes"
         }
         ErrorKind::ExpectedBlockMappingKey if rest.starts_with('-') => {
             "there is a list entry where a key is expected; check its indentation"

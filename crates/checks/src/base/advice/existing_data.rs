@@ -9,11 +9,12 @@ pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters t
     the others and erase all topics (`kraftlint explain KL116` shows a safe way).";
 const KEEP_IDS_AND_VOTERS: &str = "If the cluster has data, keep the ids and voters that it has run with \
     (`kraftlint explain KL116` says why).";
-const COPY_DATA: &str = "If the node has data, first stop it and copy the data to the new place.";
+const COPY_DATA: &str =
+    "If the node has data, first stop it (without removing it) and copy the data to the new place.";
 const MAY_MOVE: &str =
     "If this moves the directory of a node that has data, first stop the node and copy the data there.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
-pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id in its meta.properties.";
+pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id that is in its meta.properties.";
 pub(crate) const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
 const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
 const SAVE_TOPICS: &str =
@@ -32,7 +33,7 @@ pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {
         Precaution::KeepClusterId => KEEP_CLUSTER_ID,
         Precaution::SaveTopics => SAVE_TOPICS,
         Precaution::LeaveToOwner => {
-            "If it has data, leave it to the node whose id is in its meta.properties."
+            "If the shared directory has data, keep it for the node whose id is in its meta.properties."
         }
         Precaution::CopyData => COPY_DATA,
         Precaution::MayMove if is_about_node => MAY_MOVE,

@@ -93,7 +93,7 @@ impl<'s> Secrets<'s> {
             // A text may quote a whole value, although it is about one of its options.
             let line = file.text(from..to);
             if let Some((written, shown)) = mask::remark(&line) {
-                near.remarks.extend(spellings(written).map(|quoted| (quoted, shown.clone())));
+                near.add_remark(written, &shown);
             }
             for token in mask::tokens(&line).into_iter().take(SECRETS_PER_LABEL) {
                 let is_subject = (from + token.start..from + token.end).contains(&range.start);
@@ -120,15 +120,20 @@ impl<'s> Secrets<'s> {
         // The longest first: replacing part of a secret would prevent the whole from being found.
         near.whole.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         near.whole.dedup();
+        near.remarks = distinct(near.remarks);
+        near.remarks.order_by_key(|(written, _)| std::cmp::Reverse(written.len()));
         near
     }
 }
 
 /// A message may have a value in lower or upper case, or read as Latin-1, as Kafka does.
 fn spellings(written: &str) -> impl Iterator<Item = String> + use<> {
-    let forms = [written.to_owned(), written.bytes().map(char::from).collect()];
-    let cases = |form: String| [form.to_lowercase(), form.to_uppercase(), form.to_ascii_lowercase(), form];
-    distinct(forms.into_iter().flat_map(cases)).into_iter()
+    let latin = String::from_iter(written.bytes().map(char::from));
+    let forms = [written.to_owned(), latin.trim_end().to_owned(), latin];
+    let cases = |form: String| {
+        [form.to_lowercase(), form.to_uppercase(), form.to_ascii_lowercase(), form.to_ascii_uppercase(), form]
+    };
+    distinct(forms.into_iter().flat_map(cases)).into_iter().filter(|form| !form.is_empty())
 }
 
 /// The secret parts of a secret value: all of it, except in a login, where only the values of secret options
@@ -170,6 +175,23 @@ pub struct Near {
 }
 
 impl Near {
+    fn add_remark(&mut self, written: &str, shown: &str) {
+        self.remarks.extend(spellings(written).map(|quoted| (quoted, shown.to_owned())));
+        if shown != mask::HIDDEN_COMMENT {
+            return;
+        }
+
+        // In a list, Kafka makes an entry of each piece between two commas.
+        for piece in written.split(',').take(SECRETS_PER_LABEL).map(str::trim) {
+            let shown = match piece.strip_prefix('#') {
+                Some(words) if !words.is_empty() => shown,
+                None if !piece.is_ascii() => "…",
+                _ => continue,
+            };
+            self.remarks.extend(spellings(piece).map(|quoted| (quoted, shown.to_owned())));
+        }
+    }
+
     fn add(&mut self, secret: &str, holds_label: bool) {
         let whole = secret.trim().trim_matches(['"', '\'']);
         let first = whole.split_whitespace().next().unwrap_or("");
@@ -313,7 +335,7 @@ pub(crate) fn hide_earlier_remarks<'d>(
     }
 
     let Near { whole, remarks, .. } = Secrets::new(sources).near(places);
-    let near = Near { whole, remarks: distinct(remarks), ..Near::default() };
+    let near = Near { whole, remarks, ..Near::default() };
     findings.filter(|finding| finding.code.is_about_change()).for_each(|finding| clean_texts(finding, &near));
 }
 

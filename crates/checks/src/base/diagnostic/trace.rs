@@ -94,7 +94,12 @@ fn traced(label: &Label, sources: &Sources, secrets: &Secrets<'_>) -> Label {
     let text = sources.text(label.span);
     let value = text.lines().next().unwrap_or("").trim_matches([' ', '"', '\'']);
     let is_shown = value.is_empty() || sources.text(span).trim_matches(['"', '\'']).starts_with(value);
-    if is_shown || value.contains(HOLE) || !secrets.touching(label.span.file, label.span.range()).is_empty() {
+    let is_said = label.message.rsplit(' ').next() == Some(value);
+    if is_shown
+        || is_said
+        || value.contains(HOLE)
+        || !secrets.touching(label.span.file, label.span.range()).is_empty()
+    {
         return Label { span, message: label.message.clone() };
     }
     let mut value: String =

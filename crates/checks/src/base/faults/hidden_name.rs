@@ -3,5 +3,5 @@
 use crate::base::prelude::*;
 
 pub(crate) fn finding(place: Slice<'_>, message: String) -> Finding {
-    Finding::at(Code::KL616, place, message).label("not in the DNS yet").key("healthcheck")
+    Finding::at(Code::KL616, place, message).label("the name comes from here").key("healthcheck")
 }

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 
-const WHY: &str = "The other nodes look for a controller only at its address in this list. If this node is elected \
-    leader, brokers cannot register.";
+const WHY: &str = "The other nodes look for a controller only at its address in this list. They cannot ask this one for its \
+    vote, and if it is elected, brokers cannot register.";
 const CORRECT_ENTRY: &str = "On every node, change the entry to an address where the others can reach the controller listener of this \
                              node.";
 const ID_OR_ADDRESS: &str = "Either the id of this node or an address is wrong. If it has data, keep the id in its \
@@ -148,8 +148,9 @@ pub(crate) fn finding(entries: &[&Link<'_>]) -> Option<Finding> {
         finding = finding.related_value(value, message);
     }
     for link in entries.iter().filter(|link| link.from != shown.from) {
-        finding =
-            finding.related_value(link.asked.entry, format!("the entry on {}", link.from)).node(link.from);
+        finding = finding
+            .related_value(link.asked.entry, format!("the same entry in the list of {}", link.from))
+            .node(link.from);
     }
     Some(finding)
 }

@@ -11,6 +11,14 @@ pub(crate) fn operator_sets_quorum(node: &Node) -> bool {
     node.member.is_some()
 }
 
+/// What people call the operator that writes them.
+pub(crate) fn manager_of_quorum(node: &Node) -> Option<&'static str> {
+    Some(match node.member.as_ref().filter(|_| node.is_kraft())?.operator {
+        Operator::Strimzi => "Strimzi",
+        Operator::Confluent => "Confluent's operator",
+    })
+}
+
 /// Does an operator give a new pod the claims that the old one had?
 pub(crate) fn operator_keeps_claims(node: &Node) -> bool {
     node.member.as_ref().is_some_and(|member| member.keeps_data)

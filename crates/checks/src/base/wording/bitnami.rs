@@ -72,7 +72,7 @@ pub(crate) fn legacy_image(cx: &Context<'_>, node: &Node, other_tag: Option<&str
     entries.push(Entry::new(["global", "security", "allowInsecureImages"], "true"));
 
     let text = format!(
-        "The old images are still available, but get no more fixes. To use them, merge these lines into {}:",
+        "Copies remain at bitnamilegacy/kafka, but get no more fixes. To select and allow them, merge these lines into {}:",
         values_of(cx, node)
     );
     Some(Advice::from(text).then(Advice::Lines(nested(&entries))))

@@ -17,9 +17,13 @@ pub(crate) fn key_in_values(model: &Model, finding: &Finding) -> Option<String> 
         Code::KL606 => Some(format!("In the values, the image is {}.", key(release, "image.repository"))),
         Code::KL115 => advice(node, release, "node.id"),
         Code::KL616 => Some(format!(
-            "In the values, set {} to true.",
+            "In the values, do that by setting {} to true.",
             key(release, "service.headless.publishNotReadyAddresses")
         )),
+        Code::KL602 => {
+            let place = finding.keys.iter().find_map(|setting| advice(node, release, setting))?;
+            Some(format!("The chart makes that file from its values. {place}"))
+        }
         Code::KL615 => Some(memory(node, release, model)),
         _ => finding.keys.iter().find_map(|setting| advice(node, release, setting)),
     }
@@ -36,7 +40,7 @@ fn advice(node: &Node, release: &BitnamiRelease, setting: &str) -> Option<String
         .map_or_else(|| "the values".to_owned(), |parent| format!("the values below `{parent}`"));
     match (node.settings.get(setting), bitnami_chart::source_of(setting, version)) {
         (_, Some(source)) if setting == "cluster.id" => {
-            Some(format!("In {values}, the cluster id is {source}."))
+            Some(format!("In {values}, the key for the cluster id is {source}."))
         }
         (Some(own), _) if is_written(own) => None,
         (Some(_), Some(source)) => Some(format!("In {values}, {setting} comes from {source}.")),
@@ -61,5 +65,5 @@ fn memory(node: &Node, release: &BitnamiRelease, model: &Model) -> String {
     let role = ["controller", "broker"].into_iter().find(|role| set.ends_with(role));
     let path = |name: &str| role.map_or_else(|| name.to_owned(), |role| format!("{role}.{name}"));
     let [heap, limit] = ["heapOpts", "resources.limits.memory"].map(|name| key(release, &path(name)));
-    format!("In the values, set {heap} or {limit}.")
+    format!("In the values, the keys for that are {limit} and {heap}.")
 }

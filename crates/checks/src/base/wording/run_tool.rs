@@ -82,7 +82,9 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
 
 fn reassign(tools: &Tools, plan: &str) -> String {
     let run = ask_broker(tools, "reassign-partitions", "--reassignment-json-file /tmp/plan.json --execute");
-    format!("write a /tmp/plan.json {plan}, and {run} Wait until `--verify` says that it is complete.")
+    format!(
+        "write a reassignment plan, /tmp/plan.json, {plan}, and {run} Repeat it with `--verify` in place of `--execute` until it is complete."
+    )
 }
 
 /// The tool reads the id and the directory of the controller from the file that also has the login.

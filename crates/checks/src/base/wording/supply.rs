@@ -4,8 +4,10 @@
 
 use super::form::Form;
 use crate::base::prelude::*;
-use model::is_finished;
+use model::{Lack, is_finished};
 use reading::compose::Problem;
+use reading::container::UNFILLED_TEMPLATE;
+use reading::jinja;
 
 /// The way that always works, between two texts.
 macro_rules! finished_files {
@@ -19,28 +21,65 @@ macro_rules! finished_files {
     };
 }
 
+/// Why a setting is not known.
+pub(crate) const HAS_HOLE: &str = "because a part of the value is only filled in at deployment";
+
 pub(crate) const FINISHED_FILE: &str = finished_files!("Copy", ".");
 /// After advice that does not always work.
 pub(crate) const OR_FINISHED_FILE: &str = finished_files!("Otherwise, copy", ".");
-pub(crate) const ALL_NODES: &str = finished_files!("Check the files of all nodes in one run, or copy", ".");
+pub(crate) const ALL_NODES: &str =
+    finished_files!("Give kraftlint the files of all nodes in one run. Otherwise, copy", ".");
 pub(crate) const META_FILE: &str =
     "Copy meta.properties of each running node to kraftlint-nodes/NODE/ in the checked folder.";
-pub(crate) const VARIABLES: &str = "Set the variables with --env or --env-file.";
+pub(crate) const FORMAT_SCRIPT: &str = "If scripts format the nodes, copy them next to the settings, so that kraftlint can read the id. \
+    Otherwise, copy meta.properties of each running node to kraftlint-nodes/NODE/ in the checked folder.";
+/// For a gap whose place is a variable of Compose.
+pub const VARIABLES: &str = "Set the variables with --env or --env-file.";
+/// For Bitnami's chart, and for each value that depends on its version.
+pub const CHART_VERSION: &str = finished_files!(
+    "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder. Otherwise, copy",
+    "."
+);
+pub(crate) const UNUSED_FILE: &str =
+    finished_files!("If no node uses the file, leave it out with --exclude. Otherwise, copy", ".");
+pub(crate) const TEMPLATE: &str = finished_files!(
+    "Fill in a copy of the template for each node, and run kraftlint on a folder with those copies. Otherwise, copy",
+    "."
+);
 
 const IMAGE: &str = finished_files!(
-    "If it only adds files to the image of Apache, Confluent or Bitnami, name that under [images] in kraftlint.toml. Otherwise, copy",
+    "If it is the Apache, Confluent or Bitnami image plus some files, name that base under [images] in kraftlint.toml, as in `\"my/kafka\" = \"apache\"`. Otherwise, copy",
     "."
 );
 const WITH_OVERRIDES: &str = finished_files!("Copy", ", and append the values of its --override options.");
 const WITHOUT_CONTAINERS: &str = finished_files!("Copy", ", and check kraftlint-nodes by itself.");
 const SAVED_VALUE: &str = "Write the value into the node's file in kraftlint-nodes.";
 
+/// The files of running nodes that would close a gap. To copy them is the last resort.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NodeFiles {
+    /// Only `meta.properties`.
+    Meta,
+    /// `server.properties`, too.
+    All,
+}
+
+/// What `advice` says to try first, which may be nothing, and its last resort.
+pub fn first_and_last_resort(advice: &str) -> (&str, Option<NodeFiles>) {
+    for (sentence, files) in [(FINISHED_FILE, NodeFiles::All), (META_FILE, NodeFiles::Meta)] {
+        let Some(start) = advice.strip_suffix(sentence.trim_start_matches("Copy")) else { continue };
+        let first = ["Copy", "Otherwise, copy"].iter().find_map(|lead| start.strip_suffix(lead));
+        return (first.unwrap_or(advice).trim_end(), first.and(Some(files)));
+    }
+    (advice, None)
+}
+
 /// What to do in place of `advice` for a gap at this place, where there may be no folder to copy files to.
 pub(crate) fn at(cx: &Context<'_>, place: Span, advice: &'static str) -> &'static str {
     match advice {
         _ if !cx.is_picked(place.file) => advice,
-        META_FILE => "Add the meta.properties of each node to the text.",
-        FINISHED_FILE | ALL_NODES | WITH_OVERRIDES => {
+        META_FILE | FORMAT_SCRIPT => "Add the meta.properties of each node to the text.",
+        FINISHED_FILE | ALL_NODES | WITH_OVERRIDES | TEMPLATE | UNUSED_FILE => {
             "Add the whole server.properties of each node to the text."
         }
         _ => advice,
@@ -55,7 +94,17 @@ pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> &'stati
     if lacks_only_variables(cx, node, &setting.value) {
         return VARIABLES;
     }
-    at(cx, node.anchor, finished_file(node))
+    if lacks_chart_version(cx, node) {
+        return CHART_VERSION;
+    }
+    at(cx, node.anchor, finished_file(cx, node))
+}
+
+fn lacks_chart_version(cx: &Context<'_>, node: &Node) -> bool {
+    let file = cx.sources.origin(node.anchor).file;
+    let mut releases = cx.model.bitnami_releases.iter();
+    Form::of(cx, node) == Form::BitnamiValues
+        && releases.any(|release| release.lack == Some(Lack::Version) && release.files.contains(&file))
 }
 
 /// For a node that may have more settings than the files show.
@@ -63,7 +112,7 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> &'static str {
     match only_unknown_image(cx, node).and_then(Text::known) {
         None if lacks_only_image_variables(cx, node) => VARIABLES,
         Some(_) if node.settings.get("process.roles").is_some() => IMAGE,
-        _ => at(cx, node.anchor, finished_file(node)),
+        _ => at(cx, node.anchor, finished_file(cx, node)),
     }
 }
 
@@ -84,18 +133,31 @@ pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> &'static str {
     if has_variables { VARIABLES } else { WITHOUT_CONTAINERS }
 }
 
-fn finished_file(node: &Node) -> &'static str {
+fn finished_file(cx: &Context<'_>, node: &Node) -> &'static str {
+    if is_template(cx, node) {
+        return TEMPLATE;
+    }
     let is_open = |own: &Setting| own.origin == Origin::Override && own.value.known().is_none();
     if node.settings.iter().any(is_open) { WITH_OVERRIDES } else { FINISHED_FILE }
 }
 
+/// Is the node only a file that nothing here is known to fill in?
+fn is_template(cx: &Context<'_>, node: &Node) -> bool {
+    let name = cx.sources.name(node.anchor.file);
+    let has_placeholders = || node.incomplete.as_ref().is_some_and(|gap| gap.why == UNFILLED_TEMPLATE);
+    node.process.is_none()
+        && node.host.is_none()
+        && (jinja::is_template(name) || name.ends_with(".properties") && has_placeholders())
+}
+
 /// Is each hole a variable of Compose that has no value?
 fn lacks_only_variables(cx: &Context<'_>, node: &Node, value: &Text) -> bool {
-    let is_variable = |hole: Span| {
-        unset_variables(cx, node)
-            .any(|own| own.file == hole.file && own.start < hole.end && hole.start < own.end)
-    };
-    holes(value).all(is_variable)
+    holes(value).all(|hole| has_unset_variable(cx, node, hole))
+}
+
+pub(crate) fn has_unset_variable(cx: &Context<'_>, node: &Node, place: Span) -> bool {
+    unset_variables(cx, node)
+        .any(|own| own.file == place.file && own.start < place.end && place.start < own.end)
 }
 
 fn unset_variables<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = Span> + use<'m> {

@@ -155,7 +155,7 @@ impl<'m> Look<'_, 'm> {
         let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
         let mut ports = process.instance.ports.iter().filter(is_known);
         let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
-        let message = format!("{} advertises its container id to programs outside", node.title());
+        let message = format!("{} advertises its container id to programs outside Docker", node.title());
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
         let advice = match port.published.map_or(own, |range| range.start) {
             _ if between && has_peers() => {
@@ -400,7 +400,9 @@ impl<'m> Look<'_, 'm> {
                 finding = finding.replacing(advertised.listener.port_text, range.start);
                 format!("Advertise the port that is published: {host}:{}.", range.start)
             }
-            None => format!("Publish the port that is advertised: \"{port}:{own}\"."),
+            None => {
+                format!("Publish the port that is advertised, by changing the mapping to \"{port}:{own}\".")
+            }
         };
 
         finding = finding.related_value(advertised.opened.entry, "the listener");
@@ -514,7 +516,7 @@ impl<'m> Look<'_, 'm> {
         }
 
         let message = format!(
-            "{} advertises {} on its listener {}, but only containers know that name",
+            "{} advertises the host name {} on its listener {}, but only containers know that name",
             node.title(),
             own_address(node, host),
             listener.name

@@ -78,7 +78,7 @@ fn default_of_worker(worker: &Neighbour, process: &Process, (limit, most): (&Tex
         let usual = "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
                      1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".";
         Finding::at(Code::KL615, limit.slice(), message)
-            .label("the limit for the whole container")
+            .label("the container's limit comes from here")
             .related(process.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
             .help(help((limit, most), usual.to_owned())).fix_if(in_mebibytes((limit, most)))
             .key("KAFKA_HEAP_OPTS")
@@ -100,9 +100,9 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
             format!("{} may use {percent}% of its memory limit for the Java heap alone", node.title());
         Finding::at(Code::KL615, percent, message)
             .label("leaves nothing for the rest of Java")
-            .related_text(limit, "the limit for the whole container")
+            .related_text(limit, "the container's limit comes from here")
             .help(
-                "Kafka starts, but Linux kills it when the heap fills up (exit code 137). Write \
+                "Linux kills Kafka when the heap fills up (exit code 137). Write \
                  -XX:MaxRAMPercentage=50: Kafka also needs memory beside the heap, and reads from the page \
                  cache.",
             )
@@ -131,7 +131,7 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         _ => String::new(),
     };
     let usual = format!(
-        "Kafka starts, but Linux kills it when the heap fills up (exit code 137). Raise the limit to at \
+        "Linux kills Kafka when the heap fills up (exit code 137). Raise the limit to at \
          least {enough}{smaller}."
     );
     Some(finding.help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))))
@@ -144,7 +144,7 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Finding {
         if heap <= most { "leaves too little room in" } else { "does not fit into" },
         shown(most)
     );
-    Finding::at(Code::KL615, limit.slice(), message).label("the limit for the whole container")
+    Finding::at(Code::KL615, limit.slice(), message).label("the container's limit comes from here")
 }
 
 /// The memory limit of a container, as it is written and in bytes.

@@ -6,8 +6,8 @@ use crate::base::wording::supply::{self, FINISHED_FILE, OR_FINISHED_FILE};
 use model::{Form, Unread};
 use reading::container::Gap;
 
-const RENDER_CHART: &str = "Add --render to check what your own `helm template` makes of it.";
-const NAME_RELEASE: &str = "If the chart is among these files, name it with its values under [[release]] in kraftlint.toml, and add --render.";
+const RENDER_CHART: &str = "Add --render, which runs `helm template` and checks its output.";
+const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraftlint -`.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {
@@ -19,18 +19,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn option(form: &Form) -> Option<ProgramOption> {
     match form {
         Form::Chart(_) | Form::Release | Form::Values | Form::Overlay => Some(ProgramOption::Render),
-        Form::ManySources(_) | Form::LargeSource(_) => Some(ProgramOption::Exclude),
+        Form::ManySources(_) | Form::LargeSource(_) | Form::Settings => Some(ProgramOption::Exclude),
         _ => None,
     }
 }
 
 fn beyond_limit(gap: &Gap) -> Finding {
-    let help = "Limits keep a small file from taking all time and memory.";
-    Finding::new(Code::KL903, gap.span, &gap.why)
-        .label("not checked")
-        .help(help)
-        .advise(FINISHED_FILE)
-        .key("limit")
+    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").help(FINISHED_FILE).key("limit")
 }
 
 fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
@@ -47,7 +42,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 .label("here")
                 .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
-                .help("kubectl stops here, so this object is not applied. Check the indentation and the quotes here and on the line before.");
+                .help("kubectl stops here, so this object is not applied. Correct this line, or the one before it.");
             inside.iter().fold(finding, |finding, inside| finding.related(*inside, "in the part that starts here"))
         }
         Form::Chart(values) if values.is_empty() => {
@@ -55,19 +50,19 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         }
         Form::Chart(values) => unread(
             "chart",
-            &format!("this Helm chart was not rendered with its values in {}", join_names(values)),
+            &format!("this Helm chart was not rendered, so its templates were not checked with {}", join_names(values)),
             RENDER_CHART,
         ),
         Form::Release => {
-            unread("chart", "the Helm chart that is installed here was not rendered", NAME_RELEASE)
+            unread("chart", "this line installs a Helm chart, which was not rendered", PIPE_CHART)
                 .advise(OR_FINISHED_FILE)
         }
-        Form::Values => unread("values", "these values for a Helm chart of Kafka were not read", NAME_RELEASE)
+        Form::Values => unread("values", "these look like values for a Kafka Helm chart, but no file says which chart", PIPE_CHART)
             .advise(OR_FINISHED_FILE),
         Form::Overlay => unread(
             "overlay",
-            "this Kustomize overlay was not applied",
-            "Add --render to check what your own `kustomize build` makes of it.",
+            "this Kustomize overlay was not rendered",
+            "Add --render, which runs `kustomize build` and checks its output.",
         ),
         Form::NotRendered { what: "condition", .. } => unread(
             "chart",
@@ -77,13 +72,13 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::NotRendered { what: "installation", .. } => unread(
             "chart",
             "this release was not rendered, because some of its values are not known",
-            NAME_RELEASE,
+            PIPE_CHART,
         )
         .advise(OR_FINISHED_FILE),
         Form::NotRendered { what: "play", reason, .. } => unread(
             "inventory",
             &format!("the hosts of this play are a guess, because {reason}"),
-            "Keep an inventory beside the playbook, and name one of its groups here or as the variable's default.",
+            "Keep an inventory beside the playbook, and name one of its groups in `hosts`.",
         ),
         Form::NotRendered { what: "Jinja template", reason, .. } => {
             unread("template", &format!("this template was not filled in: {reason}"), FINISHED_FILE)
@@ -97,16 +92,16 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because its cluster is not here",
-            "Check it together with the resource Kafka that its label strimzi.io/cluster names.",
+            "Check it together with the Kafka resource named in its strimzi.io/cluster label.",
         ),
         Form::Resource(kind) => unread(
             "kind",
-            &format!("the nodes that an operator makes of this {kind} were not checked"),
+            &format!("kraftlint cannot tell which nodes the operator creates for this {kind}"),
             FINISHED_FILE,
         ),
         Form::Pod => unread(
             "image",
-            "this container looks like a Kafka node, but its image or its settings are unknown",
+            "this container looks like a Kafka node, but kraftlint cannot tell how its image configures Kafka",
             FINISHED_FILE,
         ),
         Form::ManyPods(most) => unread(
@@ -119,8 +114,8 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         .advise(FINISHED_FILE),
         Form::Inventory => unread(
             "inventory",
-            "the hosts of this Ansible inventory were not checked: no play here is known to give them the settings of a server",
-            "If its playbook and roles are elsewhere, check the folder that has all of them.",
+            "the hosts of this Ansible inventory were not checked: no playbook was found that writes their Kafka settings",
+            "If the playbook and roles are elsewhere, run kraftlint on a folder that has all of them.",
         )
         .advise(OR_FINISHED_FILE),
         Form::EnvFile => unread(
@@ -131,13 +126,13 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         .advise(OR_FINISHED_FILE),
         Form::Template => unread(
             "template",
-            "this template has settings of a Kafka server, but was not filled in",
-            FINISHED_FILE,
+            "this template has Kafka server settings, but kraftlint could not fill in its placeholders",
+            supply::TEMPLATE,
         ),
         Form::Settings => unread(
             "settings",
-            "this file has settings of a Kafka server, but no node was read from it",
-            FINISHED_FILE,
+            "this file may define or change Kafka nodes, but kraftlint cannot tell how its settings are used",
+            supply::UNUSED_FILE,
         ),
         Form::ManySources(most) => unread(
             "sources",

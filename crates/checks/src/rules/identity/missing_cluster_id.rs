@@ -115,13 +115,16 @@ fn empty(node: &Node) -> Finding {
     let name = variable(node);
     let (severity, older) = match node.versions.within(VersionSet::since((4, 1, 0))) {
         true => (Severity::Info, ""),
-        false => (Severity::Warning, "Images up to version 8.0 do not start without it. "),
+        false => (
+            Severity::Warning,
+            "Confluent's images up to 8.0 do not start without it, and later ones use an empty id. ",
+        ),
     };
     Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, so its cluster id is empty"))
         .severity(severity)
         .effect(Effect::Misbehaves, None)
         .help(format!(
-            "{older}Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set {name} to the same id on every node; \
+            "{older}With an empty id, Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set {name} to the same id on every node; \
              kafka-storage random-uuid generates one."
         ))
 }
@@ -158,7 +161,7 @@ fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Finding {
 fn with_misnamed(node: &Node, finding: Finding) -> Finding {
     let others = cluster_id::OTHER_VARIABLES.iter().filter_map(|name| node.variable(name));
     others.fold(finding, |finding, (name, _)| {
-        finding.related_text(name, "this image does not read the id here")
+        finding.related_text(name, "the image does not read the id from this variable")
     })
 }
 

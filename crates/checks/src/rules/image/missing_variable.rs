@@ -242,10 +242,14 @@ fn choose_mode(cx: &OneNode<'_>) -> Advice {
 
 /// For a ZooKeeper-mode broker on an image that only has KRaft mode.
 fn no_zookeeper(family: Family) -> String {
-    let older = if family == Family::Bitnami { "such as bitnamilegacy/kafka:3.9.0" } else { "up to 7.9" };
+    let older = if family == Family::Bitnami {
+        "such as bitnamilegacy/kafka:3.9.0"
+    } else {
+        "such as Confluent's 7.9, which has Kafka 3.9"
+    };
     let with = if family == Family::Bitnami { "that image" } else { "7.9" };
     format!(
-        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, {older}. If the \
+        "Its image has Kafka 4, and exits without the settings for KRaft. To keep ZooKeeper, use an older image, {older}. If the \
          broker has data, migrate it to KRaft with {with} before you upgrade."
     )
 }
@@ -259,7 +263,7 @@ fn help(demand: &Demand) -> &'static str {
         }
         _ if demand.variable.ends_with("_NODE_ID") => {
             "The image's script stops without it. Set it to this node's id; a controller needs the one in \
-             the voter list. A node that has data must keep the id in its meta.properties."
+             the voter list. A node that has data must keep the id that is in its meta.properties."
         }
         _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
             "The image's script stops without it. Set it to the id, host and controller port of each controller, such as 1@kafka:9093."

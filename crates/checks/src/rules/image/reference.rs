@@ -137,9 +137,9 @@ fn unavailable(
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
-                    "Use bitnamilegacy/kafka:{last}, which gets no more fixes. Or move to apache/kafka: \
+                    "As a quick fix, use bitnamilegacy/kafka:{last} (it gets no more fixes). Or move to apache/kafka: \
                      rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
-                     data, first follow the steps in `kraftlint explain KL606`."
+                     data, read `kraftlint explain KL606` before you move it."
                 ),
             )
         }
@@ -171,8 +171,8 @@ fn broken(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
     hit.then(|| {
         let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
         Finding::at(Code::KL613, text.slice(), message).label("use 3.7.1 or later").help(
-            "It stores Some(ID) instead of ID, so any other release stops with \"Invalid cluster.id\", \
-             also after an upgrade. Use 3.7.1 or later. For storage that is already formatted, set \
+            "It stores Some(ID) instead of ID, so later releases refuse that storage with \"Invalid cluster.id\". \
+             Use 3.7.1 or later. If the storage is already formatted, also set \
              CLUSTER_ID to the exact cluster.id from meta.properties, including the `Some(` and `)` around \
              it.",
         )

@@ -25,7 +25,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_spring(class: &Text) -> Finding {
     const KEY: &str = "spring.kafka.properties.schema.registry.url";
-    let message = "this class needs schema.registry.url, which the application does not set";
+    let message =
+        "this serializer or deserializer needs schema.registry.url, which the application does not set";
     Finding::at(Code::KL871, class.slice(), message)
         .label("needs a registry for its schemas")
         .help(format!("Spring cannot create the producer or consumer. Set {KEY} to the URL of the registry."))

@@ -140,9 +140,9 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
         // Something else may open a port, unless everything about the container is known.
         None if opened.is_empty() && !caller.is_http && node.entry.as_ref().is_some_and(|e| e.complete && e.pristine) => Some(
             at(format!("{name} fetches metrics from {broker} at port {port}, but it has no JMX port"))
-                .label("nothing listens there")
+                .label("no JMX at this port")
                 .related(node.anchor, "the broker")
-                .help(format!("There are no metrics, only `Connection refused`. Set JMX_PORT to {port} for the broker, or remove this setting.")),
+                .help(format!("There are no metrics. {}, or remove this setting.", open_jmx(node, port))),
         ),
         None => None,
     }
@@ -161,4 +161,13 @@ fn rmi_host(node: &Node) -> Option<(Slice<'_>, &str)> {
             jvm::options(value).find_map(|option| jvm::after(option, "-Djava.rmi.server.hostname="))?;
         Some((value.slice().range(host.bounds()), name.as_str()))
     })
+}
+
+/// With JMX at the port of a listener, the broker would not start.
+fn open_jmx(node: &Node, port: u16) -> String {
+    if node.listeners().is_none_or(|(_, all)| all.iter().any(|listener| listener.port() == Some(port))) {
+        return "Choose a port that Kafka does not use, and set it here and as JMX_PORT of the broker"
+            .to_owned();
+    }
+    format!("Set JMX_PORT to {port} for the broker")
 }

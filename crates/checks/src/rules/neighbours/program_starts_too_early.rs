@@ -41,7 +41,8 @@ fn finding(
     } else {
         format!("Give {broker} a health check and wait for it")
     };
-    let message = format!("{} starts before {broker} answers, and then ends for good", mention(&client.name));
+    let message =
+        format!("{} starts before {broker} answers, then exits and is not restarted", mention(&client.name));
     let finding = Finding::at(Code::KL827, dependency.service.slice(), message)
         .label("only waits until the container has started")
         .help(format!(

@@ -63,7 +63,7 @@ fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Finding> {
             ("this request has the settings alone, but POST expects them under `config`", 500)
         }
         ("PUT", true, Some(true)) => {
-            ("this request has the settings under `config`, but PUT expects them alone", 500)
+            ("this request has the settings under `config`, but PUT expects them at the top level", 500)
         }
         _ => return None,
     };

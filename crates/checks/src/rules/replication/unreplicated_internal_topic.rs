@@ -67,10 +67,10 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         .label(by(setting))
         .help(effect.to_string())
         .advise(raised(first).advice_after("On every broker,"))
-        .advise(
-            Tools::of(cx, first)
-                .run_after("If these topics exist already,", Task::SetReplicas(factor.cast_signed())),
-        )
+        .advise(Tools::of(cx, first).run_after(
+            "If the cluster has already created its internal topics,",
+            Task::SetReplicas(factor.cast_signed()),
+        ))
         .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
     if is_for_transactions && !cx.is_production(cx.cluster) && transactions::user(cx).is_none() {

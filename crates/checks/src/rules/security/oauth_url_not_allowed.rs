@@ -66,7 +66,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
     if !node.versions.within(careless) {
         let message =
-            format!("{title} may not connect to {address} for keys, because {PROPERTY} does not allow it");
+            format!("{title} cannot connect to {address} for keys, because {PROPERTY} does not allow it");
         let finding = finding(message).help(format!(
             "From 4.0 on, Kafka only connects to the addresses in this system property, and does not start \
              without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
@@ -99,7 +99,7 @@ pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
             && !jvm::VARIABLES.iter().any(may_allow)
             && !cx.model.is_in_doubt(tool.process()?, Aspect::Settings, PROPERTY);
         is_refused.then(|| {
-            let message = format!("{} may not connect to {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
+            let message = format!("{} cannot connect to {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Finding::at(Code::KL714, setting.place(), message)
                 .label("not an allowed address")
                 .help(format!("From 4.0 on, Kafka's tools only connect to the addresses in this system property. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"))

@@ -138,7 +138,7 @@ fn is_kraft(node: &Node) -> bool {
 fn id(node: &Node) -> Option<Finding> {
     let finding = |d: Finding| {
         d.help("Kafka refuses to start without a valid id.").advise(format!(
-            "Set {} to a whole number from 0 up that no other node of the cluster has.",
+            "Set {} to a small whole number, such as 1, that no other node of the cluster has.",
             spelled(node, "node.id")
         ))
     };
@@ -160,6 +160,9 @@ fn id(node: &Node) -> Option<Finding> {
         Some(n) if n >= 0 => return None,
         Some(n) => format!("the node id {n} of {node} is negative"),
         None if text.is_empty() => format!("{} of {node} is empty", setting.key()),
+        None if text.bytes().all(|byte| byte.is_ascii_digit()) => {
+            format!("the node id `{text}` of {node} is too large: the limit is {}", i32::MAX)
+        }
         None => format!("the node id `{text}` of {node} is not a whole number"),
     };
     // Up to 3.9 a node without a role may have a negative id: it then gets one from ZooKeeper.

@@ -87,7 +87,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
         enabled.map_or_else(|| spelled(node, ENABLED), |setting| setting.name.as_str().to_owned());
     let advice = match (enabled, list.as_slice()) {
         (Some(_), [only]) => Assignments::one(node, KEY, only)
-            .advice_after(format!("Unless you add {wanted} to {listed_in} and give it a login,")),
+            .advice_after(format!("You can add {wanted} to {listed_in} and set up its login. Otherwise,")),
         _ => format!(
             "Set {} to an enabled mechanism (letter case matters), or add {wanted} to {listed_in} and give \
              it a login.",

@@ -82,5 +82,8 @@ fn finding(cx: &OneCluster<'_>, lost: &[Lost<'_>], kept: Option<&Node>) -> Optio
     for Lost { node, place, .. } in lost {
         finding = finding.node(node).related(node.anchor, format!("data {place} too"));
     }
-    Some(finding.related_if(kept.map(|node| node.anchor), format!("this node has {}", terms.volume)))
+    Some(
+        finding
+            .related_if(kept.map(|node| node.anchor), format!("by contrast, this node has {}", terms.volume)),
+    )
 }

@@ -113,11 +113,11 @@ fn finding(users: &[User<'_>]) -> Option<Finding> {
     let titles: Vec<String> = users.iter().map(|(node, _)| node.title()).collect();
     let message = format!("{} store their data in the same directory, {}", join_names(&titles), dir.path);
     let mut finding = Finding::new(Code::KL302, dir.set.unwrap_or(node.anchor), message)
-        .label(format!("also the directory of {}", first.title()))
+        .label(format!("uses the same storage as {}", first.title()))
         .related(theirs.set.unwrap_or(first.anchor), format!("the directory of {}", first.title()))
         .help(
-            "Only one of them starts, because the directory is then locked or has another node.id. Give each \
-             node its own directory or volume, and format it.",
+            "The first node to start claims the directory, so the others cannot start. Give each \
+             node its own directory or volume, and format the new ones.",
         )
         .node(node)
         .key("log.dirs");

@@ -298,7 +298,7 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             let mut finding =
                 Finding::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
                     .severity(cost::severity(!is_tuning(name)))
-                    .label(if same { "same value again" } else { "this one counts" })
+                    .label(if same { "same value again" } else { "this one overrides the other" })
                     .related(*first, if same { "first time" } else { "this one is ignored" })
                     .help("In list form, Compose silently uses the last entry. Keep the right one and remove the other.")
                     .key(name.clone());

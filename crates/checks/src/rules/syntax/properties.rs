@@ -37,13 +37,16 @@ pub(crate) fn check(cx: &OneFile<'_>, out: &mut Sink) {
 fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
     let key = after.key.as_str();
     let same = before.value.as_str().trim() == after.value.as_str().trim();
-    let mut finding =
-        Finding::at(Code::KL005, after.key.slice(), format!("{key} is set twice; the last one wins"))
-            .severity(cost::severity(!cost::is_tuning(key)))
-            .label(if same { "same value again" } else { "this one counts" })
-            .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
-            .help("Kafka silently uses the last value. Keep the right one and remove the other.")
-            .key(key);
+    let mut finding = Finding::at(
+        Code::KL005,
+        after.key.slice(),
+        format!("{key} is set more than once; the last one wins"),
+    )
+    .severity(cost::severity(!cost::is_tuning(key)))
+    .label(if same { "same value again" } else { "this one overrides the other" })
+    .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
+    .help("Kafka silently uses the last value. Keep the right one and remove the other.")
+    .key(key);
     if same {
         finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
     }

@@ -48,7 +48,7 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
         ),
         Mistake::Repeated { key, first, is_same } => {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))
-                .label(if *is_same { "same value again" } else { "this one counts" })
+                .label(if *is_same { "same value again" } else { "this one overrides the other" })
                 .related(*first, "this one is ignored")
                 .severity(if *is_same { Severity::Info } else { Severity::Warning })
                 .effect(if *is_same { Effect::Hygiene } else { Effect::Misbehaves }, None)

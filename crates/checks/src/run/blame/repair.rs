@@ -68,10 +68,9 @@ impl<'m> Repair<'m> {
         let Outlier { node, reasons, changes_voters, .. } = self.outlier;
         let reason = reasons.join(". ");
         let on_node = if names_node && !self.is_shared { format!(" on {node},") } else { String::new() };
-        let lead = match (changes_voters, reason.contains(", and so ")) {
-            (true, _) => format!("{reason}. If the cluster is new, or runs with these voters,{on_node}"),
-            (false, true) => format!("{reason}. To match them,{on_node}"),
-            (false, false) => format!("{reason}, so{on_node}"),
+        let lead = match changes_voters {
+            true => format!("{reason}. If the cluster is new, or runs with these voters,{on_node}"),
+            false => format!("{reason}, so{on_node}"),
         };
 
         match &self.action {

@@ -16,7 +16,7 @@ use crate::run::table;
 use crate::run::unparsed::Unparsed;
 use model::{Clusters, Doubt};
 
-const ANOTHER_FAULT: &str = "it depends on another fault";
+const ANOTHER_FAULT: &str = "a finding or hint elsewhere keeps this line from being checked";
 
 /// The six checks, in the order of their answers.
 fn checks() -> &'static [&'static Founding] {
@@ -156,8 +156,9 @@ impl Judge<'_> {
 
             let lacks_verdict = judgement.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
             let rules = if lacks_verdict { self.broken_rules(at) } else { Vec::new() };
+            let waits_for_fix = lacks_verdict || matches!(judgement, Ok(Outcome::Broken));
             let answer = self.answer(check, judgement);
-            answers.all.push(Answer { rules, span: answer.span.or(saved_file), ..answer });
+            answers.all.push(Answer { rules, waits_for_fix, span: answer.span.or(saved_file), ..answer });
         }
         answers
     }

@@ -20,7 +20,7 @@ const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
 
 const WRITE_IT_DOWN: &str = "Make this change in the files of the nodes, and remove the command.";
-const RENDER: &str = "Add --render, so that the overlay is applied.";
+const RENDER: &str = "Add --render to check the overlay.";
 
 struct Guard<'m> {
     cx: &'m Subject<'m>,
@@ -135,18 +135,22 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, &'static str) {
             (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)
         }
         Cause::Overlay if is_about(Aspect::Names) => (format!("other names may not lead to {thing}"), RENDER),
-        Cause::Overlay => (differs, RENDER),
+        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER),
         Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
         Cause::Computed => (
-            format!("{thing} is worked out at its start, so it may differ from the others"),
+            format!("{thing} is only computed when it starts, so it could not be compared"),
             supply::META_FILE,
         ),
         Cause::OtherSites => (
-            format!("{thing} must fit the nodes at other sites, and was not compared with them"),
-            "Compare the offsets, voters and cluster ids of all sites. Then accept this gap.",
+            format!("{thing} was not compared with the nodes at the other sites"),
+            "Make sure that the id offsets, voters and cluster ids of all sites fit together.",
         ),
-        Cause::Firewall => (format!("a firewall that was not read may close {thing}"), OPEN_PORT),
-        Cause::Policy => (format!("a policy that was not read may close {thing}"), OPEN_PORT),
+        Cause::Firewall => {
+            (format!("a firewall rule that kraftlint cannot read may close {thing}"), OPEN_PORT)
+        }
+        Cause::Policy => {
+            (format!("a network policy that kraftlint cannot read may close {thing}"), OPEN_PORT)
+        }
     }
 }
 
@@ -167,5 +171,5 @@ fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
 /// Containers and policies that were read, but of which no rule can tell whether they close the port.
 fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     let (barrier, place) = barriers::around(guard.cx, node, guard.port?)?;
-    Some(Missing::to_supply(format!("{barrier} may close it for {node}"), place, OPEN_PORT))
+    Some(Missing::to_supply(format!("{barrier} may close the controller port of {node}"), place, OPEN_PORT))
 }

@@ -9,7 +9,7 @@ use crate::base::settings::Detail;
 use crate::rules::clients::constructor;
 use crate::rules::startup::values::undecided;
 use crate::run::report::attendance;
-use crate::run::report::outside::depends_on_more;
+use crate::run::report::outside;
 use crate::run::report::routes::Routes;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::version::Release;
@@ -167,7 +167,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     if wanted == Detail::Names {
         return named;
     }
-    let (undecided, outside) = (undecided(node), depends_on_more(node));
+    let (undecided, outside) = (undecided(node), !outside::needs(node).is_empty());
     let verdict = |release: VersionSet| {
         let stops = refused.starts.is_some_and(|r| release.within(r));
         let config = match refused.config {

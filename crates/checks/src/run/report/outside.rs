@@ -4,25 +4,45 @@ use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use reading::words::ends_with_any;
 
-/// Does the start depend on something that is not in the configuration files: the content of key stores, a plugin, a SASL login?
-pub(crate) fn depends_on_more(node: &Node) -> bool {
+/// Something that is not in the configuration files.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Need {
+    /// Strimzi issues those of the listeners between the nodes.
+    StrimziCertificates,
+    Certificates,
+    Logins,
+    Plugins,
+}
+
+/// What the node needs to start, besides its settings.
+pub(crate) fn needs(node: &Node) -> Vec<Need> {
     let listeners = [node.listeners(), node.advertised()];
     let of_quorum = node.controller_names().map(|(_, names)| names).unwrap_or_default();
     let own = listeners.iter().flatten().flat_map(|(_, listeners)| listeners.names());
-    let mut used = own.chain(of_quorum.iter().map(Slice::as_str));
     let map = node.protocols();
-    let needs_more = |name: &str| {
+
+    let mut needs = Vec::new();
+    for name in own.chain(of_quorum.iter().map(Slice::as_str)) {
         let mapped = map.iter().flat_map(|(_, map)| map.iter()).find(|m| m.name.eq_ignore_ascii_case(name));
         let protocol = mapped.map_or(name, |m| m.protocol.as_str());
         if protocol == "PLAINTEXT" {
-            return false;
+            continue;
         }
-        match protocol.to_ascii_uppercase().as_str() {
-            "SASL_PLAINTEXT" => has_plain_login(node, name) != Some(true),
-            protocol => protocol.ends_with("SSL"),
+
+        let protocol = protocol.to_ascii_uppercase();
+        if protocol.ends_with("SSL") {
+            let is_by_strimzi =
+                node.member.is_some() && matches!(name, "CONTROLPLANE-9090" | "REPLICATION-9091");
+            needs.push(if is_by_strimzi { Need::StrimziCertificates } else { Need::Certificates });
         }
-    };
-    used.any(needs_more) || node.settings.iter().any(is_plugin)
+        if matches!(protocol.as_str(), "SASL_PLAINTEXT" | "SASL_SSL")
+            && has_plain_login(node, name) != Some(true)
+        {
+            needs.push(Need::Logins);
+        }
+    }
+    needs.extend(node.settings.iter().any(is_plugin).then_some(Need::Plugins));
+    needs
 }
 
 /// Does the listener `name` only have PLAIN, with its whole login in the settings? `None` if that is unknown.

@@ -36,6 +36,8 @@ pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_>, finding: &mut Fi
     trace::drop_rendered_fixes(&mut finding.fixes, cx.sources);
     match rewrite {
         Some(rewrite) => apply(finding, rewrite),
+        // A line that is broken in a template is repaired for all who share it.
+        None if finding.code == Code::KL012 => {}
         None => finding.advice.extend(in_general(cx, sharing, finding, &changes).map(Advice::from)),
     }
 }

@@ -107,7 +107,9 @@ pub(crate) fn short_names(variants: &[&Variant]) -> Vec<String> {
     for variant in variants {
         let name = variant.name.strip_prefix(shared).unwrap_or(&variant.name).trim_start_matches('/');
         names.push(match (variant.kind, name) {
-            (VariantKind::Chart, "values") => "the default values".to_owned(),
+            (VariantKind::Chart, "values") | (VariantKind::BitnamiValues, "" | ".") => {
+                "the default values".to_owned()
+            }
             (_, "" | ".") => "the top folder".to_owned(),
             _ => name.to_owned(),
         });

@@ -51,7 +51,7 @@ impl<'m> Ending<'m> {
         match self {
             Ending::AllJoin => "all nodes join".to_owned(),
             Ending::Without(out) => {
-                format!("{} {} out", join_nodes(out.iter()), if out.len() == 1 { "stays" } else { "stay" })
+                format!("{} cannot join", join_nodes(out.iter()))
             }
             Ending::Fails(why) => why.clone(),
         }
@@ -164,7 +164,7 @@ impl<'e, 'm> Election<'e, 'm> {
         if are_all_here && stopped.len() == roster.nodes.len() {
             let is_single = roster.count(stopped.into_iter()) == 1;
             return Some(Ending::Fails(
-                if is_single { "its only node fails" } else { "all of its nodes fail" }.to_owned(),
+                if is_single { "its only node fails" } else { "none of its nodes will come up" }.to_owned(),
             ));
         }
         if roster.is_whole && !roster.uses_zookeeper() {
@@ -398,6 +398,6 @@ fn too_few(left: usize, voters: usize) -> String {
     match (left, voters) {
         (0, 1) => "its only controller fails".to_owned(),
         (0, _) => "all of its controllers fail".to_owned(),
-        _ => format!("the quorum needs {} of {voters} voters, but at most {left} can join", voters / 2 + 1),
+        _ => format!("it needs {} of {voters} voters, but at most {left} can join", voters / 2 + 1),
     }
 }

@@ -10,6 +10,8 @@ use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
 use knowledge::kafka::cluster_id::IdValue;
 use reading::words::contains_any;
 
+pub(super) const SPLIT: &str = "its nodes make up several quorums";
+
 /// A finding that matters for the verdict.
 pub(super) struct Fault<'m> {
     pub(super) finding: &'m Finding,
@@ -166,7 +168,7 @@ fn impact<'m>(
         Harm::Clash | Harm::Race => clash(finding, nodes, harm == Harm::Race, roster)?,
 
         Harm::Rejected => Impact::Fatal("its operator refuses it"),
-        Harm::SplitsQuorum => Impact::Fatal("its nodes make up several quorums"),
+        Harm::SplitsQuorum => Impact::Fatal(SPLIT),
         Harm::NoLeader => Impact::Fatal("its controllers cannot elect a leader"),
         Harm::Divides => Impact::Divides(camps(finding, roster)),
         // The rules of a platform know more about its names than the links do.

@@ -17,21 +17,19 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::answer::Sentences;
+use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
-use crate::base::report::{self, Answer, ClusterVerdict, Formation, Obstacle};
+use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
 use crate::base::settings::Detail;
-use crate::base::verdict::summary;
+use crate::rules::identity::cluster_ids;
 use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
+use knowledge::kafka::cluster_id::IdValue;
 use model::mention::unmarked;
 use model::{Clusters, Table};
 use roster::Roster;
 use wiring::Wiring;
-
-/// A verdict, and what it says about the cluster.
-struct Said(ClusterVerdict, String);
 
 /// Gives each cluster that has nodes its formation and its tolerance. It must have its answers.
 pub(crate) fn add(
@@ -62,31 +60,64 @@ pub(crate) fn add(
             )
         });
 
-        let Said(verdict, predicate) = judge(&roster, &faults, &reported.answers);
+        let mut forecast = forecast(&roster, &faults, &reported.answers);
+        let verdict = forecast.fate.verdict();
         let obstacles =
             if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults, &shown) };
         let (forms, voters) = (verdict.forms(), roster.voters());
-        let summary = unmarked(&summary(verdict, "this cluster", &predicate)).into_owned();
+        let summary = unmarked(&forecast.sentence()).into_owned();
         let formation = Formation { forms, summary, voters, obstacles };
         debug_assert_eq!(ClusterVerdict::of(&formation), verdict);
         reported.formation = Some(formation);
 
-        let mut sentences = Sentences { predicate, tolerance: Vec::new() };
         if cx.settings.detail >= Detail::Settings
             && let Some((own, lines)) = tolerance::of(cx.model, cx.sources, cluster)
         {
-            (reported.tolerance, sentences.tolerance) = (Some(own), lines);
+            (reported.tolerance, forecast.tolerance) = (Some(own), lines);
         }
         if let Some(first) = reported.answers.first_mut() {
-            first.of_cluster = Some(Box::new(sentences));
+            first.of_cluster = Some(Box::new(forecast));
         }
     }
 }
 
-/// What is certain comes first, so that no further fault softens it.
-fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Said {
-    let (in_joining, unseen) =
-        (faults.iter().find(|fault| fault.is_about_joining()), unseen::step(roster, answers));
+fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Forecast {
+    let (fate, reason) = judge(roster, faults, answers).map_or_else(
+        || (if roster.is_for_zookeeper() { Fate::ZooKeeper } else { Fate::Forms }, None),
+        |(fate, reason)| (fate, Some(reason)),
+    );
+    let is_good_news = matches!(fate, Fate::Forms | Fate::NeedsImage);
+    Forecast {
+        fate,
+        reason,
+        conditions: if is_good_news { unseen::conditions(roster, answers) } else { Vec::new() },
+        is_single_node: roster.is_single_node(),
+        uses_zookeeper: roster.is_for_zookeeper(),
+        operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
+        is_named: roster.is_named(),
+        places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
+        tolerance: Vec::new(),
+        id_origins: id_origins(roster),
+    }
+}
+
+fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {
+    let mut origins = BTreeMap::new();
+    for node in roster.nodes.iter().filter(|_| roster.cx.settings.detail >= Detail::Settings) {
+        if let Some(id) = node
+            .cluster_ids
+            .iter()
+            .find(|id| matches!(&id.value, IdValue::Known(text) if text.known().is_some()))
+        {
+            origins.insert(node.name.clone(), (cluster_ids::source(id).trim_start_matches("the "), id.span));
+        }
+    }
+    origins
+}
+
+/// `None` if nothing speaks against the cluster. What is certain comes first, so that no further fault softens it.
+fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Option<(Fate, Reason)> {
+    let in_joining = faults.iter().find(|fault| fault.is_about_joining());
     let in_use = faults.iter().find(|fault| matches!(fault.impact, Impact::Unusable(_)));
 
     let trials = election::try_each_leader(roster, faults);
@@ -98,34 +129,39 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Said 
 
     let has_error = in_joining.is_some_and(|fault| fault.is_certain);
     if has_error
-        && let Some(said) =
+        && let Some(certain) =
             best.zip(worst).and_then(|(best, worst)| whoever_leads(roster, faults, best, worst))
     {
-        return said;
+        return Some(certain);
     }
 
-    let is_unusable = in_use.filter(|fault| fault.is_certain);
-    match (in_joining, is_unusable, worst) {
-        (Some(_), Some(fault), _) => {
-            return Said(
-                ClusterVerdict::Unusable,
-                format!("cannot be used, even if it forms: {}", fault.describe(roster)),
-            );
-        }
-        (Some(_), None, Some(worst)) if has_error => {
-            return Said(ClusterVerdict::AtRisk, format!("may not form: {}", worst.describe()));
-        }
-        (Some(fault), None, _) => {
-            return Said(ClusterVerdict::AtRisk, format!("may not form: {}", fault.describe(roster)));
-        }
-        (None, ..) => {}
+    let because_of = |fault: &Fault<'_>| Reason::Brief(fault.describe(roster));
+    if let Some(fault) = in_joining {
+        return Some(match (in_use.filter(|fault| fault.is_certain), worst) {
+            (Some(in_use), _) => (Fate::UnusableIfItForms, because_of(in_use)),
+            (None, Some(worst)) if has_error => (Fate::MayFail, Reason::Outcome(worst.describe())),
+            (None, _) if roster.is_single_node() && matches!(fault.impact, Impact::Fatal(fault::SPLIT)) => {
+                (Fate::MayStayAlone, because_of(fault))
+            }
+            (None, _) => (Fate::MayFail, because_of(fault)),
+        });
     }
 
+    if roster.is_for_zookeeper() {
+        return None;
+    }
     // Without a finding, a bad ending only shows that something is not in the files.
-    if let Some(why) = unseen.or_else(|| Some(format!("going by the files, {}", worst?.ending.describe()))) {
-        return Said(ClusterVerdict::Unknown, format!("forms: {why}"));
+    let bad_ending = || Some(Reason::Outcome(format!("going by the files, {}", worst?.ending.describe())));
+    if let Some(why) = unseen::step(roster, answers).or_else(bad_ending) {
+        return Some((Fate::Unknown, why));
     }
-    once_formed(roster, in_use, faults.first(), answers)
+
+    // All nodes join, so any other fault is that of an image.
+    Some(match in_use {
+        Some(fault) if fault.is_certain => (Fate::Unusable, because_of(fault)),
+        Some(fault) => (Fate::MayBeUnusable, because_of(fault)),
+        None => (Fate::NeedsImage, because_of(faults.first()?)),
+    })
 }
 
 /// `None` if all nodes join under some leader.
@@ -134,60 +170,36 @@ fn whoever_leads(
     faults: &[Fault<'_>],
     best: &Trial<'_>,
     worst: &Trial<'_>,
-) -> Option<Said> {
+) -> Option<(Fate, Reason)> {
+    let is_fatal = faults.iter().any(|fault| fault.is_certain && matches!(fault.impact, Impact::Fatal(_)));
     let out = match &best.ending {
         Ending::AllJoin => return None,
-        Ending::Fails(why) => return Some(Said(ClusterVerdict::Fails, format!("does not form: {why}"))),
+        Ending::Fails(why) if roster.is_single_node() && why == fault::SPLIT => {
+            return Some((Fate::StaysAlone, Reason::Brief(why.clone())));
+        }
+        Ending::Fails(why) if roster.is_single_node() && !is_fatal => {
+            return Some((Fate::Fails, Reason::Brief(why.clone())));
+        }
+        Ending::Fails(why) => return Some((Fate::Fails, Reason::Outcome(why.clone()))),
         Ending::Without(out) => out,
     };
 
     let refused = fault::refused(faults, roster);
+    let are_refused = out.iter().all(|node| refused.contains(&node.at));
     let may_crash = faults.iter().any(|fault| fault.is_certain && fault.impact.may_crash_voters());
-    let fate = match out.iter().all(|node| refused.contains(&node.at)) {
-        true if out.len() == 1 => "does not start",
-        true => "do not start",
+    let failure = match are_refused {
+        true => "cannot start",
         false if may_crash => "cannot join, and may crash the others",
         false => "cannot join",
     };
 
-    let without = format!("without {}, which {fate}", join_nodes(out));
-    let predicate = match worst.ending {
-        Ending::Fails(_) => format!("forms at best {without}; {}", worst.describe()),
-        // Its controllers are elsewhere.
-        _ if best.leader.is_none() => format!("has to do {without}"),
-        _ => format!("forms {without}"),
-    };
-    Some(Said(ClusterVerdict::Partly, predicate))
-}
-
-/// For a cluster that all nodes join. Besides one `in_use`, its only fault can be that of an `image`.
-fn once_formed(
-    roster: &Roster<'_>,
-    in_use: Option<&Fault<'_>>,
-    image: Option<&Fault<'_>>,
-    answers: &[Answer],
-) -> Said {
-    if let Some(fault) = in_use {
-        let why = fault.describe(roster);
-        return match fault.is_certain {
-            true => Said(ClusterVerdict::Unusable, format!("starts, but cannot be used: {why}")),
-            false => Said(ClusterVerdict::AtRisk, format!("starts, but may not be usable: {why}")),
-        };
-    }
-
-    let conditions = unseen::conditions(roster, answers).join(", and if ");
-    let proviso = if conditions.is_empty() {
-        "as far as the files show".to_owned()
-    } else {
-        format!("if {conditions}")
-    };
-    match image {
-        Some(fault) => Said(
-            ClusterVerdict::AtRisk,
-            format!("forms on a host that has the image, {proviso}; but {}", fault.describe(roster)),
-        ),
-        None => Said(ClusterVerdict::Forms, format!("forms, {proviso}")),
-    }
+    let why = format!("{} {failure}", join_nodes(out));
+    Some(match worst.ending {
+        Ending::Fails(_) => (Fate::Partly, Reason::Outcome(format!("{why}; worse, {}", worst.describe()))),
+        _ if out.len() < roster.nodes.len() => (Fate::Partly, Reason::Outcome(why)),
+        _ if are_refused => (Fate::NodesDoNotStart, Reason::Brief(why)),
+        _ => (Fate::NodesDoNotJoin, Reason::Brief(why)),
+    })
 }
 
 /// One for each rule and severity, errors first.

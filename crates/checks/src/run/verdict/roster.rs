@@ -1,7 +1,9 @@
 //! The nodes of the cluster that a verdict is about.
 
 use super::wiring::Wiring;
+use crate::base::nested;
 use crate::base::prelude::*;
+use crate::base::settings::Settings;
 use model::quorum::{self, may_be_controller};
 
 pub(super) struct Roster<'m> {
@@ -53,6 +55,27 @@ impl<'m> Roster<'m> {
 
     pub(super) fn uses_zookeeper(&self) -> bool {
         self.nodes.iter().all(|node| node.roles().is_some() && !node.is_kraft())
+    }
+
+    /// May it be called a ZooKeeper cluster? A part of a file that only lacks the keys of KRaft may not.
+    pub(super) fn is_for_zookeeper(&self) -> bool {
+        let shows_it = |node: &&Node| node.settings.get("zookeeper.connect").is_some() || node.is_complete();
+        self.nodes.iter().all(|node| !node.is_kraft()) && self.nodes.iter().any(shows_it)
+    }
+
+    pub(super) fn is_single_node(&self) -> bool {
+        self.count(self.nodes.iter().copied()) == 1
+    }
+
+    /// Has the user named it in a settings file?
+    pub(super) fn is_named(&self) -> bool {
+        let names_it = |settings: &Settings| {
+            settings
+                .clusters
+                .iter()
+                .any(|one| one.name.as_ref().is_some_and(|name| self.cluster.name.contains(name)))
+        };
+        self.cluster.declared && nested::all(self.cx.settings).any(names_it)
     }
 
     /// How many processes run for these nodes.

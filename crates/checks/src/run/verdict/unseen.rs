@@ -4,10 +4,10 @@ use super::roster::{Roster, may_be_broker};
 use super::wiring::{State, Wire};
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
-use crate::base::report::{Answer, FoundingCheck, Status};
-use crate::base::wording::supply::is_left_to_operator;
+use crate::base::report::{Answer, FoundingCheck, Reason, Status};
+use crate::base::wording::supply::{self, is_left_to_operator};
 use crate::rules::startup::values::shows_all_settings;
-use crate::run::report::outside::depends_on_more;
+use crate::run::report::outside::{self, Need};
 use knowledge::image::Formatting;
 use knowledge::script::Format;
 use model::is_finished;
@@ -25,26 +25,57 @@ const KEYS: [&str; 4] = [
 /// Whether a message can be written and read depends on these.
 const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replication.factor"];
 
+const SCALE_UP: &str = "Set the number of replicas that really runs.";
+const ADD_BROKERS: &str = "Check the files of the controllers and the brokers in one run.";
+const CHECK_ADDRESS: &str =
+    "Make sure that all nodes can reach this controller at the address that they have for it.";
+
 /// Why a step cannot be worked out.
-pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
-    if roster.uses_zookeeper() {
-        return Some("its brokers use ZooKeeper, which is not checked".to_owned());
-    }
+pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
+    let (cx, first) = (roster.cx, *roster.nodes.first()?);
+    let gap = |what, place, help| Reason::Gap {
+        what,
+        place: cx.sources.origin(place),
+        help: supply::at(cx, place, help),
+    };
+    // An answer that is not known says more exactly what is missing.
+    let mut of_quorum = answers.iter().filter(|one| one.status == Status::Unknown && !one.waits_for_fix);
+    let is_answered =
+        of_quorum.any(|one| !matches!(one.check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes));
+    let shared_gap =
+        |what, place, help| Some(if is_answered { Reason::Brief(what) } else { gap(what, place, help) });
 
     if let Some(node) = needed_without_replicas(roster) {
-        return Some(format!("no pod or container runs for {node}, because it has 0 replicas"));
+        let what = format!("no pod or container runs for {node}, because it has 0 replicas");
+        return Some(gap(what, node.anchor, SCALE_UP));
     }
 
-    let hidden = roster.nodes.iter().filter(|node| has_hidden_settings(roster.cx.model, node));
-    let hidden = distinct(hidden.map(ToString::to_string));
-    if !hidden.is_empty() {
-        return Some(format!("the files do not show all settings of {}", join_names(&hidden)));
+    let lacks_mode = roster.uses_zookeeper();
+    let hidden =
+        Vec::from_iter(roster.nodes.iter().filter(|node| lacks_mode || has_hidden_settings(cx.model, node)));
+    if let Some(node) = hidden.first() {
+        let names = join_names(&distinct(hidden.iter().map(ToString::to_string)));
+        let noun = if hidden.len() == 1 { "" } else { "the nodes " };
+        let (why, place, help) = first_hidden(cx, node);
+        return shared_gap(
+            format!("not all settings of {noun}{names} are known, because {why}"),
+            place,
+            help,
+        );
     }
     if !roster.cluster.complete && !roster.cluster.declared {
-        return Some("not all of its nodes are here".to_owned());
+        return shared_gap(
+            "the controllers of this cluster are not all in these files".to_owned(),
+            first.anchor,
+            supply::ALL_NODES,
+        );
     }
     if !roster.nodes.iter().any(|node| may_be_broker(node)) {
-        return Some("no broker is in these files".to_owned());
+        return Some(gap(
+            "these files have controllers, but no broker".to_owned(),
+            first.anchor,
+            ADD_BROKERS,
+        ));
     }
 
     let unclear = roster.wiring.listed.iter().filter(|wire| is_in_the_way(roster, wire));
@@ -53,12 +84,36 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<String> {
         roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
     };
     if let Some(wire) = unclear.chain(blocked).find(|wire| !is_by_operator(wire)) {
-        let to = wire.to.and_then(|at| roster.get(at)).map_or("each controller".to_owned(), Node::to_string);
-        return Some(format!("the files do not show a way to the controller listener of {to}"));
+        let to = wire.to.and_then(|at| roster.get(at));
+        let name = to.map_or("each controller".to_owned(), Node::to_string);
+        let what = format!("the files do not show how the nodes reach the controller listener of {name}");
+        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS);
     }
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
-    needed.into_iter().find_map(|check| open(answers, check)).map(|answer| answer.marked_reason.clone())
+    needed
+        .into_iter()
+        .find_map(|check| open(answers, check))
+        .map(|answer| Reason::Brief(answer.marked_reason.clone()))
+}
+
+/// The first gap of a node with hidden settings: its cause, its place, and how to close it.
+fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, &'static str) {
+    for setting in KEYS.iter().chain(&["node.id", "process.roles"]).filter_map(|key| node.settings.get(key)) {
+        if let Some(hole) = supply::holes(&setting.value).next() {
+            return (
+                format!("a part of {} is only filled in at deployment", setting.key()),
+                hole,
+                supply::value(cx, node, setting),
+            );
+        }
+    }
+    let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
+    (
+        "kraftlint cannot tell what the image or the start command adds".to_owned(),
+        gap.unwrap_or(node.anchor),
+        supply::settings(cx, node),
+    )
 }
 
 /// A node that is scaled to zero, although no other takes its place as a voter or as a broker.
@@ -81,24 +136,37 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
     let mut conditions = Vec::new();
     if open(answers, FoundingCheck::ClusterId).is_some() {
-        conditions.push("all nodes were formatted with one id");
+        conditions.push("all nodes were formatted with one cluster id");
     }
     conditions.extend(founding(roster));
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
-    if roster.nodes.iter().any(|node| depends_on_more(node)) {
-        conditions.push("its key stores, logins and plugins work");
-    }
+    conditions.extend(of_needs(&distinct(roster.nodes.iter().flat_map(|node| outside::needs(node)))));
 
     let mut brokers = roster.nodes.iter().filter(|node| node.is_broker());
     if brokers.clone().any(|broker| !is_known_to_answer(roster, broker)) {
         conditions.push("the advertised addresses lead to the brokers");
     }
     if brokers.any(|broker| FACTORS.iter().any(|key| has_hole(broker, key))) {
-        conditions.push("it has enough brokers for its replication factors");
+        conditions
+            .push("its replication factors (not known from these files) do not exceed the number of brokers");
     }
     conditions
+}
+
+fn of_needs(needs: &[Need]) -> Option<&'static str> {
+    Some(match needs {
+        [] => return None,
+        [Need::StrimziCertificates, own @ ..] => return of_needs(own),
+        [Need::Certificates] => "its TLS certificates are valid",
+        [Need::Logins] => "its SASL logins work",
+        [Need::Plugins] => "its plugins load",
+        [Need::Certificates, Need::Logins] => "its TLS certificates and SASL logins work",
+        [Need::Certificates, Need::Plugins] => "its TLS certificates and plugins work",
+        [Need::Logins, Need::Plugins] => "its SASL logins and plugins work",
+        _ => "its TLS certificates, SASL logins and plugins work",
+    })
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.
@@ -113,9 +181,9 @@ fn founding(roster: &Roster<'_>) -> Option<&'static str> {
         return None;
     }
     Some(match roster.controllers().count() {
-        1 => "its controller was formatted with --standalone",
+        1 => "the controller was formatted with --standalone",
         _ => {
-            "one controller was formatted with --standalone, or the first voters with one --initial-controllers list"
+            "one controller was formatted with --standalone, or the first voters all got the same --initial-controllers list"
         }
     })
 }

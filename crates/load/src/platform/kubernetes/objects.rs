@@ -360,7 +360,9 @@ fn syntax_errors(tree: &Tree) -> impl Iterator<Item = SyntaxError> {
     tree.problems().iter().filter_map(|problem| {
         let (message, inside) = match problem {
             Problem::Syntax { message, inside, .. } => (message.as_str(), *inside),
-            Problem::UnknownAlias { .. } => ("there is no anchor before this alias", None),
+            Problem::UnknownAlias { .. } => {
+                ("there is no anchor for this alias; text that starts with `*` needs quotes", None)
+            }
             // Only Compose refuses the rest, such as an empty document.
             Problem::Refused { message, .. } if message.starts_with("there is a tab") => {
                 (message.as_str(), None)

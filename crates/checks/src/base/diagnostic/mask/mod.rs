@@ -27,20 +27,49 @@ use phrases::inside;
 /// Replaces a secret where the width of the text does not matter, so that even its length remains unknown.
 pub const HIDDEN: &str = "********";
 
+/// What stands for a comment that may hold a secret.
+pub(super) const HIDDEN_COMMENT: &str = "# …";
+
 /// `value` of `key`, with secrets hidden, and words that are not ordinary unless the key is known to be harmless.
 pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     // `user_alice="…"`: an option of a JAAS entry that has become a separate setting.
     if !is_secret_key(key) && !key.starts_with("user_") {
         let mut hidden = secrets(value);
         hidden.extend(unknown::in_value(key, value, Trust::Ordinary));
-        return star(value, &merge(hidden));
+        return hide_in_value(key, value, &merge(hidden));
     }
     if value.is_empty() || is_reference(value) { value.into() } else { HIDDEN.into() }
 }
 
 /// What is known to be harmless of a [`value`], for a report that lists it unasked.
 pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
-    star(value, &unknown::in_value(key, value, Trust::Nothing))
+    hide_in_value(key, value, &unknown::in_value(key, value, Trust::Nothing))
+}
+
+fn hide_in_value<'a>(key: &str, value: &'a str, hidden: &[Range<usize>]) -> Cow<'a, str> {
+    let start = if value.contains('#') { remarks::start(key, value) } else { None };
+    let Some((meant, remark)) = start.and_then(|start| value.split_at_checked(start)) else {
+        return star(value, hidden);
+    };
+
+    let (before, behind) = hidden.split_at(hidden.partition_point(|word| word.start < meant.len()));
+    let is_in_secret = before.last().is_some_and(|word| word.end > meant.len());
+    match is_hidden_comment(remark, behind) && !is_in_secret {
+        true => format!("{}{HIDDEN_COMMENT}", star(meant, before)).into(),
+        false => star(value, hidden),
+    }
+}
+
+/// Kafka reads a file as Latin-1, so a comment in another script would come out garbled.
+fn is_hidden_comment(remark: &str, hidden: &[Range<usize>]) -> bool {
+    remark.starts_with('#') && (!hidden.is_empty() || !remark.is_ascii())
+}
+
+/// Where a `#` starts a comment behind the value in `line`, which Kafka reads as a part of that value.
+pub fn comment_in_value(line: &str) -> Option<usize> {
+    remarks::in_line(line)
+        .map(|remark| remark.start)
+        .filter(|start| line.as_bytes().get(*start) == Some(&b'#'))
 }
 
 /// What `line` assigns to unknown keys and is not ordinary: `-Dsalt=x7Kq2mPz`.
@@ -65,6 +94,9 @@ pub fn ends_in_remark(line: &str) -> bool {
 pub(super) fn remark(line: &str) -> Option<(&str, String)> {
     let written = line.get(remarks::in_line(line)?)?;
     let hidden = unknown::in_remark(written);
+    if is_hidden_comment(written, &hidden) {
+        return Some((written, HIDDEN_COMMENT.to_owned()));
+    }
     (!hidden.is_empty()).then(|| (written, star(written, &hidden).into_owned()))
 }
 

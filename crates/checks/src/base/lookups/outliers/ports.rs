@@ -110,7 +110,7 @@ fn wrong_listener<'m>(
 
     let source = if way.advertised.is_some() { "advertised address" } else { seats.list.name };
     let reason = if witnesses.opened.is_always(meant) && meant == way.outer {
-        format!("{}, and so does the {source}", have(&witnesses.nodes, meant))
+        format!("The {source} expects port {meant}, which {}", have(&witnesses.nodes, "too"))
     } else if witnesses.opened.goes_on_with(meant) || is_outvoted_by_list(peers, seats, way, witnesses) {
         format!("The {source} leads to port {meant} of {node}")
     } else {

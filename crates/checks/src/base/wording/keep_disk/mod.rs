@@ -32,7 +32,8 @@ pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
 
 /// The same for a node of any revision.
 pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
-    const COPY_FILES: &str = "If the node has data, first stop it and copy the data to the new place.";
+    const COPY_FILES: &str =
+        "If the node has data, first stop it (without removing it) and copy the data to the new place.";
     const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
                                cluster, because stopping the node deletes its files.";
 

@@ -56,8 +56,8 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
 
     let ports = distinct(cx.links.listed.iter().filter_map(|link| link.asked.port()));
-    let ports = Vec::from_iter(ports.iter().map(u16::to_string));
-    Ok(Outcome::Holds(format!("each controller listens where the nodes look for it: {}", join_names(&ports))))
+    let noun = if ports.len() == 1 { "port" } else { "ports" };
+    Ok(Outcome::Holds(format!("the nodes find each controller's listener on {noun} {}", join_nodes(ports))))
 }
 
 /// One finding for each controller.
@@ -137,9 +137,11 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
             let help = "Use the same address in both places, or leave the host out of the listener.";
             Missing::to_supply(what, listener.entry.span(), help)
         }
-        Way::Unknown(Gap::Firewall(wall)) => {
-            Missing::to_supply(format!("a firewall may close it for {to}"), wall.rule.place, OPEN_PORT)
-        }
+        Way::Unknown(Gap::Firewall(wall)) => Missing::to_supply(
+            format!("a firewall may close the controller port of {to}"),
+            wall.rule.place,
+            OPEN_PORT,
+        ),
     })
 }
 

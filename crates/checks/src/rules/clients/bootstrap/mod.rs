@@ -198,7 +198,7 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
         format!("{} connects to {host}, but no service of its project has this name", caller_of(connection));
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .key(connection.key)
-        .label("only a name in another project")
+        .label("only another Compose project has this name")
         .related_value(entry, "the listener in this project")
         .help(format!(
             "The client cannot resolve the name. To use the broker of this project, write {address}."

@@ -4,7 +4,7 @@ use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
 use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 
-const HELP: &str = "Write the full name of a class that this release of Kafka has, and that is made for this. A class of your own must be \
+const HELP: &str = "Write the full name of a class that fits the setting, such as a Serializer for value.serializer. A class of your own must be \
                     on the class path of the client.";
 
 const fn row(
@@ -56,7 +56,9 @@ fn judge<'c>(at: &At<'c>, key: &str, name: Slice<'c>, kind: &str, used: bool) ->
         (Found::Unknown, _) => return Err(Unknown),
         // The class may exist: only plugins are in the list.
         (Found::NoPlugin, false) if !class::is_misspelt(name.as_str()) => return Err(Unknown),
-        (Found::Other, true) => format!("{name} of {key} is no {}", kind.replace('-', " ")),
+        (Found::Other, true) => {
+            format!("{key} is set to {name}, which is not a valid {}", kind.replace('-', " "))
+        }
         (Found::Not | Found::NoPlugin, _) => {
             format!("Kafka has no {} called {name}", kind.replace('-', " "))
         }

@@ -353,7 +353,7 @@ fn finding(name: &str, process: &Process, needed: &Needed<'_>) -> Finding {
         Some(mount) => {
             let target = mount.target.as_str();
             finding.related_text(&mount.target, "perhaps meant to be the same path").help(format!(
-                "{} Use the same path in both places, here and in the mount at {target}.",
+                "{} There is a mount at {target}; use the same path in both places.",
                 needed.without
             ))
         }

@@ -36,7 +36,7 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
         ),
         None => format!(
             "The image writes the file that Kafka reads, from its {prefix} variables, at each start. Set these \
-             settings as variables: log.retention.hours is {prefix}LOG_RETENTION_HOURS."
+             settings as variables; for example, log.retention.hours becomes {prefix}LOG_RETENTION_HOURS."
         ),
     };
     Some(finding.help(help))

@@ -103,14 +103,16 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
     };
     let mut finding = Finding::new(Code::KL009, span, message)
         .label("file not found")
-        .help(format!("Compose rejects the whole project, so no service starts. {advice}"));
+        .help("Compose rejects the whole project, so no service starts.")
+        .advise(advice.to_string());
     let asks = asking(deployment, span);
     let switched =
         env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.workload().profiles.is_empty());
     if switched {
         finding = finding
             .severity(Severity::Info)
-            .help(format!("If the service's profile is active, Compose rejects the whole project. {advice}"));
+            .help("If the service's profile is active, Compose rejects the whole project.")
+            .advise(advice);
     } else if is_local(&absent)
         || env_file && (!absent.repository || path::file_name(path).starts_with(".env"))
     {
@@ -174,7 +176,7 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
             }
             (None, _) if absent.elsewhere.is_some() => {
                 format!(
-                    "There is such a file at {}. Mount that one.",
+                    "There is such a file at {}. Mount that one, if it is the right one.",
                     absent.elsewhere.as_deref().unwrap_or_default()
                 )
             }
@@ -208,7 +210,8 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
         let message = format!("{source} does not exist, but is mounted as a file at {target}");
         let finding = Finding::at(Code::KL009, written.slice(), message)
             .label("file not found")
-            .help(format!("{fails} {then}"))
+            .help(fails)
+            .advise(then)
             .severity(severity)
             .effect(effect.0, effect.1);
         found.push((source.as_str(), finding));

@@ -13,7 +13,8 @@ use model::is_finished;
 use reading::compose::{Problem, WindowsPath, is_beyond_limit};
 use reading::source::ReadError;
 
-const OWN_FILE: &str = "To run them, check the finished file, too.";
+const OWN_FILE: &str = "To check it, name the file, or a finished copy of it, on the command line.";
+const LINKED_FILE: &str = "To check it, also give kraftlint the folder that the link leads to.";
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
@@ -77,7 +78,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
 }
 
 fn may_have_more(names: &str, why: &str) -> String {
-    format!("{names} may have more settings: {why}")
+    format!("some settings of {names} are not known: {why}")
 }
 
 fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding> {
@@ -91,7 +92,7 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
             asked: Some(span),
             path,
             reason: reason @ (ReadError::Outside | ReadError::NotRegular),
-        } => (*span, format!("{path} is not read: {reason}")),
+        } => (*span, format!("{path} was not read: {reason}")),
         Problem::MissingReference { span, path, what } if !reported.contains(span) => {
             (*span, format!("the {what} {path} does not exist, so its settings are unknown"))
         }
@@ -104,11 +105,15 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
 fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
     let (place, message) = match problem {
         Problem::NotSeen(gap) => (gap.span, format!("not checked: {}", gap.why)),
-        Problem::Unreadable {
-            path, reason: reason @ (ReadError::Outside | ReadError::NotRegular), ..
-        } => {
-            (Span { file: cx.sources.find(path)?, start: 0, end: 0 }, format!("{path} is not read: {reason}"))
+        Problem::Unreadable { path, reason: ReadError::Outside, .. } => {
+            let message =
+                "this file was not read: it is a link to a place outside the folder being checked".to_owned();
+            return Some(skipped(Span::new(cx.sources.find(path)?, 0..0), message, LINKED_FILE));
         }
+        Problem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => (
+            Span { file: cx.sources.find(path)?, start: 0, end: 0 },
+            format!("{path} was not read: {reason}"),
+        ),
         _ => return None,
     };
     Some(skipped(place, message, OWN_FILE))
@@ -124,11 +129,12 @@ pub(crate) fn skipped(span: Span, message: String, advice: &'static str) -> Find
 fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
     let read_as = match image_facts(first).name() {
-        Some(style) => format!("as the {style} image does"),
-        None => "as settings of the same name".to_owned(),
+        Some(style) => format!("it works like the {style} image"),
+        None => "it turns KAFKA_* variables into settings in the usual way".to_owned(),
     };
-    let message =
-        |names: String| format!("the image of {names} is unknown; kraftlint reads its variables {read_as}");
+    let message = |names: String| {
+        format!("kraftlint does not know the image used by {names}, and assumes that {read_as}")
+    };
     let mut finding = of_nodes(cx, nodes, message)?.label("unknown image");
     if supply::lacks_only_image_variables(cx, first) {
         finding.remedy = Some(Remedy::ImageVariables);

@@ -10,7 +10,7 @@ pub(super) mod running;
 mod secrets;
 mod values;
 
-use super::cluster_ids::{effective, source};
+use super::cluster_ids::effective;
 use super::{generated_ids, random_cluster_id};
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Lack, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
@@ -19,6 +19,7 @@ use crate::base::outcome::{
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use given::Given;
+use knowledge::kafka::cluster_id::IdSource;
 
 /// Many keep the id as a secret, so `--strict` does not ask for it.
 const RELIES_ON: Reliance =
@@ -49,12 +50,11 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     cx.all_nodes()?;
 
     Ok(Outcome::Holds(match shared.value() {
-        Some(_) => format!(
-            "every node has the id that {} gets from {}",
-            shared.node.unwrap_or(first),
-            source(shared.id)
-        ),
-        None => "all nodes take it from the same place".to_owned(),
+        Some(_) if matches!(shared.id.source, IdSource::Image) => {
+            "every node has the image's default id".to_owned()
+        }
+        Some(_) => "the same on every node".to_owned(),
+        None => "all nodes get it from the same variable, secret or command".to_owned(),
     }))
 }
 
@@ -87,9 +87,9 @@ fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Re
 
         if given.identity.is_none() || given.identity != expected.identity {
             return Err(if given.value().is_some() {
-                not_known(owner, expected)
+                not_known(cx, owner, expected)
             } else {
-                not_known(node, given)
+                not_known(cx, node, given)
             });
         }
     }
@@ -101,14 +101,24 @@ fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Re
     }
 }
 
-fn not_known(node: &Node, given: &Given<'_>) -> Missing {
-    Missing::beyond_files(format!("the cluster id of {node} is not known"), given.id.span, supply::META_FILE)
+fn not_known(cx: &Subject<'_>, node: &Node, given: &Given<'_>) -> Missing {
+    let place = given.id.span;
+    let help =
+        if supply::has_unset_variable(cx, node, place) { supply::VARIABLES } else { supply::META_FILE };
+    Missing::beyond_files(format!("the cluster id of {node} is only known at run time"), place, help)
 }
 
 fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
         return cx.missing(node, "cluster.id");
     }
-    let what = format!("no command in these files is known to format {node}");
-    Missing::beyond_files(what, node.anchor, supply::META_FILE)
+    let what = format!(
+        "the cluster id of {node} is not known, because no `kafka-storage format` command was found for it"
+    );
+    let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
+    Missing::beyond_files(
+        what,
+        node.anchor,
+        if is_plain_file { supply::FORMAT_SCRIPT } else { supply::META_FILE },
+    )
 }

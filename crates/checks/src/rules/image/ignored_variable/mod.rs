@@ -151,8 +151,8 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
         format!("{what}: this image does not turn variables into settings")
     };
     let help = if has_variables {
-        "Kafka never sees these variables. Move the settings into the file, or stop mounting the \
-         file and set everything with variables."
+        "Kafka never sees these variables. Move the settings into that file. If the mount is your own, \
+         you can instead remove it and set everything with variables."
     } else {
         "Kafka never sees these variables. Move the settings into the file and remove the variables."
     };
@@ -160,7 +160,7 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
     let mut finding = Finding::at(Code::KL602, first.name.slice(), message)
         .label("ignored")
         .severity(severity(node, &lost))
-        .related(file, "the node reads only this file")
+        .related(file, "the node gets its server.properties from here")
         .help(help)
         .key(key.as_str());
     for (variable, _) in more.iter().take(4) {

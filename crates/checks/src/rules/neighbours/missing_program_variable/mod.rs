@@ -262,7 +262,7 @@ fn switch_with_value(neighbour: &Neighbour) -> Option<Finding> {
         Finding::at(
             Code::KL810,
             setting.place(),
-            format!("{} does not start with a value for {name}", neighbour.title()),
+            format!("{} does not start, because {name} takes no value", neighbour.title()),
         )
         .label("a switch takes no value")
         .help(format!("It exits with the message `unexpected {value}`. Write only {instead}."))

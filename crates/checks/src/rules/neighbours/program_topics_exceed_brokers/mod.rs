@@ -47,7 +47,7 @@ fn finding(
         "{} creates topics with {factor} replicas, but there {} only {only}{}",
         neighbour.title(),
         if brokers == 1 { "is" } else { "are" },
-        cluster.map_or_else(String::new, |name| format!(" in the cluster {}", mention(name)))
+        cluster.map_or_else(String::new, |name| format!(" in the cluster `{}`", mention(name)))
     );
     let finding = match setting {
         Some(setting) => {
@@ -55,7 +55,11 @@ fn finding(
         }
         None => Finding::new(Code::KL812, neighbour.anchor, message).label(format!(
             "{} not set: the default is {factor}",
-            if names.len() == 1 { "its replication factor is" } else { "its replication factors are" }
+            if let [only] = names.as_slice() {
+                format!("{only} is")
+            } else {
+                "its replication factors are".to_owned()
+            }
         )),
     };
     let finding =

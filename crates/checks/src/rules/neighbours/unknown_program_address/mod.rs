@@ -130,8 +130,10 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     };
     let fix = if name.contains('_') { None } else { Fix::replace(setting.place(), right) };
 
-    let message =
-        format!("{} tells the others in its group to reach it at {host}, which they cannot", from.title());
+    let message = format!(
+        "{} tells the others in its group to reach it at {host}, but they cannot reach it there",
+        from.title()
+    );
     let finding = Finding::at(Code::KL814, setting.place(), message)
         .label(label)
         .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))

@@ -75,10 +75,10 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
         let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));
         is_cluster(s.name.as_str()) && called == Some(at)
     })?;
-    let message = format!("{} does not show {}", center.title(), worker.title());
+    let message = format!("{} will not list {}", center.title(), worker.title());
     let finding = Finding::at(Code::KL820, asks.place(), message)
-        .label("it looks for /v1/metadata/id there")
-        .related(worker.anchor, "only the image cp-server-connect has this page")
+        .label("it calls /v1/metadata/id here")
+        .related(worker.anchor, "only the image cp-server-connect has that endpoint")
         .help(format!(
             "Connect answers `404 Not Found`, and Control Center finds no Connect cluster. Set {ENDPOINT} to \
              /connectors."

@@ -170,7 +170,7 @@ impl Request<'_> {
     fn finding(&self, web: &Web<'_>, message: String, help: &str, right: u16) -> Finding {
         let (to, right) = services::address(self.cx, web).unwrap_or((web.process.name.as_str(), right));
         Finding::at(Code::KL820, self.url, message)
-            .related(web.neighbour.anchor, "this program")
+            .related(web.neighbour.anchor, "it runs here")
             .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
             .replacing(self.url, format!("{to}:{right}"))
     }
@@ -206,7 +206,7 @@ pub(super) fn other_scheme(
     );
     let finding = Finding::at(Code::KL820, url, message)
         .label("only one of the two uses TLS")
-        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "this program");
+        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "it runs here");
     (scheme != right).then(|| finding.help(format!("Every request fails. Use {right}{host}:{port}.")))
 }
 

@@ -38,7 +38,7 @@ pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Finding
         format!("the Service {name} sends port {} to {target}, but {title} listens at {own}", port.port);
     let finding = Finding::at(Code::KL820, port.target.slice(), message)
         .label("nothing listens there")
-        .related(web.neighbour.anchor, "this program")
+        .related(web.neighbour.anchor, "it runs here")
         .help(format!(
             "Whoever connects to this Service gets `Connection refused`. Set targetPort to {own}."
         ));

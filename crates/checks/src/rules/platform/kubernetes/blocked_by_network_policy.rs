@@ -124,7 +124,7 @@ impl<'m> Isolation<'m> {
         };
         let entry = self.entry(peer, port);
         let finding = Finding::at(Code::KL251, self.nearest.name.slice(), message)
-            .label("blocks what no policy of these pods allows")
+            .label("blocks all traffic that no policy allows")
             .related(caller.place, "connects to it")
             .related_value(caller.listener.entry, "the listener")
             .help(format!("Kubernetes drops these connections, so they time out. {place}: {entry}"));

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 pub(super) fn typo(place: Span, path: &str, meant: &str) -> Finding {
-    Finding::new(Code::KL670, place, format!("the chart has no value {path}; did you mean {meant}?"))
+    Finding::new(Code::KL670, place, format!("the chart has no value `{path}`; did you mean `{meant}`?"))
         .label("has no effect")
         .help(format!(
             "Helm silently ignores values that the chart does not use. Rename it to {meant}. If the \

@@ -251,7 +251,9 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
         let finding = Finding::at(Code::KL226, way.target.slice(), message)
             .label("not the port of this listener")
             .related_value(meant.entry, "the listener")
-            .help(format!("Clients outside of Kubernetes do not get to it. Set targetPort to {right}."))
+            .help(format!(
+                "Clients outside of Kubernetes cannot reach that listener. Set targetPort to {right}."
+            ))
             .key(setting.key());
         return Some(finding);
     }

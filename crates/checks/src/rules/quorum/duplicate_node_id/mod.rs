@@ -7,7 +7,9 @@ mod finding;
 pub(super) mod template;
 
 use std::collections::BTreeMap;
+use std::fmt::Write as _;
 
+use crate::base::english::join_all;
 use crate::base::lookups::outliers;
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
@@ -47,8 +49,32 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
     cx.all_nodes()?;
 
-    let ids = Vec::from_iter(by_id.keys().map(i32::to_string));
-    Ok(Outcome::Holds(format!("each node has its own id: {}", join_names(&ids))))
+    Ok(Outcome::Holds(compared(&by_id)))
+}
+
+/// `host1 has 1, host2 has 2`; for many nodes, only the ids.
+fn compared(by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
+    const MOST_NAMED: usize = 3;
+    const MOST_LISTED: usize = 9;
+    if by_id.len() > MOST_NAMED {
+        let (first, last) = (join_nodes(by_id.keys().next()), join_nodes(by_id.keys().next_back()));
+        return match by_id.len() {
+            ..=MOST_LISTED => format!(
+                "each node has its own id: {}",
+                join_all(&Vec::from_iter(by_id.keys().map(i32::to_string)))
+            ),
+            all => format!("{all} different ids, from {first} to {last}"),
+        };
+    }
+
+    let mut text = String::new();
+    for (id, nodes) in by_id {
+        for node in nodes.iter().take(1) {
+            let comma = if text.is_empty() { "" } else { ", " };
+            _ = write!(text, "{comma}{node} has {id}");
+        }
+    }
+    text
 }
 
 fn nodes_by_id<'m>(cx: &OneCluster<'m>) -> BTreeMap<i32, Vec<&'m Node>> {
@@ -88,11 +114,11 @@ fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>
 
     let is_further_copy = by_id.get(&id).is_none_or(|nodes| !nodes.contains(&node));
     if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
-        let what = format!("several copies of {node} may run with the id {id}");
+        let what = format!("if {node} has more than one replica, they all get the id {id}");
         return Err(Missing::to_supply(
             what,
             node.anchor,
-            "Write one replica, or give each copy its own id.",
+            "Run only one copy, or give each copy its own id.",
         ));
     }
     Ok(())

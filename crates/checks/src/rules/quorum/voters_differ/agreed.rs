@@ -27,7 +27,7 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
 
     let compared = match is_static {
         true => listed_controllers(cx, first)?,
-        false => "the bootstrap servers of every node lead to these controllers".to_owned(),
+        false => "every node's bootstrap servers lead to this cluster's controllers".to_owned(),
     };
     cx.all_nodes()?;
     cx.links.listed.iter().try_for_each(has_right_host)?;
@@ -56,9 +56,9 @@ fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing>
         return Err(Missing::undecided(what, cx.quorum(first)?.value.span()));
     }
 
-    let noun = if voters.len() == 1 { "controller" } else { "controllers" };
+    let noun = if voters.len() == 1 { "voter" } else { "voters" };
     let ids = Vec::from_iter(voters.iter().map(i32::to_string));
-    Ok(format!("every node lists the {noun} {}", join_names(&ids)))
+    Ok(format!("every node lists {noun} {}", join_names(&ids)))
 }
 
 fn has_right_host(link: &Link<'_>) -> Result<(), Missing> {

@@ -261,7 +261,7 @@ fn finding(
 
 fn label(relation: Relation) -> &'static str {
     match relation {
-        Relation::Fails | Relation::MayFail => "too few replicas for the minimum",
+        Relation::Fails | Relation::MayFail => "the minimum is above the replication factor",
         Relation::Pointless => "has no effect",
         Relation::All => "no replica may be missing",
         Relation::One => "one replica is enough",

@@ -63,7 +63,8 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
     );
     // Without its license topic, the broker stops after ten minutes (`confluent.license.topic.create.timeout.ms`).
     let stops = keys.first()? == &LICENSE;
-    let effect = if stops { ", and stops if it cannot store its license" } else { "" };
+    let effect =
+        if stops { ". It starts, but stops ten minutes later if it cannot store its license" } else { "" };
     let mut finding = Finding::new(Code::KL310, node.anchor, message)
         .label(format!("{node} uses the default"))
         .severity(if stops { Severity::Warning } else { Severity::Info })

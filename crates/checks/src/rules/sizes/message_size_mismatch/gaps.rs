@@ -12,18 +12,19 @@ use model::inferred::Inferred;
 use model::size_limits::ForeignKey;
 use reading::state::{Number, State};
 
-const WRITE_NUMBER: &str = "Write the number there, or give its variable a value.";
-const WRITE_OR_COMPARE: &str = "Write the number there. Or compare the limits by hand, and accept this gap.";
-const COMPARE: &str = "Make sure that it fits the limits of the producers. Then accept this gap.";
-const OWN_TOPICS: &str = "Make sure that its own topics accept its messages. Then accept this gap.";
-const FOR_PRODUCER: &str = "If it writes to this cluster, lower it or raise the limit of the brokers and topics. If not, accept this gap.";
-const FOR_TOPIC: &str =
-    "If producers write to this topic or broker, raise it or lower their limits. If not, accept this gap.";
+const WRITE_NUMBER: &str = "Write a plain number there, or give its variable a value.";
+const WRITE_OR_COMPARE: &str = "Compare the limits by hand, or write a plain number there.";
+const COMPARE: &str = "Make sure that it fits the limits of the producers.";
+const OWN_TOPICS: &str = "Make sure that its own topics accept its messages.";
+const FOR_PRODUCER: &str = "If it does, lower its limit or raise that of the brokers and topics.";
+const FOR_TOPIC: &str = "If producers write to this topic or broker, raise it or lower their limits.";
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
     let Some(ForeignKey { place, library, advice }) = limits.nearby.foreign else { return Ok(()) };
-    let what = format!("{library} has no setting with the name of this limit");
+    let what = format!(
+        "this line sets a size limit under a name that {library} does not use, so it may have no effect"
+    );
     Err(Missing::to_supply(what, place, advice))
 }
 
@@ -81,14 +82,17 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
         Some(bytes) if bytes <= accepted => return Ok(bytes),
         Some(bytes) => (
             format!(
-                "a producer with a limit of {} may write to this cluster, which accepts {}",
+                "a producer may send {}, but kraftlint cannot tell whether it writes to this cluster, which accepts {}",
                 size(bytes),
                 size(accepted)
             ),
             FOR_PRODUCER,
         ),
         None => (
-            format!("the limit of a producer is not known; the cluster accepts {}", size(accepted)),
+            format!(
+                "a producer's size limit is set here, but its value is not known; the cluster accepts {}",
+                size(accepted)
+            ),
             WRITE_OR_COMPARE,
         ),
     };

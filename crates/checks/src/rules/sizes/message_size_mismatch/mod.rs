@@ -13,7 +13,7 @@ mod producers_keep_default;
 mod raise;
 mod rejections;
 
-use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, possible_brokers};
+use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
 };
@@ -29,7 +29,7 @@ pub(super) const CHECK: Founding = Founding {
     relies_on: Reliance::on(&[MESSAGE_MAX_BYTES], Members::Any),
 };
 
-const NO_LIMIT: &str = "no client is known to set a limit";
+const NO_LIMIT: &str = "no client limit was found";
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let brokers = possible_brokers(cx, cx.cluster);
@@ -75,7 +75,11 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     if sent.is_none() && !limits.nearby.has_producer {
         return without_producers(cx, &brokers, &limits, &misplaced);
     }
-    Ok(Outcome::Holds(format!("producers send at most {most} bytes, and {} are accepted", limits.lowest)))
+    Ok(Outcome::Holds(format!(
+        "producers send at most {}; the cluster accepts {}",
+        size(most),
+        size(limits.lowest)
+    )))
 }
 
 fn has_fault(found: &[Finding]) -> bool {
@@ -95,10 +99,24 @@ fn without_producers(
     }
 
     let accepted = gaps::of_brokers(cx, brokers, limits)?;
-    let Some(meant) = meant else {
-        return does_not_apply(&format!("{NO_LIMIT}; brokers accept {accepted} bytes"));
-    };
-    Ok(Outcome::Holds(format!("brokers accept {accepted} bytes, which fits the {meant} in their settings")))
+    if let Some(meant) = meant {
+        return Ok(Outcome::Holds(format!(
+            "the brokers accept {}, which fits the {meant} in their settings",
+            size(accepted)
+        )));
+    }
+    if have_one_limit(cx, brokers) && gaps::of_commands(cx).is_ok() {
+        return Ok(Outcome::Holds(format!("all brokers accept {}; {NO_LIMIT}", size(accepted))));
+    }
+    does_not_apply(NO_LIMIT)
+}
+
+/// False for a single broker, where nothing is compared.
+fn have_one_limit(cx: &Subject<'_>, brokers: &[&Node]) -> bool {
+    let limit = |node: &Node| cx.value(node, MESSAGE_MAX_BYTES).ok().and_then(number);
+    let [first, others @ ..] = brokers else { return false };
+    let expected = limit(first);
+    !others.is_empty() && others.iter().all(|other| limit(other) == expected)
 }
 
 /// One KL401 points to the misplaced limits of all brokers.

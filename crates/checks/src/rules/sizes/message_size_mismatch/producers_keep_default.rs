@@ -71,8 +71,9 @@ fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Cli
     let Producer { name, anchor, key } = fully_known_producer(cx, clients)?;
     let name = mention(name);
 
-    let message =
-        format!("{node} sets {MAX_REQUEST_SIZE}, but brokers ignore it, so {name} still sends at most 1 MiB");
+    let message = format!(
+        "{MAX_REQUEST_SIZE} is set on the node {node}, but brokers ignore it, so the client {name} still sends at most 1 MiB"
+    );
     let finding = Finding::at(Code::KL401, setting.name.slice(), message)
         .severity(Severity::Warning)
         .label("a producer setting")

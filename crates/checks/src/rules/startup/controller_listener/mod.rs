@@ -64,9 +64,25 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return does_not_apply("no broker is in these files");
     }
 
-    let nodes = count(shown + assumed, "node");
     let condition = if assumed > 0 { ", if the unknown image keeps the default, PLAINTEXT" } else { "" };
-    Ok(Outcome::Holds(format!("it differs from the inter-broker listener on {nodes}{condition}")))
+    let compared =
+        shared_names(cx).unwrap_or_else(|| "it is not the inter-broker listener on any node".to_owned());
+    Ok(Outcome::Holds(compared + condition))
+}
+
+/// Both names, if all brokers have the same ones. Anything but a plain name may be a secret.
+fn shared_names(cx: &Subject<'_>) -> Option<String> {
+    let mut brokers = cx.kraft_nodes().filter(|node| node.is_broker());
+    let first = brokers.next()?;
+    let (of_quorum, between) = (first.lookup(NAMES).known()?, first.inter_broker()?);
+
+    let has_same = |node: &Node| {
+        node.lookup(NAMES).known() == Some(of_quorum)
+            && node.inter_broker().is_some_and(|own| own.name() == between.name())
+    };
+    let is_plain = |name: &str| name.bytes().all(|byte| byte.is_ascii_uppercase() || b"_-,".contains(&byte));
+    (is_plain(of_quorum) && is_plain(between.name()) && brokers.all(has_same))
+        .then(|| format!("{of_quorum} is not the inter-broker listener ({})", between.name()))
 }
 
 fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {

@@ -24,8 +24,10 @@ fn unread(node: &Node) -> Option<Finding> {
     }
 
     let name = listeners.names().find(|name| node.protocol_of(name) == Some("SASL_SSL"))?;
-    let message =
-        format!("{KEY} has no effect, because the listener {name} of {} uses SASL_SSL", node.title());
+    let message = format!(
+        "{KEY} has no effect on the listener {name} of {}: it only applies to SSL, not to SASL_SSL",
+        node.title()
+    );
     let help = format!(
         "Clients log in without a certificate. Give each client and node on this listener a key store, then \
          set listener.name.{}.{KEY} to required.",

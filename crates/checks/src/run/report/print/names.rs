@@ -9,7 +9,7 @@ pub(super) fn message(finding: &Finding) -> String {
     let message = finding.message.print();
     let Some(releases) = finding.only_in else { return message.to_owned() };
     format!(
-        "{message} (rejected by Kafka {}; if you run another release, set it with --kafka-version)",
+        "{message} (this fails on Kafka {}; if you run another release, pass --kafka-version)",
         releases.describe()
     )
 }

@@ -79,7 +79,7 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
     let finding = Finding::new(
         Code::KL670,
         value.key,
-        format!("{} ignores {}", chart(release), key(release, &value.path)),
+        format!("{} ignores `{}`", chart(release), key(release, &value.path)),
     )
     .label(format!("{change} in version {}", unknown.changed_in))
     .help(format!(

@@ -42,7 +42,7 @@ fn of_mode(release: &BitnamiRelease) -> Option<Finding> {
     let (value, fault, advice) = match zookeeper {
         Some(value) if is_on("kraft.enabled") && !is_migrating => (
             value,
-            "ZooKeeper beside KRaft",
+            "ZooKeeper together with KRaft",
             format!("Remove this key for KRaft, or, to keep ZooKeeper, {for_zookeeper}"),
         ),
         Some(value) if has("controller") && !is_migrating => {

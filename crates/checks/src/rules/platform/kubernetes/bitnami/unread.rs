@@ -1,11 +1,9 @@
 //! KL903 for a release whose nodes are not known, or only in part.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply::{FINISHED_FILE, OR_FINISHED_FILE};
+use crate::base::wording::supply::{CHART_VERSION, FINISHED_FILE, OR_FINISHED_FILE};
 use model::finished::Finished;
 use model::{BitnamiRelease, Lack};
-
-const PIN: &str = "Name the version where the chart is installed, as in `helm install --version 32.4.3`, and check that file together with the values.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let finished = &Finished::of(cx.model).charts;
@@ -18,24 +16,24 @@ fn finding(release: &BitnamiRelease) -> Option<Finding> {
     let (place, message, help) = match release.lack? {
         Lack::Version if release.folder.is_some() => (
             release.place,
-            "the version of Bitnami's chart is not fixed, so what differs between its versions was not checked",
-            PIN.to_owned(),
+            "no file says which version of Bitnami's chart is installed, so settings that depend on it were not checked",
+            CHART_VERSION.to_owned(),
         ),
         Lack::Version => (
             release.place,
-            "the version of Bitnami's chart is not fixed, and its versions make different nodes of these values",
-            PIN.to_owned(),
+            "no file says which version of Bitnami's chart is installed, so its nodes are not known",
+            CHART_VERSION.to_owned(),
         ),
         Lack::Knowledge => (
             release.place,
-            "the values for this version of Bitnami's chart were not read",
-            format!("kraftlint knows versions 22 to 32. {FINISHED_FILE}"),
+            "this version of Bitnami's chart was not checked: kraftlint only knows versions 22 to 32",
+            FINISHED_FILE.to_owned(),
         ),
         Lack::Values(place) => (
             place,
-            "the nodes of Bitnami's chart were not checked, because they depend on values that are not known",
+            "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that it gets here",
             format!(
-                "If some of its values files are elsewhere, check them in the same run. {OR_FINISHED_FILE}"
+                "If some of its values files are elsewhere, pass their folder to kraftlint too, or run `helm template CHART -f VALUES | kraftlint -`. {OR_FINISHED_FILE}"
             ),
         ),
     };

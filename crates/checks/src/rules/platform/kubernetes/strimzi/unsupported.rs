@@ -66,10 +66,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn by_kafka(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Finding> {
     let wanted = wanted?;
     let running = || Release::all().filter(|release| wanted.runs_on(*release));
-    let finding = refusal(cluster, running(), &format!("every Strimzi that runs Kafka {}", wanted.name))?;
+    let finding = refusal(cluster, running(), &format!("every Strimzi release for Kafka {}", wanted.name))?;
     Some(finding.related_text(
         wanted.place,
-        format!("needs Strimzi {}", join_names(&Vec::from_iter(running().map(|r| r.name)))),
+        format!("supported by Strimzi {}", join_names(&Vec::from_iter(running().map(|r| r.name)))),
     ))
 }
 
@@ -133,7 +133,7 @@ fn refusal(cluster: &StrimziCluster, releases: impl Iterator<Item = Release>, wh
             finding
                 .label("not served")
                 .key("apiVersion")
-                .help(format!("kubectl finds no such kind. {advice}")),
+                .help(format!("kubectl refuses a resource with this apiVersion. {advice}")),
         );
     }
     let has_controllers = cluster.pools.iter().any(|pool| pool.role("controller").is_some());

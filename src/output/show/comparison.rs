@@ -1,0 +1,135 @@
+//! The settings of the nodes of one cluster, key by key.
+
+use std::collections::BTreeMap;
+
+use super::origins::Origin;
+use crate::names::Names;
+use crate::output::marks::{Mark, Marks};
+use crate::output::{Views, plain};
+use engine::report::{Cluster, Node, forecast};
+use reading::hash::HashMap;
+use reading::sort::Groups;
+
+/// It is no setting, but it must be the same on all nodes.
+const CLUSTER_ID: &str = "cluster id";
+
+const NOT_SET: &str = "(not set)";
+
+/// More nodes get no columns, and those that lack a rare key are not named.
+pub(super) const MANY_NODES: usize = 8;
+
+/// One key, with a value for each node.
+pub(super) struct Comparison<'r> {
+    pub(super) key: String,
+    pub(super) values: Vec<Value<'r>>,
+}
+
+pub(super) struct Value<'r> {
+    pub(super) node: &'r str,
+    /// Two secrets may differ, although both are shown as stars.
+    written: Option<&'r str>,
+    pub(super) shown: String,
+    /// `None` if it is not set.
+    pub(super) origin: Option<Origin<'r>>,
+    pub(super) mark: Option<Mark>,
+}
+
+impl<'r> Comparison<'r> {
+    pub(super) fn differs(&self) -> bool {
+        self.values.iter().zip(self.values.iter().skip(1)).any(|(one, next)| one.written != next.written)
+    }
+
+    pub(super) fn mark(&self) -> Option<&Mark> {
+        self.values.iter().find_map(|value| value.mark.as_ref())
+    }
+
+    /// The nodes that have the same value, unless only some of them are wrong to have it.
+    pub(super) fn groups(&self) -> Vec<Vec<&Value<'r>>> {
+        let mut groups = Groups::default();
+        let mut first_node = HashMap::default();
+        for (at, value) in self.values.iter().enumerate() {
+            groups.add(*first_node.entry((value.written, value.mark.is_some())).or_insert(at), value);
+        }
+        groups.into_values().collect()
+    }
+}
+
+/// In the order of the keys. A default is only there if `with_defaults` is true.
+pub(super) fn all<'r>(
+    nodes: &[&'r Node],
+    names: &'r Names<'_>,
+    with_defaults: bool,
+    views: &Views<'_>,
+    marks: &Marks<'_>,
+) -> Vec<Comparison<'r>> {
+    let mut by_key: BTreeMap<&str, BTreeMap<usize, Value<'r>>> = BTreeMap::new();
+    for (at, node) in nodes.iter().enumerate() {
+        for setting in node.settings.iter().filter(|setting| with_defaults || setting.origin != "default") {
+            let value = Value {
+                node: names.get(&node.name),
+                written: Some(&setting.value),
+                shown: plain(&views.value(&setting.key, &setting.value, setting.span)).into_owned(),
+                origin: Some(Origin {
+                    kind: setting.origin,
+                    place: setting.span,
+                    overrides: &setting.overrides,
+                }),
+                mark: marks.of_value(&node.name, &setting.key, setting.span),
+            };
+            by_key.entry(&setting.key).or_default().insert(at, value);
+        }
+    }
+
+    let mut all = Vec::new();
+    for (key, mut set) in by_key {
+        if nodes.len() > MANY_NODES && set.len() < nodes.len() / 2 {
+            let others = Value {
+                node: "all others",
+                written: None,
+                shown: NOT_SET.to_owned(),
+                origin: None,
+                mark: None,
+            };
+            all.push(Comparison {
+                key: plain(key).into_owned(),
+                values: set.into_values().chain([others]).collect(),
+            });
+            continue;
+        }
+        let values = nodes
+            .iter()
+            .enumerate()
+            .map(|(at, node)| set.remove(&at).unwrap_or_else(|| unset(node, key, names, marks)));
+        all.push(Comparison { key: plain(key).into_owned(), values: values.collect() });
+    }
+    all
+}
+
+/// `None` if no file has one.
+pub(super) fn cluster_ids<'r>(
+    cluster: &Cluster,
+    nodes: &[&'r Node],
+    names: &'r Names<'_>,
+    marks: &Marks<'_>,
+) -> Option<Comparison<'r>> {
+    let mut values = Vec::new();
+    for node in nodes {
+        let written = node.cluster_id.as_deref();
+        let origin = forecast(cluster).and_then(|forecast| forecast.id_origins.get(&node.name));
+        values.push(Value {
+            written,
+            shown: plain(written.unwrap_or("(not known)")).into_owned(),
+            origin: origin.map(|&(kind, place)| Origin { kind, place: Some(place), overrides: &[] }),
+            ..unset(node, "cluster.id", names, marks)
+        });
+    }
+    values
+        .iter()
+        .any(|value| value.written.is_some())
+        .then(|| Comparison { key: CLUSTER_ID.to_owned(), values })
+}
+
+fn unset<'r>(node: &'r Node, key: &str, names: &'r Names<'_>, marks: &Marks<'_>) -> Value<'r> {
+    let mark = marks.of_value(&node.name, key, None);
+    Value { node: names.get(&node.name), written: None, shown: NOT_SET.to_owned(), origin: None, mark }
+}

@@ -1,0 +1,260 @@
+//! Whether each cluster forms, what each node really runs with, and where that is set: the text of `kraftlint show`.
+
+mod comparison;
+mod origins;
+mod settings;
+mod sheet;
+
+use std::collections::HashSet;
+use std::io;
+
+use super::marks::Marks;
+use super::screen::{Screen, padded};
+use super::summary::{Checklist, Depth, Summary, terminal};
+use super::text::{Audience, tame};
+use super::wrap::width;
+use super::{BOLD, Options, Views, plain};
+use crate::names::{Names, OTHER_CLIENTS};
+use engine::report::{Cluster, Connection, Evidence, Node, Report};
+use reading::sort::{Groups, Order as _};
+use sheet::Sheet;
+
+/// What the command line asks for.
+#[derive(Clone, Copy)]
+pub(crate) struct Wanted<'w> {
+    pub(crate) defaults: bool,
+    /// `None` for all nodes, and the clients.
+    pub(crate) nodes: Option<&'w HashSet<String>>,
+    /// In a pipe, each row stays one line, for grep.
+    pub(crate) folds_rows: bool,
+}
+
+/// Writes every cluster, node and setting of `report`; with `all` Kafka's defaults too.
+///
+/// # Errors
+/// When `out` cannot be written.
+pub fn write(report: &Report, all: bool, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    write_part(report, Wanted { defaults: all, nodes: None, folds_rows: true }, options, out)
+}
+
+pub(crate) fn write_part(
+    report: &Report,
+    wanted: Wanted<'_>,
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
+    let summary = Summary::of(report, Depth::Everything, None);
+    let sheet = Sheet { screen: Screen::new(options), folds_rows: wanted.folds_rows };
+    let mut page = Page {
+        views: Views::new(&report.sources),
+        marks: Marks::new(report),
+        summary: &summary,
+        wanted,
+        sheet,
+    };
+
+    for checklist in &summary.clusters {
+        report.clusters.get(checklist.at).into_iter().for_each(|cluster| page.cluster(cluster, checklist));
+    }
+    if wanted.nodes.is_none() {
+        for cluster in report.clusters.iter().filter(|cluster| cluster.nodes.is_empty()) {
+            let screen = &mut page.sheet.screen;
+            screen.gap();
+            screen.paragraph(&screen.painted(BOLD, OTHER_CLIENTS));
+            page.clients(cluster, &Names::of(cluster));
+        }
+        if report.node_count() + report.client_count() > 0 {
+            terminal::notes(&summary.notes, summary.other_notes.clone(), &mut page.sheet.screen);
+        }
+    }
+
+    let text = page.sheet.screen.finish();
+    if text.is_empty() { Ok(()) } else { writeln!(out, "{}", tame(&text, Audience::People)) }
+}
+
+struct Page<'p, 'r> {
+    views: Views<'r>,
+    marks: Marks<'r>,
+    summary: &'p Summary<'r>,
+    wanted: Wanted<'p>,
+    sheet: Sheet,
+}
+
+impl Page<'_, '_> {
+    fn cluster(&mut self, cluster: &Cluster, checklist: &Checklist) {
+        let is_wanted = |node: &&Node| self.wanted.nodes.is_none_or(|chosen| chosen.contains(&node.name));
+        let (mut nodes, names) = (Vec::from_iter(cluster.nodes.iter().filter(is_wanted)), Names::of(cluster));
+        if nodes.is_empty() {
+            return;
+        }
+        nodes.order_by_key(|node| (node.name.replace(char::is_numeric, ""), node.name.len()));
+
+        self.verdict(cluster, checklist);
+        self.nodes(&nodes, &names);
+        let mut settings = Vec::from_iter(comparison::cluster_ids(cluster, &nodes, &names, &self.marks));
+        settings.extend(comparison::all(&nodes, &names, self.wanted.defaults, &self.views, &self.marks));
+        settings::write(&settings, nodes.len(), &self.views, &mut self.sheet);
+        self.between_nodes(&nodes, &names);
+        if self.wanted.nodes.is_none() {
+            self.clients(cluster, &names);
+        }
+    }
+
+    fn verdict(&mut self, cluster: &Cluster, checklist: &Checklist) {
+        let screen = &mut self.sheet.screen;
+        screen.gap();
+        let width = screen.width;
+        screen.width = if self.wanted.folds_rows { width } else { usize::MAX };
+        terminal::checklist(checklist, Some(&self.views), screen);
+        screen.width = width;
+        terminal::notes(&self.summary.notes, checklist.notes.clone(), screen);
+
+        screen.gap();
+        checklist.tolerance.iter().for_each(|line| screen.beside("  ", line));
+        for line in &cluster.evidence {
+            screen.beside("  ", &format!("Why these nodes: {}.", plain(line)));
+        }
+        for doubt in &cluster.doubts {
+            let subject = doubt.subject.as_ref().map(|subject| format!(" ({subject})")).unwrap_or_default();
+            let workload = doubt.workload.as_ref().map(|name| format!(" of {name}")).unwrap_or_default();
+            let what = format!("What may differ from the files: {}{subject}{workload}", doubt.about.name());
+            self.sheet.row(2, &plain(&what), &self.views.line(doubt.span));
+        }
+    }
+
+    /// A row for each node, and then what shows their releases.
+    fn nodes(&mut self, nodes: &[&Node], names: &Names<'_>) {
+        self.sheet.heading(if nodes.len() == 1 { "Node" } else { "Nodes" });
+        let titles = Vec::from_iter(nodes.iter().map(|node| plain(&names.both(&node.name)).into_owned()));
+        let column = titles.iter().map(|title| width(title)).max().unwrap_or(0);
+
+        let mut releases = Groups::default();
+        for (node, title) in nodes.iter().zip(&titles) {
+            self.sheet.row(4, &(padded(title, column) + &plain(&about(node))), "");
+            node.releases_from.iter().for_each(|evidence| releases.add(release(evidence), evidence.span));
+        }
+        for (release, places) in releases {
+            self.sheet.row(4, &plain(&release), &origins::places(places.into_iter().flatten(), &self.views));
+        }
+    }
+
+    /// A connection that several nodes make in the same way is one row.
+    fn between_nodes(&mut self, nodes: &[&Node], names: &Names<'_>) {
+        let mut routes = Groups::default();
+        for node in nodes {
+            for connection in &node.connections {
+                routes.add(
+                    (connection.purpose, self.route(connection, names)),
+                    (names.get(&node.name), connection.span),
+                );
+            }
+        }
+        let mut routes = Vec::from_iter(routes);
+        routes.order_by_key(|((purpose, _), _)| *purpose);
+
+        if !routes.is_empty() {
+            self.sheet.heading("Connections");
+        }
+        for ((_, route), callers) in routes {
+            let from = origins::nodes(callers.iter().map(|(node, _)| *node));
+            let places = origins::places(callers.iter().map(|(_, place)| *place), &self.views);
+            self.sheet.row(4, &route, &format!("from {from} ({places})"));
+        }
+    }
+
+    fn clients(&mut self, cluster: &Cluster, names: &Names<'_>) {
+        for client in &cluster.clients {
+            let versions = client.versions.describe();
+            let versions = if versions.is_empty() { String::new() } else { format!("  Kafka {versions}") };
+            self.sheet.heading(&format!(
+                "Client {}  {}{versions}",
+                plain(&names.both(&client.name)),
+                client.kind
+            ));
+            client.files.iter().for_each(|file| self.sheet.row(4, "", &plain(file)));
+            self.connections(&client.connections, names);
+        }
+        for tool in &cluster.tools {
+            self.sheet.heading(&format!("Client {}  command", plain(&tool.name)));
+            self.connections(&tool.connections, names);
+        }
+    }
+
+    fn connections(&mut self, connections: &[Connection], names: &Names<'_>) {
+        for connection in connections {
+            self.sheet.row(4, &self.route(connection, names), &self.views.line(connection.span));
+        }
+    }
+
+    fn route(&self, connection: &Connection, names: &Names<'_>) -> String {
+        let mark = self.marks.at([connection.span]);
+        let see = mark.map(|mark| format!("; {}", self.sheet.screen.painted(BOLD, &format!("see {mark}"))));
+        format!("{}{}", plain(&route(connection, names)), see.unwrap_or_default())
+    }
+}
+
+/// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, listener EXTERNAL of kafka (PLAINTEXT), then to localhost:19094`.
+pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
+    let part = |before: &str, text: Option<&str>, after: &str| {
+        text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
+    };
+
+    // Nearly all callers use their listener's protocol, so only show it if it differs or has a mechanism.
+    let speaks = connection.speaks.as_deref().filter(|own| {
+        connection.mechanism.is_some() || connection.protocol.as_deref().is_some_and(|theirs| theirs != *own)
+    });
+    let mechanism = if speaks.is_some() { connection.mechanism.as_deref() } else { None };
+    let answer =
+        connection.answer.as_ref().map(|(node, listener)| format!("{listener} of {}", names.get(node)));
+    let sent_to = Some(connection.sent_to.join(", ")).filter(|all| !all.is_empty());
+
+    [
+        part("", connection.purpose, ": "),
+        format!("connects to {}", connection.asked),
+        part(" with ", speaks, ""),
+        part(" and ", mechanism, ""),
+        part(" as ", connection.user.as_deref(), ""),
+        part(", listener ", answer.as_deref(), ""),
+        part(" (", connection.protocol.as_deref(), ")"),
+        part(", then to ", sent_to.as_deref(), ""),
+    ]
+    .concat()
+}
+
+pub(super) fn about(node: &Node) -> String {
+    let mut out = match node.id {
+        Some(id) => format!("  id {id}"),
+        None => "  id not known".to_owned(),
+    };
+    match &node.roles {
+        Some(roles) if roles.is_empty() => out.push_str("  no roles"),
+        Some(roles) => out.push_str(&format!("  {}", roles.join(","))),
+        None => out.push_str("  roles not known"),
+    }
+    if let Some(image) = &node.image {
+        out.push_str(&format!("  image {image}"));
+    }
+    if !node.versions.is_empty() {
+        out.push_str(&format!("  Kafka {}", node.versions.describe()));
+    }
+    out
+}
+
+/// What points to the release.
+fn release(evidence: &Evidence) -> String {
+    let versions = match evidence.versions.describe() {
+        none if none.is_empty() => "before 3.0".to_owned(),
+        some => some,
+    };
+    let text = &evidence.text;
+    let from = match evidence.kind {
+        "tag" => format!("image tag {text}"),
+        "dockerfile" => format!("built from {text}"),
+        "image" => format!("image {text}"),
+        "cluster" => format!("like {text}"),
+        "path" => format!("named as {text}"),
+        "setting" => format!("{text} is set"),
+        _ => text.clone(),
+    };
+    format!("Kafka {versions} ({from})")
+}

@@ -1,0 +1,287 @@
+//! The causes of all that a run could not check. Each is there once, however many checks and clusters it concerns.
+
+use std::collections::BTreeSet;
+
+use crate::members::Members;
+use crate::names::{Names, own_name};
+use crate::output::{Views, list, plain};
+use engine::cluster::ClusterRef;
+use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity, layout};
+use engine::mention::{Mention, names_in, renamed};
+use engine::report::Report;
+use engine::rules::{CHART_VERSION, NodeFiles, VARIABLES, first_and_last_resort, join_names};
+use reading::hash::{HashMap, HashSet};
+use reading::sort::Groups;
+use reading::source::{FileId, Span, path};
+
+const MOST_PLACES: usize = 2;
+
+pub(super) struct Gap {
+    /// `compose.yml:9`
+    place: String,
+    other_places: BTreeSet<String>,
+    pub(super) cause: String,
+    /// The cause without the name of its node.
+    for_any_node: String,
+    /// What to try first; empty if there is only the last resort.
+    pub(super) remedy: String,
+    pub(super) last_resort: Option<NodeFiles>,
+    /// The rule of the finding in which the reader sees all this anyway.
+    pub(super) printed_as: Option<Code>,
+}
+
+impl Gap {
+    /// `cause` has its mentions.
+    fn new(place: String, cause: &str, advice: &str, names: &Names<'_>) -> Gap {
+        let (remedy, last_resort) = first_and_last_resort(advice);
+        let for_any_node = renamed(cause, |_| Mention::default());
+        // A node that is only a file, such as `server`, has no name that its owner would know.
+        let is_file = |name: &str| {
+            own_name(name) == "server" || path::file_name(&place).starts_with(&format!("{}:", own_name(name)))
+        };
+        let cause = match Vec::from_iter(names_in(cause)).as_slice() {
+            [only] if is_file(only) => renamed(cause, |_| Mention { name: "this node", id: "" }),
+            // A name such as `broker` would be read as a word, and `k8s/bus` as a path.
+            [only] if names.get(only).chars().all(char::is_alphabetic) || names.get(only).contains('/') => {
+                let quoted = format!("`{}`", own_name(names.get(only)));
+                renamed(cause, |_| Mention { name: &quoted, id: "" })
+            }
+            _ => names.shorten(cause),
+        };
+        let [cause, remedy] = [cause, names.shorten(remedy)].map(|text| plain(&text).into_owned());
+        Gap {
+            place,
+            other_places: BTreeSet::new(),
+            cause,
+            for_any_node,
+            remedy,
+            last_resort,
+            printed_as: None,
+        }
+    }
+
+    /// Its places and its cause, in sentences.
+    pub(super) fn describe(&self) -> String {
+        let others = Vec::from_iter(self.other_places.iter().filter(|other| **other != self.place).cloned());
+        match list(others.into_iter(), MOST_PLACES).as_str() {
+            "" => format!("{}: {}.", self.place, self.cause),
+            others => format!("{}: {}. This also applies to {others}.", self.place, self.cause),
+        }
+    }
+
+    fn of_variables(place: String, names: &[String]) -> Gap {
+        let (name, has, it) =
+            if let [only] = names { (only.as_str(), "has", "it") } else { ("NAME", "have", "them") };
+        let noun = if names.len() == 1 { "variable" } else { "variables" };
+        let advice = format!("Pass --env {name}=VALUE or --env-file FILE.");
+        Gap::new(
+            place,
+            &format!(
+                "the {noun} {} {has} no value, so the settings that use {it} were not checked",
+                join_names(names)
+            ),
+            &advice,
+            &Names::default(),
+        )
+    }
+
+    /// Does its remedy include `advice`?
+    fn covers(&self, advice: &str) -> bool {
+        let (first, last) = first_and_last_resort(advice);
+        (first.is_empty() || first == self.remedy) && last <= self.last_resort
+    }
+}
+
+/// A gap is known by its position in `all`.
+pub(super) struct Gaps<'r> {
+    pub(super) all: Vec<Gap>,
+    /// True if `--hints` shows each gap that is a finding. A baseline may hide some.
+    pub(super) are_hints: bool,
+    /// How many of them are findings. These come first.
+    reported: usize,
+    views: Views<'r>,
+    by_line: HashMap<(FileId, usize), Vec<usize>>,
+    by_cluster: HashMap<ClusterRef, Vec<usize>>,
+    by_words: HashMap<(String, String, Option<Code>), usize>,
+}
+
+impl<'r> Gaps<'r> {
+    /// Those that findings report. The reader sees the findings from the severity `printed` on.
+    pub(super) fn of(report: &'r Report, printed: Option<Severity>) -> Gaps<'r> {
+        let listed = report.diagnostics.iter().filter(|finding| finding.code == Code::KL903);
+        let listed = HashSet::from_iter(listed.map(|finding| finding.primary.span));
+        let is_listed =
+            |finding: &Diagnostic| finding.code != Code::KL903 || listed.contains(&finding.primary.span);
+        let is_printed = |finding: &Diagnostic| {
+            printed.is_some_and(|least| finding.severity >= least) && is_listed(finding)
+        };
+
+        let mut gaps = Gaps {
+            all: Vec::new(),
+            are_hints: report.unread.iter().all(is_listed),
+            reported: 0,
+            views: Views::new(&report.sources),
+            by_line: HashMap::default(),
+            by_cluster: HashMap::default(),
+            by_words: HashMap::default(),
+        };
+        let others =
+            report.diagnostics.iter().filter(|finding| finding.code != Code::KL903 && is_gap(finding));
+        let (of_variables, others): (Vec<_>, Vec<_>) = report
+            .unread
+            .iter()
+            .chain(others)
+            .partition(|finding| !is_printed(finding) && !gaps.variables_of(finding).is_empty());
+        if of_variables.is_empty() && others.is_empty() {
+            return gaps;
+        }
+
+        let members = Members::new(report);
+        let mut by_file = Groups::default();
+        of_variables.into_iter().for_each(|finding| by_file.add(finding.primary.span.file, finding));
+        for findings in by_file.into_values() {
+            let gap = gaps.add_variables(&findings);
+            findings.iter().for_each(|finding| gaps.link(gap, finding, &members.clusters(finding, report)));
+        }
+
+        // What a file lacks may be the cause of what its nodes lack, so it comes first.
+        let (of_files, of_nodes): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|finding| finding.nodes.is_empty());
+        let mut causes = HashMap::default();
+        for finding in of_files.into_iter().chain(of_nodes) {
+            let (place, advice) = (finding.primary.span, advice(finding));
+            let known = match advice.as_str() {
+                VARIABLES => gaps.in_line(place).first(),
+                CHART_VERSION if !finding.nodes.is_empty() => causes.get(&advice),
+                _ => None,
+            };
+            let gap = known.copied().unwrap_or_else(|| {
+                let (cause, names) =
+                    (layout::marked(finding, &finding.message), members.short_names(finding, report));
+                let printed_as = is_printed(finding).then_some(finding.code);
+                gaps.add(Gap { printed_as, ..Gap::new(gaps.views.line(place), cause, &advice, names) })
+            });
+            causes.entry(advice).or_insert(gap);
+            gaps.link(gap, finding, &members.clusters(finding, report));
+        }
+        gaps.reported = gaps.all.len();
+        gaps
+    }
+
+    /// The gaps in the files of a cluster, whether or not a check needs what they hide.
+    pub(super) fn of_cluster(&self, at: ClusterRef) -> &[usize] {
+        self.by_cluster.get(&at).map_or(&[], Vec::as_slice)
+    }
+
+    /// The gap behind `what` a check lacks: one in that line or in that cluster which the same advice closes, or else a new one.
+    pub(super) fn behind(
+        &mut self,
+        at: ClusterRef,
+        names: &Names<'_>,
+        what: &str,
+        place: Span,
+        advice: &str,
+    ) -> usize {
+        let covers = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.covers(advice));
+        let fits_any = advice == VARIABLES || first_and_last_resort(advice).0.is_empty();
+        let in_line = self.in_line(place).iter().find(|gap| fits_any || **gap < self.reported || covers(gap));
+        if let Some(gap) = in_line.or_else(|| self.of_cluster(at).iter().find(covers)) {
+            return *gap;
+        }
+
+        let variables = if advice == VARIABLES { self.variables_at(place) } else { Vec::new() };
+        let gap = self.add(match variables.as_slice() {
+            [] => Gap::new(self.views.line(place), what, advice, names),
+            variables => Gap::of_variables(self.views.line(place), variables),
+        });
+        self.by_line.entry(self.views.sources.line(place)).or_default().push(gap);
+        gap
+    }
+
+    fn in_line(&self, place: Span) -> &[usize] {
+        self.by_line.get(&self.views.sources.line(place)).map_or(&[], Vec::as_slice)
+    }
+
+    /// One that only differs from another in its node and its place is the same gap.
+    fn add(&mut self, gap: Gap) -> usize {
+        let words = (gap.for_any_node.clone(), gap.remedy.clone(), gap.printed_as);
+        let at = *self.by_words.entry(words).or_insert(self.all.len());
+        match self.all.get_mut(at) {
+            Some(known) => _ = known.other_places.insert(gap.place),
+            None => self.all.push(gap),
+        }
+        at
+    }
+
+    /// The variables of one file are one gap.
+    fn add_variables(&mut self, findings: &[&Diagnostic]) -> usize {
+        let mut seen = HashSet::default();
+        let names = findings.iter().flat_map(|finding| self.variables_of(finding));
+        let names = Vec::from_iter(names.filter(|name| seen.insert(name.clone())));
+        let place = findings.first().map(|first| self.views.line(first.primary.span)).unwrap_or_default();
+        self.add(Gap::of_variables(place, &names))
+    }
+
+    fn link(&mut self, gap: usize, finding: &Diagnostic, clusters: &BTreeSet<ClusterRef>) {
+        for (label, _) in finding.labels() {
+            self.by_line.entry(self.views.sources.line(label.span)).or_default().push(gap);
+        }
+        // Such a variable may as well be for another service in the file.
+        if layout::remedy(finding) == Some(Remedy::Variable) {
+            return;
+        }
+        for at in clusters {
+            let own = self.by_cluster.entry(*at).or_default();
+            own.extend((own.last() != Some(&gap)).then_some(gap));
+        }
+    }
+
+    /// The variables that a finding needs values for; empty if it needs something else.
+    fn variables_of(&self, finding: &Diagnostic) -> Vec<String> {
+        match layout::remedy(finding) {
+            Some(Remedy::Variable) => Vec::from_iter(finding.keys.first().cloned()),
+            Some(Remedy::ImageVariables) => self.variables_at(finding.primary.span),
+            _ => Vec::new(),
+        }
+    }
+
+    fn variables_at(&self, place: Span) -> Vec<String> {
+        variables_in(&self.views.value("image", &self.views.sources.text(place), Some(place)))
+    }
+}
+
+/// Does it report something that kraftlint does not know? A file that is missing for certain is a fault.
+fn is_gap(finding: &Diagnostic) -> bool {
+    let is_missing = finding.code == Code::KL009 || layout::remedy(finding) == Some(Remedy::Variable);
+    finding.code == Code::KL903 || is_missing && finding.severity == Severity::Info
+}
+
+/// What to do, with its mentions.
+fn advice(gap: &Diagnostic) -> String {
+    match (layout::remedy(gap), layout::advice(gap).as_slice()) {
+        (Some(Remedy::Advice(advice)), _) => advice.to_owned(),
+        // It first says what fails without the file, which may well be there on the user's machine.
+        (_, [_, steps @ ..]) if gap.code == Code::KL009 && !steps.is_empty() => HelpPart::join(steps),
+        _ => layout::marked(gap, &gap.help).to_owned(),
+    }
+}
+
+/// The names of variables in `text`: `${NAME}`, `$NAME`.
+fn variables_in(text: &str) -> Vec<String> {
+    let name = |rest: &str| {
+        let rest = rest.trim_start_matches('{');
+        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
+        rest.get(..end).filter(|name| !name.is_empty()).map(str::to_owned)
+    };
+    text.split('$').skip(1).filter_map(name).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn variables_are_found_in_text() {
+        assert_eq!(variables_in("${A}/x:$B_2 $"), ["A", "B_2"]);
+    }
+}

@@ -1,0 +1,113 @@
+//! Makes the summary of a report: ranks the clusters, and chooses those that get a checklist.
+
+use std::ops::Range;
+
+use super::gaps::Gaps;
+use super::notes::Notes;
+use super::standing::Standing;
+use super::totals::{self, Counts, Totals};
+use super::{Checklist, Depth, Grade, Row, checklist};
+use crate::names::ClusterNames;
+use crate::output::full::sections::{Fault, Section, by_cluster, sections};
+use crate::output::{count, list, plain};
+use engine::diagnostic::Severity;
+use engine::report::{Fate, Report, Status, waits_for_fix};
+use reading::sort::{Order as _, distinct};
+
+/// At a glance, further clusters are only counted, and so are further gaps that belong to none of those shown.
+const MOST_CLUSTERS: usize = 10;
+const MOST_OTHER_GAPS: usize = 3;
+const MOST_FILES: usize = 2;
+
+pub(in crate::output) struct Summary<'r> {
+    /// The worst first.
+    pub(in crate::output) clusters: Vec<Checklist>,
+    /// The clusters that are only counted, and the problems outside of all clusters.
+    pub(in crate::output) rest: Vec<Row>,
+    pub(in crate::output) notes: Notes<'r>,
+    /// The notes that no checklist refers to.
+    pub(in crate::output) other_notes: Range<usize>,
+    pub(in crate::output) totals: Totals,
+    /// All findings, in the order in which they are printed.
+    pub(in crate::output) sections: Vec<Section<'r>>,
+}
+
+impl<'r> Summary<'r> {
+    /// Beside it, the reader sees the findings from the severity `printed` on.
+    pub(in crate::output) fn of(report: &'r Report, depth: Depth, printed: Option<Severity>) -> Summary<'r> {
+        let sections = sections(report, true);
+        let faults = by_cluster(&sections);
+        let mut notes = Notes::new(Gaps::of(report, printed));
+
+        let mut ranking = Vec::new();
+        for (at, cluster) in report.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
+            let own = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
+            ranking.push(Standing::of(at, cluster, own, !notes.gaps.of_cluster(at).is_empty()));
+        }
+        ranking.order_by_key(|standing| {
+            (standing.grade, standing.problems().next().is_none(), standing.verdict())
+        });
+
+        let (most_clusters, most_gaps) =
+            if depth == Depth::Glance { (MOST_CLUSTERS, MOST_OTHER_GAPS) } else { (usize::MAX, usize::MAX) };
+        let (shown, others) = ranking.split_at(ranking.len().min(most_clusters));
+        let names = ClusterNames::new(report);
+        let mut clusters = Vec::new();
+        for standing in shown {
+            let name = names.of(standing.cluster);
+            clusters.push(checklist::of(standing, &name, depth, ranking.len() == 1, &mut notes));
+        }
+
+        let mut rest = Vec::from_iter(others.chunk_by(|a, b| a.grade == b.grade).filter_map(counted));
+        rest.extend(outside_clusters(report, &sections));
+        let totals = Totals {
+            counts: Counts::of(sections.iter().flat_map(|section| &section.faults)),
+            files: totals::checked_files(report),
+            hidden: totals::hidden(report),
+            has_nodes: !ranking.is_empty(),
+            has_gaps: !notes.gaps.all.is_empty() || ranking.iter().any(is_partly_checked),
+            has_bad_cluster: ranking.first().is_some_and(|worst| worst.grade < Grade::Unknown),
+        };
+        Summary { clusters, rest, other_notes: notes.add_others(most_gaps), notes, totals, sections }
+    }
+
+    pub(in crate::output) fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
+        self.sections.iter().flat_map(|section| &section.faults)
+    }
+}
+
+fn is_partly_checked(standing: &Standing<'_>) -> bool {
+    standing.fate() == Some(Fate::Unknown)
+        || standing.checks().any(|answer| answer.status == Status::Unknown && !waits_for_fix(answer))
+}
+
+/// One row for clusters with the same mark.
+fn counted(clusters: &[Standing<'_>]) -> Option<Row> {
+    let grade = clusters.first()?.grade;
+    let (one, several) = match grade {
+        Grade::Error => ("has errors", "have errors"),
+        Grade::Warning => ("has warnings", "have warnings"),
+        Grade::Unknown => ("could only be partly checked", "could only be partly checked"),
+        Grade::Good => ("passed all checks", "passed all checks"),
+        Grade::Skipped => (
+            "uses ZooKeeper, so only its broker settings were checked",
+            "use ZooKeeper, so only their broker settings were checked",
+        ),
+    };
+    let what = if clusters.len() == 1 { one } else { several };
+    Some(Row::new(grade, format!("{} {what}", count(clusters.len(), "other cluster"))))
+}
+
+/// Without this row, a list of ticks could stand above "Found 1 error".
+fn outside_clusters(report: &Report, sections: &[Section<'_>]) -> Option<Row> {
+    let has_nodes = |at| report.clusters.get(at).is_some_and(|cluster| !cluster.nodes.is_empty());
+    let outside = sections.iter().filter(|section| !section.clusters.iter().copied().any(has_nodes));
+    let faults =
+        outside.flat_map(|section| &section.faults).filter(|fault| fault.first.severity > Severity::Info);
+
+    let worst = faults.clone().map(|fault| fault.first.severity).max().filter(|_| report.node_count() > 0)?;
+    let files = distinct(faults.clone().map(|fault| report.sources.name(fault.first.primary.span.file)));
+    let files = list(files.into_iter().map(|name| plain(name).into_owned()), MOST_FILES);
+    let text = format!("outside any cluster: {} in {files}", Counts::of(faults.clone()).problems()?);
+    Some(Row { rules: distinct(faults.map(|fault| fault.first.code)), ..Row::new(Grade::of(worst), text) })
+}

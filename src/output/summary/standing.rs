@@ -1,0 +1,96 @@
+//! How a cluster fares, before any of it is put into words.
+
+use super::Grade;
+use crate::output::full::sections::Fault;
+use engine::cluster::ClusterRef;
+use engine::diagnostic::{Code, Diagnostic, Severity, layout};
+use engine::report::{Answer, Cluster, ClusterVerdict, Fate, FoundingCheck, Obstacle, Status, forecast};
+
+pub(super) struct Standing<'s> {
+    pub(super) at: ClusterRef,
+    pub(super) cluster: &'s Cluster,
+    /// Errors first, hints last.
+    pub(super) faults: &'s [Fault<'s>],
+    pub(super) grade: Grade,
+}
+
+impl<'s> Standing<'s> {
+    /// It `has_gap` if something in its files could not be read.
+    pub(super) fn of(
+        at: ClusterRef,
+        cluster: &'s Cluster,
+        faults: &'s [Fault<'s>],
+        has_gap: bool,
+    ) -> Standing<'s> {
+        let mut standing = Standing { at, cluster, faults, grade: Grade::Unknown };
+        let of_checks =
+            standing.checks().map(|answer| standing.grade_of(answer)).filter(|grade| *grade < Grade::Good);
+        let of_findings = standing.problems().next().map(|worst| Grade::of(worst.first.severity));
+
+        let all = of_checks.chain(of_findings).chain(has_gap.then_some(Grade::Unknown));
+        standing.grade = all.fold(standing.grade_of_verdict(), Grade::min);
+        standing
+    }
+
+    pub(super) fn verdict(&self) -> ClusterVerdict {
+        self.cluster.formation.as_ref().map_or(ClusterVerdict::Unknown, ClusterVerdict::of)
+    }
+
+    pub(super) fn fate(&self) -> Option<Fate> {
+        forecast(self.cluster).map(|forecast| forecast.fate)
+    }
+
+    fn grade_of_verdict(&self) -> Grade {
+        match self.verdict() {
+            ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Grade::Error,
+            ClusterVerdict::AtRisk => Grade::Warning,
+            ClusterVerdict::Unknown if self.fate() == Some(Fate::ZooKeeper) => Grade::Skipped,
+            ClusterVerdict::Unknown => Grade::Unknown,
+            ClusterVerdict::Forms => Grade::Good,
+        }
+    }
+
+    pub(super) fn grade_of(&self, answer: &Answer) -> Grade {
+        let stops = |one: &Obstacle| one.severity == Severity::Error && answer.rules.contains(&one.code);
+        match answer.status {
+            Status::Holds => Grade::Good,
+            Status::Unknown => Grade::Unknown,
+            Status::Broken if self.obstacles().iter().any(stops) => Grade::Error,
+            Status::Broken => {
+                self.finding_of(&answer.rules).map_or(Grade::Warning, |found| Grade::of(found.severity))
+            }
+            _ => Grade::Skipped,
+        }
+    }
+
+    /// Its answers. With ZooKeeper there is no quorum, so nothing about one can be missing.
+    pub(super) fn checks(&self) -> impl Iterator<Item = &'s Answer> + use<'s> {
+        let has_quorum = forecast(self.cluster).is_none_or(|forecast| !forecast.uses_zookeeper);
+        self.cluster.answers.iter().filter(move |answer| {
+            let is_for_brokers = matches!(answer.check, FoundingCheck::NodeIds | FoundingCheck::MessageSizes);
+            has_quorum || is_for_brokers || answer.status != Status::Unknown
+        })
+    }
+
+    /// A check that has passed only has a place if it needs the saved file of a running node.
+    pub(super) fn rests_on_saved_files(&self) -> bool {
+        self.checks().any(|answer| {
+            matches!(answer.status, Status::Holds | Status::NotApplicable) && answer.span.is_some()
+        })
+    }
+
+    /// Its errors and warnings.
+    pub(super) fn problems(&self) -> impl Iterator<Item = &'s Fault<'s>> + use<'s> {
+        self.faults.iter().take_while(|fault| fault.first.severity > Severity::Info)
+    }
+
+    pub(super) fn obstacles(&self) -> &'s [Obstacle] {
+        self.cluster.formation.as_ref().map_or(&[], |formation| &formation.obstacles)
+    }
+
+    /// The worst finding of one of these rules, which may be the note of another. `None` if the user hides them.
+    pub(super) fn finding_of(&self, rules: &[Code]) -> Option<&'s Diagnostic> {
+        let mut all = self.faults.iter().flat_map(|fault| layout::with_notes(fault.first));
+        all.find(|finding| rules.contains(&finding.code))
+    }
+}

@@ -1,0 +1,89 @@
+//! Lays out checklists and notes for a terminal.
+
+use std::ops::Range;
+
+use super::notes::Notes;
+use super::{Checklist, Grade, Row};
+use crate::output::screen::{Screen, padded};
+use crate::output::wrap::width;
+use crate::output::{BOLD, DIM, GOOD, Views, paint};
+use engine::diagnostic::Severity;
+
+/// A column of text is never narrower.
+const NARROWEST_COLUMN: usize = 36;
+
+/// The sign of `grade` in its colour.
+pub(in crate::output) fn sign(grade: Grade, screen: &Screen) -> String {
+    let style = match grade {
+        Grade::Error => paint(Severity::Error),
+        Grade::Warning => paint(Severity::Warning),
+        Grade::Unknown => paint(Severity::Info),
+        Grade::Good => GOOD,
+        Grade::Skipped => DIM,
+    };
+    screen.painted(style, grade.sign(screen.is_unicode))
+}
+
+/// The same, in a column that has room for each sign.
+pub(super) fn mark(grade: Grade, screen: &Screen) -> String {
+    padded(&sign(grade, screen), width(Grade::Error.sign(screen.is_unicode)) + 1)
+}
+
+/// A headline, and the rows below it. With `views`, each row has its place.
+pub(in crate::output) fn checklist(list: &Checklist, views: Option<&Views<'_>>, screen: &mut Screen) {
+    let headline = format!("{} {} {}.", screen.painted(BOLD, &list.name), list.facts(), list.verdict);
+    screen.beside(&mark(list.grade, screen), &headline);
+    rows(&list.rows, views, screen);
+}
+
+/// A row for each cluster, in columns if the names leave room for that.
+pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
+    let names = lists.iter().map(|list| width(&list.name)).max().unwrap_or(0);
+    let sizes = lists.iter().map(|list| width(&list.size)).max().unwrap_or(0);
+    for list in lists {
+        let (mark, name) = (mark(list.grade, screen), screen.painted(BOLD, &list.name));
+        let columns = format!("{mark}{}  {}  ", padded(&name, names), padded(&list.size, sizes));
+        if width(&columns) + NARROWEST_COLUMN <= screen.width && width(&columns) < screen.width / 2 {
+            screen.beside(&columns, &list.verdict);
+        } else {
+            screen.beside(&mark, &format!("{name} ({}) {}", list.size, list.verdict));
+        }
+        rows(&list.rows, None, screen);
+    }
+}
+
+fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
+    let titles = rows.iter().map(|row| width(&row.title)).max().unwrap_or(0);
+    let indent = if screen.is_unicode { "    " } else { "     " };
+    for row in rows {
+        let mut text = row.with_rules();
+        if let Some((views, place)) = views.zip(row.place) {
+            text.extend(["  ", &screen.painted(DIM, &views.line(place))]);
+        }
+
+        let mark = [indent, &mark(row.grade, screen)].concat();
+        if row.title.is_empty() {
+            screen.beside(&mark, &text);
+        } else if width(&mark) + titles + NARROWEST_COLUMN < screen.width {
+            screen.beside(&format!("{mark}{}  ", padded(&row.title, titles)), &text);
+        } else {
+            screen.beside(&mark, &format!("{}: {text}", row.title));
+        }
+    }
+}
+
+pub(in crate::output) fn notes(notes: &Notes<'_>, range: Range<usize>, screen: &mut Screen) {
+    if range.is_empty() {
+        return;
+    }
+
+    screen.gap();
+    for (number, text) in notes.items(range.clone()) {
+        screen.beside(&format!("{} ", screen.painted(BOLD, &format!("Note {number}:"))), &text);
+    }
+    // What follows a single note belongs to it.
+    let margin =
+        if range.len() == 1 { " ".repeat(format!("Note {}: ", range.end).len()) } else { String::new() };
+    notes.afterword(range).iter().for_each(|sentence| screen.beside(&margin, sentence));
+    screen.gap();
+}

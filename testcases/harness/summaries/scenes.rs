@@ -1,0 +1,209 @@
+//! Small setups, one for each layout and for each way in which a summary could mislead.
+
+pub(super) type Files = Vec<(String, String)>;
+pub(super) type Scene = (&'static str, fn() -> Files);
+
+pub(super) const SUMMARIES: &[Scene] = &[
+    ("one healthy node", || vec![file("compose.yml", &single())]),
+    ("one healthy cluster", || hosts(3)),
+    ("one broken cluster", broken),
+    ("several clusters", several),
+    ("long names", || in_folder("deployments/on-premises/messaging", several())),
+    ("more than ten clusters", many),
+    ("two clusters in one file", two_in_one_file),
+    ("nodes that run apart", || vec![file("compose.yml", &apart())]),
+    ("zookeeper", || vec![file("server.properties", ZOOKEEPER)]),
+    ("no tick above lost data", lost_data),
+    ("an ignored error", || edited(hosts(3), &[(3, "ID: 3", "ID: 2 # kraftlint: ignore[KL101]")])),
+    ("an ignored cause outside the checks", || {
+        vec![file(
+            "compose.yml",
+            &(single() + "      KAFKA_NUM_IO_THREADS: many # kraftlint: ignore[KL505]\n"),
+        )]
+    }),
+    ("a cause outside the checks", || edited(hosts(3), &[(2, "FACTOR: 3", "FACTOR: one")])),
+    ("starts but may not be usable", || edited(hosts(3), &[(2, "FACTOR: 3", "FACTOR: 4")])),
+    ("a condition and its cause", unknown_cluster_id),
+    ("one cause for several clusters", shared_cause),
+    ("no node was read", || vec![file("producer.properties", "bootstrap.servers=bus:9092\nacks=all\n")]),
+    ("something was left out", || {
+        vec![
+            file("compose.yml", &single()),
+            file("chart/Chart.yaml", "apiVersion: v2\nname: kafka\nversion: 1.0.0\n"),
+        ]
+    }),
+    ("an error outside the clusters", || {
+        vec![
+            file("a/compose.yml", &single()),
+            file("b/compose.yml", &single().replace("image: ", "image: [")),
+        ]
+    }),
+    ("a fix also changes a hint", fix_with_hint),
+    ("close sizes", || [hosts(3), vec![producer(1_048_600)]].concat()),
+];
+
+pub(super) const SHOWN: &[Scene] = &[
+    ("show one node", || vec![file("compose.yml", &single())]),
+    ("show three nodes", broken),
+    ("show thirty nodes", || edited(hosts(30), &[(17, "qYt2", "8vXq")])),
+];
+
+pub(super) const SNIPPETS: &[Scene] = &[("comments behind values", comments), ("a marked word", marked_word)];
+
+const ID: &str = "qYt2K7hPRk6sXw9uVb3LNg";
+const VOTERS: &str = "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093";
+
+const ZOOKEEPER: &str =
+    "broker.id=1\nzookeeper.connect=keeper:2181\nlisteners=PLAINTEXT://oak:9092\nlog.dirs=/srv/kafka\n";
+
+const STRIMZI: &str = "apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka: {version: 4.1.0, listeners: [{name: plain, port: 9092, type: internal, tls: false}]}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata: {name: all, labels: {strimzi.io/cluster: bus}}
+spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 9Gi}}
+";
+
+fn file(name: &str, text: &str) -> (String, String) {
+    (name.to_owned(), text.to_owned())
+}
+
+/// The first three nodes are also controllers.
+fn compose(id: usize) -> String {
+    let (role, port, listener) =
+        if id <= 3 { (",controller", ", '9093:9093'", ",CONTROLLER://:9093") } else { ("", "", "") };
+    format!(
+        "services:
+  kafka:
+    image: apache/kafka:3.9.1
+    ports: ['9092:9092'{port}]
+    environment:
+      CLUSTER_ID: {ID}
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker{role}
+      KAFKA_CONTROLLER_QUORUM_VOTERS: {VOTERS}
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_INTER_BROKER_LISTENER_NAME: PLAINTEXT
+      KAFKA_LISTENERS: PLAINTEXT://:9092{listener}
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.0.0.{id}:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3
+"
+    )
+}
+
+fn single() -> String {
+    let alone = compose(1)
+        .replace(VOTERS, "1@localhost:9093")
+        .replace(", '9093:9093'", "")
+        .replace("10.0.0.1", "localhost");
+    alone.replace("FACTOR: 3", "FACTOR: 1")
+        + "      KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1\n      KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1\n"
+}
+
+fn hosts(count: usize) -> Files {
+    (1..=count).map(|id| (format!("vm{id}/compose.yml"), compose(id))).collect()
+}
+
+fn producer(bytes: u32) -> (String, String) {
+    file("producer.properties", &format!("bootstrap.servers=10.0.0.1:9092\nmax.request.size={bytes}\n"))
+}
+
+/// In the file with this number, the second text replaces the first.
+fn edited(mut files: Files, edits: &[(usize, &str, &str)]) -> Files {
+    for (number, old, new) in edits {
+        let (name, text) = &mut files[number - 1];
+        assert!(text.contains(old), "{name} has no {old}");
+        *text = text.replace(old, new);
+    }
+    files
+}
+
+fn in_folder(folder: &str, files: Files) -> Files {
+    files.into_iter().map(|(name, text)| (format!("{folder}/{name}"), text)).collect()
+}
+
+fn broken() -> Files {
+    let edits = [
+        (1, ", '9093:9093'", ""),
+        (1, "qYt2", "8vXq"),
+        (2, "NAME: PLAINTEXT", "NAME: CONTROLLER"),
+        (2, ",3@10.0.0.3:9093", ""),
+        (3, "ID: 3", "ID: 1"),
+    ];
+    [edited(hosts(3), &edits), vec![producer(5 << 20)]].concat()
+}
+
+pub(super) fn lost_data() -> Files {
+    vec![file(
+        "compose.yml",
+        &(single() + "    volumes: ['data:/var/lib/kafka/data']\nvolumes: {data: {}}\n"),
+    )]
+}
+
+pub(super) fn unknown_cluster_id() -> Files {
+    edited(hosts(3), &[(2, ID, "${CLUSTER_ID:?}")])
+}
+
+fn several() -> Files {
+    let others = vec![
+        file("ci/compose.yml", &(single() + "      KAFKA_NUM_IO_THREADS: many\n")),
+        file("k8s/bus.yaml", STRIMZI),
+        file("legacy/server.properties", ZOOKEEPER),
+    ];
+    [in_folder("dev", lost_data()), in_folder("staging", unknown_cluster_id()), others].concat()
+}
+
+fn many() -> Files {
+    let healthy = ('a'..='k').map(|team| file(&format!("team-{team}/compose.yml"), &single()));
+    let legacy = ["north", "south"].map(|site| {
+        file(&format!("legacy/{site}/server.properties"), &ZOOKEEPER.replace("=keeper", &format!("={site}")))
+    });
+    healthy.chain(legacy).chain(in_folder("trial", lost_data())).collect()
+}
+
+fn two_in_one_file() -> Files {
+    let second =
+        single().replace("services:\n  kafka:", "  mirror:").replace("9092", "9192").replace("qYt2", "8vXq");
+    vec![file("compose.yml", &(single() + &second))]
+}
+
+fn apart() -> String {
+    let service = |id| {
+        let alone = single()
+            .replace("services:\n  kafka:", &format!("  mq{id}:"))
+            .replace("    ports: ['9092:9092']\n", "");
+        alone
+            .replace("1@", &format!("{id}@"))
+            .replace("ID: 1", &format!("ID: {id}"))
+            .replace("localhost", &format!("mq{id}"))
+    };
+    format!("services:\n{}", [1, 2, 3].map(service).concat())
+}
+
+fn shared_cause() -> Files {
+    let private = single().replace("apache/kafka:3.9.1", "acme/stream:1");
+    vec![file("dev/compose.yml", &private), file("test/compose.yml", &private)]
+}
+
+fn fix_with_hint() -> Files {
+    vec![file("compose.yml", &(single() + "      KAFKA_NUM_PARTITONS: 6\n      KAFKA_NUM_IO_THRAEDS: 8\n"))]
+}
+
+fn comments() -> Files {
+    let lines = "num.partitions=3 # ask Tulip8xQ2v first\nnum.io.threads=8 # 处理磁盘的线程数\nadvertised.listeners=PLAINTEXT://oak:9092 # größer\n";
+    vec![file("server.properties", &format!("{ZOOKEEPER}{lines}"))]
+}
+
+fn marked_word() -> Files {
+    vec![
+        file(
+            "server.properties",
+            &format!("{ZOOKEEPER}listener.security.protocol.map=PLAINTEXT:PLAIN TXT,SSL:SSL\n"),
+        ),
+        file("start.sh", "SALT=tulip kafka-server-start.sh - daemon server.properties\n"),
+    ]
+}
