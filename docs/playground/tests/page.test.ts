@@ -68,7 +68,7 @@ async function open(name: string, files: Record<string, string | Buffer>): Promi
 scenario("each example breaks its check", async () => {
   for (const check of ["Node ids", "Voters", "Cluster id", "Controller port", "Message sizes", "Controller listener"]) {
     await page.selectOption("#example", check);
-    match(await answer(page), new RegExp(`${check}Broken`));
+    match(await answer(page), new RegExp(`[✗!] ${check.toLowerCase()}`));
     ok(await page.locator("svg.picture:visible").count());
   }
   await page.selectOption("#release", "3.7.0");
@@ -104,7 +104,7 @@ scenario("a label leads to its file, and the answer follows the typing", async (
   await page.keyboard.type("3");
   match(await answer(page), /✓ node ids/);
   await page.keyboard.press("ControlOrMeta+z");
-  match(await answer(page), /Node idsBroken/);
+  match(await answer(page), /✗ node ids/);
 });
 
 scenario("a fix warns first, and can be undone", async () => {
@@ -209,7 +209,7 @@ scenario("all fixes warn first, and several files come as an archive", async () 
   match(await text("#fix[open]"), /KL101 may change.*KL240 may change/s);
   await page.screenshot({ path: join(TOP, "target/playground/fixes.png") });
   await click("Apply these fixes");
-  match(await answer(page), /✓ node ids.*Controller portHolds/s);
+  match(await answer(page), /✓ node ids.*✓ controller port/s);
 
   const files = unzipSync((await downloaded())[1]);
   deepEqual(Object.keys(files), await tabs());
@@ -234,7 +234,7 @@ scenario("a dropped folder leaves out Kafka's data, but not meta.properties", as
 
 scenario("a dropped folder leaves out .git and node_modules", async () => {
   const foreign = { ".git/pack": Buffer.alloc(21e6), "a/node_modules/compose.yml": host(1) };
-  match(await open("shop", { "a/compose.yml": host(2), "b/compose.yml": host(3), ...foreign }), /Node idsBroken/);
+  match(await open("shop", { "a/compose.yml": host(2), "b/compose.yml": host(3), ...foreign }), /✗ node ids/);
   deepEqual(await tabs(), ["shop/a/compose.yml", "shop/b/compose.yml"]);
   await notice(/symbolic links/);
   await page.setInputFiles("#folder", join(temporary, "shop"));
@@ -244,12 +244,12 @@ scenario("a dropped folder leaves out .git and node_modules", async () => {
 
 scenario("a backup counts once it is renamed, and a compose file is no log", async () => {
   await rename("compose.log.yml");
-  match(await answer(page), /Node idsBroken/);
+  match(await answer(page), /✗ node ids/);
   await page.selectOption("#example", "Node ids");
   await rename("kafka-3/server.properties.bak");
   match(await answer(page), /rename the file and its folders/);
   await rename("kafka-3/server.properties");
-  match(await answer(page), /Node idsBroken/);
+  match(await answer(page), /✗ node ids/);
 });
 
 scenario("advice says which options the page lacks", async () => {
