@@ -401,7 +401,7 @@ impl<'m> Look<'_, 'm> {
                 format!("Advertise the port that is published: {host}:{}.", range.start)
             }
             None => {
-                format!("Publish the port that is advertised, by changing the mapping to \"{port}:{own}\".")
+                format!("Publish the port that is advertised: \"{port}:{own}\".")
             }
         };
 
