@@ -44,6 +44,8 @@ mod node_verdicts;
 mod noise;
 mod one_answer;
 mod order;
+#[cfg(target_os = "linux")]
+mod own_images;
 mod page;
 mod pages;
 #[cfg(target_os = "linux")]
@@ -72,7 +74,6 @@ mod script_names;
 mod secrets;
 mod seeded_faults;
 mod servers;
-#[cfg(target_os = "linux")]
 mod shell;
 mod slips;
 mod snapshot;
@@ -132,6 +133,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(images::trials());
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
+    trials.extend(own_images::trials());
     trials.extend(storage::trials());
     trials.extend(logs::trials());
     trials.extend(quoted_lines::trials(&pages));

@@ -48,3 +48,13 @@ pub fn keeps_settings(node: &Node) -> bool {
 pub fn mark_all_shown(node: &mut Node) {
     node.known.shows_all_files = true;
 }
+
+/// Records that the changes to the scripts of its image leave all settings as they are.
+pub fn mark_known_patch(node: &mut Node) {
+    node.known.has_known_patch = true;
+}
+
+/// May a `RUN` have added programs and files to the vendor's image?
+pub fn is_extended(node: &Node) -> bool {
+    node.built.as_ref().is_some_and(|built| built.is_changed)
+}

@@ -8,6 +8,7 @@ use crate::host::Host;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use crate::kubernetes::resources::Resources;
 use crate::listed_doubt::Doubt;
+use crate::started::Started;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
@@ -182,12 +183,27 @@ pub struct Process {
 /// The commands of a [`Process`]. Most are never asked for, so each is parsed on its first use.
 #[derive(Debug, Default)]
 pub struct Parsed {
+    started: Option<Box<Started>>,
     own: OnceLock<Box<Script>>,
     with_image: OnceLock<Box<Script>>,
     pub(crate) whole: OnceLock<Box<Script>>,
     pub(crate) whole_with_image: OnceLock<Box<Script>>,
     health: OnceLock<Box<Script>>,
     health_words: OnceLock<Box<Words>>,
+}
+
+impl Started {
+    /// It is empty if only the image's own entrypoint runs.
+    pub fn of(process: &Process) -> &Started {
+        static NOTHING: LazyLock<Started> = LazyLock::new(Started::default);
+        process.parsed.started.as_deref().unwrap_or_else(|| &NOTHING)
+    }
+
+    /// Keeps it for the checks.
+    pub fn record(self, process: &mut Process) {
+        let is_empty = self.script.commands.is_empty() && self.called.is_empty();
+        process.parsed.started = (!is_empty).then(|| Box::new(self));
+    }
 }
 
 /// When a process runs in its instance.

@@ -60,6 +60,7 @@ pub mod size_limits;
 pub mod slip;
 pub mod spread;
 mod stack;
+pub mod started;
 pub mod state;
 pub mod storage;
 pub mod strimzi_details;

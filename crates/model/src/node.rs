@@ -220,6 +220,8 @@ pub struct Known {
     image: Option<&'static Facts>,
     /// Loading sets this, too; see `container_files`.
     pub(crate) shows_all_files: bool,
+    /// And this: the user has changed the scripts of its image, but only in a known way.
+    pub(crate) has_known_patch: bool,
 }
 
 /// The facts about the image of a node.
@@ -234,8 +236,8 @@ pub fn image_facts(node: &Node) -> &'static Facts {
 
 /// Drops the answers that were computed from the settings of a node. Call it when they change.
 pub fn forget_answers(node: &mut Node) {
-    let Known { image, shows_all_files, .. } = node.known;
-    node.known = Known { image, shows_all_files, ..Known::default() };
+    let Known { image, shows_all_files, has_known_patch, .. } = node.known;
+    node.known = Known { image, shows_all_files, has_known_patch, ..Known::default() };
 }
 
 /// Records which image a node runs.
@@ -423,6 +425,8 @@ impl Node {
             None => {
                 self.process.is_none()
                     || self.member.is_some()
+                    || self.sample.is_some()
+                    || self.known.has_known_patch
                     || self.settings.iter().any(|s| s.origin == Origin::File)
             }
         }

@@ -20,7 +20,6 @@ pub mod reference;
 pub mod samples;
 pub mod scripts;
 mod start;
-pub mod steps;
 mod storage;
 pub mod style;
 mod tools;

@@ -1,9 +1,12 @@
 //! The images' own scripts, by their paths.
 
-use super::{Facts, Family, IMAGES, steps};
-use crate::script::{Command, Script};
+use super::{Facts, Family, IMAGES, variable};
+use crate::script::{self, Command, Script};
 use reading::container::Mount;
+use reading::hash::HashSet;
 use reading::source::path;
+use reading::text::{Holes as _, Text};
+use reading::words::contains_any;
 
 /// Does a word of a command mention the entrypoint of an image?
 pub fn mentions_entrypoint(word: &str) -> bool {
@@ -34,7 +37,83 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
         return false;
     };
     let exported = script.exports().map(|(name, _)| name.as_str()).collect();
-    before.iter().all(|c| steps::keeps_settings(c, &exported)) && !after.iter().any(|c| c.is_export)
+    let is_harmless = |c: &&Command| keeps_start(c) && !adds_programs(c) && keeps_variables(c, &exported);
+    before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
+}
+
+/// Does it leave the variables for the entrypoint as they are, apart from exports that are followed?
+fn keeps_variables(command: &Command, exported: &HashSet<&str>) -> bool {
+    // Health checks and `docker exec` do not get what a script exports.
+    const ALSO_FOR_TOOLS: [&str; 4] = ["JMX", "OPT", "DEBUG", "PATH"];
+    let is_followed = |name: &str| match command.is_export {
+        true => !command.is_conditional && !contains_any(name, &ALSO_FOR_TOOLS),
+        false => exported.contains(name) || !variable::is_for_image(name),
+    };
+    let is_unclear = matches!(command.program(), "." | "read" | "source" | "unset")
+        || command.is_export && command.assignments.is_empty();
+    command.has_own_shell
+        || !is_unclear && command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
+}
+
+fn adds_programs(command: &Command) -> bool {
+    let is_program = |file: &Text| file.as_str().contains("bin/");
+    script::installs(command.program())
+        || script::written_by(command).is_none_or(|files| files.iter().any(is_program))
+}
+
+/// Does it leave alone all scripts and settings that the start of an image reads?
+pub fn keeps_start(command: &Command) -> bool {
+    if matches!(command.program(), "cd" | "pushd") {
+        return !command.texts().skip(1).any(has_start_scripts);
+    }
+    script::written_by(command).is_some_and(|files| !files.iter().any(|file| is_read_at_start(file.as_str())))
+}
+
+/// Is this path one of the scripts of an entrypoint, or their folder?
+pub fn has_start_scripts(target: &str) -> bool {
+    let is_script =
+        |name: &str| !name.contains('.') || name.ends_with(".sh") || name.starts_with("kafka.properties");
+    let mut folders = IMAGES.iter().flat_map(|image| image.entrypoint).map(|script| path::parent(script));
+    folders.any(|folder| folder.len() > 1 && path::is_below(target, folder))
+        && is_script(path::file_name(target))
+}
+
+fn is_read_at_start(file: &str) -> bool {
+    let name = path::file_name(file);
+    if file.starts_with("/tmp/")
+        || contains_any(file, &["://", "log4j", "lost+found"])
+        || is_jar_or_store(file)
+    {
+        return false;
+    }
+    if matches!(path::parent(file), "/usr/bin" | "/usr/local/bin") {
+        return name.starts_with("kafka-") || matches!(name, "bash" | "dub" | "java" | "ub");
+    }
+    let mut known = IMAGES.iter().filter(|image| image.whole_entrypoint.is_some());
+    name.has_hole()
+        || has_start_scripts(file)
+        || file != "/opt" && known.any(|image| may_read_from(image, file))
+}
+
+pub(super) fn is_jar_or_store(file: &str) -> bool {
+    file.ends_with(".jar") || crate::certificate::is_store(file)
+}
+
+/// Before 7.4, Confluent's scripts demand ZooKeeper and format nothing. Does this command only remove such a check, or add the format command?
+pub fn prepares_for_kraft(command: &Command) -> bool {
+    const CHECKS: [&str; 3] = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready", "ensure KAFKA_ADVERTISED_LISTENERS"];
+    let is_script =
+        |file: &str| matches!(file, "/etc/confluent/docker/configure" | "/etc/confluent/docker/ensure");
+    let mut words = command.texts().skip(1).filter(|word| !word.starts_with('-') && !is_script(word));
+    let is_known = match command.program() {
+        "sed" => words.all(|word| contains_any(word, &CHECKS)),
+        "echo" => {
+            command.appends && words.all(|word| word.is_empty() || word.contains("kafka-storage format"))
+        }
+        _ => false,
+    };
+    let written = script::written_by(command).unwrap_or_default();
+    is_known && !written.is_empty() && written.iter().all(|file| is_script(file.as_str()))
 }
 
 /// Does a mount at `target` replace the scripts of an entrypoint?

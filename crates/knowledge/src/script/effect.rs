@@ -21,10 +21,24 @@ pub(super) enum Effect<'c> {
 }
 
 impl Effect<'_> {
+    /// The file that it changes; `None` if that may be any.
+    pub(super) fn file(&self) -> Option<&Text> {
+        match self {
+            Effect::Print { file, .. } | Effect::Copy { file, .. } | Effect::Spoil(file) => Some(file),
+            Effect::Sed(file) => Some(file),
+            Effect::Unseen => None,
+        }
+    }
+
     /// Does the command certainly write?
     pub(super) fn is_evident(&self) -> bool {
         !matches!(self, Effect::Spoil(_) | Effect::Unseen)
     }
+}
+
+/// The files that a command may write; `None` if that may be any.
+pub fn written_by(command: &Command) -> Option<Vec<Text>> {
+    effects(command).iter().map(|effect| effect.file().cloned()).collect()
 }
 
 pub(super) fn effects(command: &Command) -> Vec<Effect<'_>> {
@@ -55,7 +69,7 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         ("sed", _) => {
             let sed = Sed::new(&words);
             let mut effects = Vec::new();
-            if sed.in_place {
+            if sed.in_place && !only_converts_scripts(&sed) {
                 effects.extend(sed.files.iter().copied().map(Effect::Sed));
             }
             for script in &sed.scripts {
@@ -104,6 +118,9 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             vec![Effect::Unseen]
         }
         ("." | "source", [file]) if only_has_variables(file.as_str()) => Vec::new(),
+        (_, []) if matches!(*options, ["--version" | "-version" | "-V" | "--help"]) => Vec::new(),
+        ("node" | "perl" | "ruby", []) if options == ["-v"] => Vec::new(),
+        ("python" | "python3", _) if has(&["-m"]) && has(&["http.server", "pip", "venv"]) => Vec::new(),
         ("tar", _) if packs(command) => Vec::new(),
         ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
         _ if super::is_shell(name)
@@ -136,6 +153,13 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             named.chain((!is_bounded).then_some(Effect::Unseen)).collect()
         }
     }
+}
+
+/// `sed -i 's/\r$//' start.sh`. The parser takes both kinds of line ends.
+fn only_converts_scripts(sed: &Sed<'_>) -> bool {
+    let converts = |script: &Text| matches!(script.as_str().trim_end_matches('g'), r"s/\r$//" | r"s/\r//");
+    matches!(*sed.scripts, [script] if converts(script))
+        && sed.files.iter().all(|file| !file.as_str().contains(".prop"))
 }
 
 /// Does this call of `tar` make an archive?

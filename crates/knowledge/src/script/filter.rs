@@ -1,4 +1,4 @@
-//! What `cut`, `awk` and the like print, for the usual ways to take a number from the name of a pod.
+//! What `cut`, `awk` and the like print, for the usual ways to take a number from the name of a pod, or a key from that of a variable.
 
 use super::arithmetic;
 use super::pattern::Class;
@@ -28,7 +28,7 @@ pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
         "cut" => Some(cut(words, line)? + "\n"),
         "awk" => Some(awk(words, line)? + "\n"),
         "grep" => Some(grep(arguments, line)? + "\n"),
-        "tr" => delete(&words, input),
+        "tr" => delete(&words, input).or_else(|| translate(&words, input)),
         "head" => Some(input.chars().take(byte_count(&words)?).collect()),
         "tail" => Some(input.get(input.len().saturating_sub(byte_count(&words)?)..)?.to_owned()),
         "sed" => {
@@ -110,6 +110,20 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
     let mut found = regex.find_iter(line).filter(|found| !found.is_empty());
     let first = found.next()?;
     found.next().is_none().then(|| first.as_str().to_owned())
+}
+
+/// `tr A-Z_ a-z.`
+fn translate(words: &[&str], input: &str) -> Option<String> {
+    let [from, to] = *words else { return None };
+    if from.len() > 1 && from.starts_with('-') {
+        return None;
+    }
+    let (from, to) = (Class::parse(from)?.bytes(), Class::parse(to)?.bytes());
+    let new = |byte: u8| match from.iter().rposition(|own| *own == byte) {
+        Some(at) => to.get(at).or(to.last()).copied(),
+        None => Some(byte),
+    };
+    input.bytes().map(|byte| new(byte).map(char::from)).collect()
 }
 
 /// `tr -d SET`, `tr -dc SET`

@@ -15,11 +15,13 @@ mod docker_run;
 mod dynamic;
 mod edit;
 mod effect;
+mod environment;
 mod filter;
 pub mod harm;
 mod heredoc;
 mod kafka_tools;
 mod keytool;
+mod lines;
 mod makefile;
 mod parse;
 mod paths;
@@ -41,16 +43,18 @@ mod writes;
 
 pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
-pub use disk::{Disk, File, Original, overgrown};
+pub use disk::{Disk, File, Original, Uncertainty, begin_shell, last_known, overgrown, place};
 pub use docker_run::late_option;
 pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::Edit;
 pub use edit::Reach;
+pub use effect::written_by;
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
 pub use keytool::Certificate;
 pub use paths::{fits, may_be_same};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
+pub use programs::{installs, is_utility};
 pub use prose::{without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
@@ -121,6 +125,14 @@ pub struct Command {
     loop_test: Option<LoopTest>,
     /// The outermost function in whose body it is.
     function: Option<Arc<str>>,
+    /// It runs exactly if the last `grep` has found a line, or exactly if not.
+    guard: Option<bool>,
+    /// In a substitution: what it prints, if that is known.
+    printed: Option<Box<Text>>,
+    /// For `envsubst` in a container: the variables that it gets.
+    environment: Option<Box<environment::Environment>>,
+    /// It is in a script that ends before Kafka starts, so what it exports is lost.
+    pub(crate) has_own_shell: bool,
     /// In a systemd unit: the first sign in it that only a shell would understand.
     pub shell_sign: Option<Text>,
 }
@@ -269,6 +281,39 @@ impl Shell<'_> {
     }
 }
 
+/// How a command runs a script.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Launch {
+    /// By its name alone, so it must be executable.
+    Direct,
+    /// `bash FILE`
+    ByShell,
+    /// `source FILE`
+    Sourced,
+}
+
+/// The files of a container, as its shell finds them. A path is relative if the working directory is unknown.
+pub trait ScriptFiles {
+    /// The shell script at `path`, which a command names with this `word`.
+    fn script(&mut self, path: &str, word: &Text, launch: Launch) -> Option<Text>;
+    /// Is there certainly a file at `path`?
+    fn has_file(&self, path: &str) -> bool;
+    /// Does the image have no variables but those in its Dockerfile, and the usual ones of a system?
+    fn shows_all_variables(&self) -> bool;
+    /// Does this word name the entrypoint of the vendor's image?
+    fn is_entrypoint(&self, word: &str) -> bool;
+}
+
+/// The commands that run for these `words`, with those of the scripts that they call. Loops and functions are repeated unless that takes too long.
+pub fn walk(words: &[Text], shell: Shell<'_>, files: &mut dyn ScriptFiles) -> Script {
+    let script = parse::walk(words, Shell { repeats: true, ..shell }, files);
+    if script.commands.is_empty() {
+        parse::walk(words, Shell { repeats: false, ..shell }, files)
+    } else {
+        script
+    }
+}
+
 /// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
 pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
     if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
@@ -402,13 +447,16 @@ impl Script {
     /// The variables that `export` sets, in order. The last one of the same name counts for the commands after
     /// it.
     pub fn exports(&self) -> impl Iterator<Item = &(Text, Text)> {
-        self.commands.iter().filter(|c| c.is_export).flat_map(|c| &c.assignments)
+        self.commands.iter().filter(|c| c.is_export && !c.has_own_shell).flat_map(|c| &c.assignments)
     }
 
     /// The place of `export CLUSTER_ID=$(kafka-storage random-uuid)`, if it always runs.
     pub fn random_cluster_id(&self) -> Option<Span> {
-        let mut words =
-            self.commands.iter().filter(|c| c.is_export && !c.is_conditional).flat_map(|c| &c.words);
+        let mut words = self
+            .commands
+            .iter()
+            .filter(|c| c.is_export && !c.is_conditional && !c.has_own_shell)
+            .flat_map(|c| &c.words);
         let is_it = |word: &&Word| {
             word.text.as_str().split_once('=').is_some_and(|(name, _)| name.ends_with("CLUSTER_ID"))
         };
@@ -418,11 +466,11 @@ impl Script {
     /// The variables whose values are unknown at the end, if they are in the environment: `export` in a branch, `NAME=…` without it, `read` and `unset`.
     pub fn uncertain(&self) -> impl Iterator<Item = &Text> {
         let mut last: HashMap<&str, (&Text, bool)> = HashMap::default();
-        for command in &self.commands {
+        for command in self.commands.iter().filter(|command| !command.has_own_shell) {
             if matches!(command.program(), "read" | "unset") {
                 last.extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
             }
-            if !command.is_export && !command.words.is_empty() {
+            if !command.is_export && !matches!(command.program(), "" | "declare" | "local" | "readonly") {
                 continue;
             }
             let is_certain = command.is_export && !command.is_conditional;

@@ -8,6 +8,7 @@ pub(super) struct Class(Vec<RangeInclusive<u8>>);
 impl Class {
     pub(super) fn parse(written: &str) -> Option<Class> {
         let written = written.replace("[:digit:]", "0-9").replace("[:alpha:]", "a-zA-Z");
+        let written = written.replace("[:upper:]", "A-Z").replace("[:lower:]", "a-z");
         if written.is_empty() || !written.is_ascii() || written.contains(['[', '\\']) {
             return None;
         }
@@ -21,6 +22,11 @@ impl Class {
             ranges.push(range);
             rest = behind;
         }
+    }
+
+    /// Its characters, in the order in which they are written.
+    pub(super) fn bytes(self) -> Vec<u8> {
+        self.0.into_iter().flatten().collect()
     }
 
     pub(super) fn has(&self, byte: u8) -> bool {
@@ -63,6 +69,10 @@ impl Pattern {
             });
         }
         Some(Pattern(parts))
+    }
+
+    pub(super) fn matches(&self, text: &str) -> bool {
+        self.prefixes(text).last() == Some(&text.len())
     }
 
     /// The lengths of the beginnings of `text` that match, the shortest first.

@@ -1,10 +1,8 @@
 //! Which settings of a property file are in doubt after edits that may or may not have run.
 
-use super::disk::WORK;
 use super::edit::{Edit, Reach};
+use super::lines::{WORK, changed, changed_by, is_setting, key_of};
 use super::paths::{fits, is_vague, may_be_same};
-use super::sed::Sed;
-use super::wrapper::program;
 use reading::hash::HashSet;
 use reading::source::Span;
 use reading::text::{Holes as _, Text};
@@ -117,13 +115,8 @@ impl<'e> PossibleEdits<'e> {
             _ => 1,
         };
         let (edit, _) = self.0.iter().min_by_key(|(_, reach)| rank(reach))?;
-        let why = match edit.file.as_str() {
-            name if !name.ends_with(".properties") || !edit.is_evident => {
-                "this command may edit the configuration before Kafka starts".to_owned()
-            }
-            name => format!("{name} is changed before Kafka starts"),
-        };
-        Some((edit.file.place(), why))
+        let gap = changed(&edit.file, edit.is_evident);
+        Some((gap.span, gap.why))
     }
 
     /// For each of the file's `settings`, whether it may have another value now, or none.
@@ -173,34 +166,4 @@ impl<'e> PossibleEdits<'e> {
         }
         Some(keys)
     }
-}
-
-/// Those of `lines` that a call of `sed` or `envsubst` removes, and the lines that it adds.
-fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut usize) -> Option<Vec<String>> {
-    let (first, rest) = words.split_first()?;
-    if program(first) == "envsubst" {
-        return Some(lines.iter().filter(|line| line.contains('$')).cloned().collect());
-    }
-    let mut steps = Sed::new(&Vec::from_iter(rest)).steps(work)?;
-    let mut changed = Vec::new();
-    for line in lines {
-        let mut out = Text::at(first.span());
-        // Any of them may be the last.
-        steps.cycle(Text::decoded(line, first.span()).slice(), true, true, work, &mut out)?;
-        let mut new: Vec<&str> = out.as_str().lines().collect();
-        match new.iter().position(|new| new == line) {
-            Some(kept) => _ = new.remove(kept),
-            None => new.push(line),
-        }
-        changed.extend(new.into_iter().map(str::to_owned));
-    }
-    Some(changed)
-}
-
-fn key_of(line: &str) -> String {
-    line.trim_start().split(['=', ':', ' ', '\t']).next().unwrap_or_default().replace('\\', "")
-}
-
-fn is_setting(line: &str) -> bool {
-    line.split_once('=').is_some_and(|(key, _)| !key.trim().is_empty() && !key.trim().contains(' '))
 }

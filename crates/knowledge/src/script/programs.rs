@@ -1,5 +1,6 @@
 //! The programs whose effect on files is known. Any other one may change any file.
 
+use super::Command;
 use reading::hash::HashSet;
 use reading::words::{contains_any, starts_with_any};
 use std::sync::LazyLock;
@@ -26,7 +27,17 @@ static OTHERS: Names = Names::new(|| {
     mapfile md5sum mkfs mkfs.ext4 mkfs.xfs mktemp more mount nc netstat nproc nslookup od passwd paste \
     pgrep ping pkill podman printenv ps pwd read readarray readlink realpath return rev rpm seq service \
     setenforce sha1sum sha256sum sha512sum shift shopt ss ssh stat su sudo swapoff sysctl systemctl tac \
-    tail test timedatectl tput tr trap type ufw uname uuidgen wc which whoami xxd {",
+    tail test timedatectl tput tr trap type ufw uname uuidgen wc which whoami xxd { \
+    createdb getconf groupmod groups hash kinit klist ldconfig locale locale-gen lscpu mariadb mongo mongosh \
+    mysql mysqladmin ncat pg_dump pg_isready pg_restore psql redis-cli setcap sqlite3 ssh-keygen telnet tree \
+    update-ca-trust uptime",
+    )
+});
+
+/// Servers that people run beside Kafka, and that leave its files alone.
+static DAEMONS: Names = Names::new(|| {
+    names(
+        "chronyd cron crond filebeat fluent-bit haproxy httpd lighttpd nginx ntpd promtail rsyslogd socat sshd syslogd telegraf",
     )
 });
 
@@ -48,7 +59,56 @@ fn names(list: &str) -> HashSet<&str> {
 
 /// Does it leave the content of all files as it is, apart from where its output goes?
 pub(super) fn is_harmless(name: &str) -> bool {
-    JOBS.contains(name) || OTHERS.contains(name) || is_kafkas(name) || name.starts_with("wait")
+    let is_daemon = DAEMONS.contains(name) || name.ends_with("exporter");
+    JOBS.contains(name) || OTHERS.contains(name) || is_daemon || is_kafkas(name) || name.starts_with("wait")
+}
+
+/// Does the shell or the system have a program of this name, so that no script of the user's does?
+pub(super) fn is_common(name: &str) -> bool {
+    JOBS.contains(name) || OTHERS.contains(name) || WRITERS.contains(name)
+}
+
+/// Is it a program for files, text or waiting, which starts neither a server nor a client?
+pub fn is_utility(name: &str) -> bool {
+    let starts_others =
+        matches!(name, "java" | "kubectl" | "podman" | "service" | "ssh" | "su" | "sudo" | "systemctl");
+    (is_common(name) || matches!(name, "find" | "wait")) && !starts_others && !name.starts_with("docker")
+}
+
+/// Does it print nothing?
+pub(super) fn is_silent(command: &Command) -> bool {
+    match command.program() {
+        "" | "(" | ")" | ":" | "[" | "[[" | "break" | "continue" | "exit" | "false" | "read" | "return"
+        | "shift" | "sleep" | "test" | "true" | "unset" => true,
+        "cd" | "declare" | "export" | "local" | "readonly" | "set" => {
+            command.texts().nth(1).is_some_and(|word| !matches!(word, "-" | "-f" | "-p"))
+        }
+        "chmod" | "chown" | "mkdir" => {
+            !command.texts().any(|word| word.starts_with('-') && word.contains(['c', 'v']))
+        }
+        _ => false,
+    }
+}
+
+/// Does it add programs or users to the system?
+pub fn installs(name: &str) -> bool {
+    matches!(
+        name,
+        "adduser"
+            | "apk"
+            | "apt"
+            | "apt-get"
+            | "dnf"
+            | "dpkg"
+            | "microdnf"
+            | "pip"
+            | "pip3"
+            | "rpm"
+            | "useradd"
+            | "usermod"
+            | "yum"
+            | "zypper"
+    )
 }
 
 /// Is it in Kafka's `bin`?

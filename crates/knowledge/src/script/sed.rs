@@ -165,7 +165,7 @@ fn is_certain(pattern: &Regex, groups: &Captures<'_>, line: &str) -> bool {
     })
 }
 
-fn is_in_no_file(line: Slice<'_>) -> bool {
+pub(super) fn is_in_no_file(line: Slice<'_>) -> bool {
     line.range(0..1).span() == line.span()
 }
 
@@ -289,6 +289,9 @@ fn substitute<'l>(
                 Some('&') => keep(line.range(whole.range()), out),
                 Some(_) => match next(&mut rest)? {
                     'n' => out.push_decoded("\n", sign),
+                    'L' if rest.as_str() == "&" && whole.as_str().is_ascii() => {
+                        out.push_decoded(&whole.as_str().to_ascii_lowercase(), take(&mut rest, 1).span())
+                    }
                     digit @ '1'..='9' => {
                         let number = usize::from(digit as u8 - b'0');
                         if number >= groups.len() {

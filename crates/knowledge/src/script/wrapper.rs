@@ -117,7 +117,8 @@ pub(super) fn bare(mut words: &[Word]) -> &[Word] {
             "command" if rest.first().is_some_and(|word| matches!(word.text.as_str(), "-v" | "-V")) => {
                 return words;
             }
-            "nohup" | "exec" | "time" | "command" | "builtin" | "setsid" | "winpty" | "then" | "tini" => &[],
+            "nohup" | "exec" | "time" | "command" | "builtin" | "setsid" | "winpty" | "then" => &[],
+            "busybox" | "dumb-init" | "tini" => &[],
             "env" => &["-u", "-C", "-S"],
             "nice" => &["-n"],
             "timeout" => &["-s", "-k"],

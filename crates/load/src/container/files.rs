@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::run::Run;
+use super::vendor_scripts;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
@@ -74,7 +75,9 @@ pub(super) fn claim_formatted(
     node: &mut Node,
 ) {
     for path in run.script.formats.iter().filter_map(|format| format.config.as_ref()?.known()) {
-        let Some(source) = container.mount_at(path).and_then(|mount| mount.on_host(path)) else { continue };
+        let Some(source) = container.contents().source_of(&container.contents().whole_path(path)) else {
+            continue;
+        };
         if let Ok((file, _)) = reader.properties(&source)
             && !node.mounted_files.contains(&file)
         {
@@ -89,11 +92,11 @@ pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
 }
 
 /// The complete configuration file for the entrypoint.
-pub(super) fn config_mount<'s>(
-    container: &'s Container<'_>,
+pub(super) fn config_mount(
+    container: &Container<'_>,
     image: &Facts,
     environment: &Environment<'_>,
-) -> Option<(&'s Mount, String)> {
+) -> Option<(Mount, String)> {
     let folder = image.config_folder.and_then(|name| environment.get(name));
     if let Some(folder) = folder.filter(|f| !f.as_str().is_empty()) {
         let path = format!("{}/server.properties", folder.as_str().trim_end_matches('/'));
@@ -123,7 +126,8 @@ pub(super) fn stays_empty(
 ) -> bool {
     let process = container.process;
     if process.empty_folders.iter().any(|folder| folder.as_str() == mount.target.as_str()) {
-        return container.is_pristine() && (container.is_undisturbed() || run.is_harmless);
+        return vendor_scripts::are_pristine(container, run)
+            && (container.is_undisturbed() || run.is_harmless);
     }
 
     let MountSource::Volume(name) = &mount.source else { return false };
@@ -146,10 +150,7 @@ pub(super) fn stays_empty(
 }
 
 /// For an unknown image: a mounted property file with the settings of a server.
-pub(super) fn server_mount<'s>(
-    reader: &mut Reader<'_>,
-    container: &'s Container<'_>,
-) -> Option<(&'s Mount, String)> {
+pub(super) fn server_mount(reader: &mut Reader<'_>, container: &Container<'_>) -> Option<(Mount, String)> {
     container.mounts().find_map(|mount| {
         let target = mount.target.as_str();
         let is_server = match &mount.source {
@@ -159,7 +160,7 @@ pub(super) fn server_mount<'s>(
             MountSource::Content(text) => owner::is_server(&properties::parse_text(text.slice())),
             _ => false,
         };
-        is_server.then(|| (mount, target.to_owned()))
+        is_server.then(|| (mount.clone(), target.to_owned()))
     })
 }
 
@@ -211,10 +212,5 @@ pub(super) fn certificate(
 
 /// A file in the container that comes from outside.
 pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: &str) -> Option<Text> {
-    let mount = container.mount_at(path)?;
-    Some(match &mount.source {
-        MountSource::Bind(_, Some(source)) => reader.text(&path::join(source, mount.below(path)))?,
-        MountSource::Content(text) => text.clone(),
-        _ => return None,
-    })
+    container.contents().text_at(reader, path)
 }

@@ -2,17 +2,18 @@
 
 mod arguments;
 mod client;
-mod edits;
 mod files;
 mod invisible;
 mod neighbour;
 mod node;
 mod own_cluster_ids;
+mod own_start;
 mod preparation;
 mod process;
 mod program;
 mod run;
 mod tools;
+mod vendor_scripts;
 mod view;
 
 use std::sync::Arc;
@@ -68,6 +69,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     }
     let found = stage.found;
     model.deployments = deployments;
+    own_start::forget_shared_ids(reader, &mut model.nodes);
     model.documents.extend(inline_files(model.nodes.since(first_node)));
     found
 }

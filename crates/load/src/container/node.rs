@@ -3,9 +3,9 @@
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use super::view::Container;
-use super::{edits, own_cluster_ids};
-use crate::shared::commands;
+use super::{own_cluster_ids, own_start, vendor_scripts};
 use crate::shared::prelude::*;
+use crate::shared::{commands, edited};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::scripts::uses_entrypoint;
 use knowledge::image::{self, Environment, Recognised, style, variable};
@@ -69,10 +69,17 @@ pub(super) fn read(
     };
     model::set_image_facts(&mut node, facts);
 
-    let found = if run.program == Program::Server {
-        by_hand(reader, &mut node, container, run)
-    } else if container.is_foreign(run) {
-        foreign(reader, &mut node, container, environment)
+    let found = if run.program == Program::Server || container.is_foreign(run) {
+        let is_found = by_own_start(reader, &mut node, container, environment, run);
+        // A script that goes through all variables probably does with them what the vendors' scripts do.
+        let script = &run.started.script;
+        if node.settings.iter().next().is_none()
+            && run.program == Program::Server
+            && script.may_run(&["compgen", "env", "printenv"])
+        {
+            by_entrypoint(reader, deployment, &mut node, container, environment, run);
+        }
+        is_found
     } else {
         by_entrypoint(reader, deployment, &mut node, container, environment, run)
     };
@@ -96,7 +103,7 @@ pub(super) fn read(
         node.formats.push(format.clone());
     }
     if let Some(pod) = deployment.pod_of(at) {
-        own_cluster_ids::mark(reader, container, pod, &mut node);
+        own_cluster_ids::mark(container, &run.started.script, pod, &mut node);
     }
     reader.log.problems.extend(container.built.as_ref().and_then(Built::gap).map(Problem::NotSeen));
     node.jaas = files::jaas_file(reader, container, environment).map(Box::new);
@@ -135,43 +142,51 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
     }
 }
 
-/// The command starts the server directly, so it only reads the file and the overrides.
-fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, run: &Run) -> bool {
+/// The user's own commands start the server, so it only reads the file and the overrides.
+fn by_own_start(
+    reader: &mut Reader<'_>,
+    node: &mut Node,
+    container: &Container<'_>,
+    environment: &Environment<'_>,
+    run: &Run,
+) -> bool {
+    let Some(start) = run.script.starts.last() else {
+        // A program that was not read starts it, probably with the file that the container gets.
+        let mount = server_mount(reader, container);
+        let place = container.words.first().map_or(node.anchor, Text::span);
+        if let Some((mount, _)) = &mount {
+            own_start::read_file(reader, node, container, run, &mount.target);
+        }
+        node.incomplete = None;
+        edited::mark_rewritten(
+            reader,
+            node,
+            gap(place, "its own start script may change what the variables do"),
+        );
+        return mount.is_some() || environment.iter().any(|v| variable::names_server(v.name.as_str()));
+    };
+
     node.for_scripts = container.for_scripts(run);
-    let followed = edits::follow(reader, node, container);
-    let Some(start) = followed.as_ref().or(run.script.starts.last()) else { return false };
     match &start.config {
-        _ if followed.is_some() => {}
-        Some(path) => edits::approximate(reader, node, container, path),
+        Some(path) => own_start::read_file(reader, node, container, run, path),
         None => {
             node.incomplete =
                 Some(gap(start.span, "the start command does not say which configuration file it uses"))
         }
+    }
+    let files = distinct(run.script.starts.iter().filter_map(|one| one.config.as_ref()).map(Text::as_str));
+    if files.len() > 1 && run.script.starts.iter().any(|one| one.is_conditional) {
+        edited::mark_rewritten(
+            reader,
+            node,
+            gap(start.span, "a condition decides which file Kafka starts with"),
+        );
     }
     for (key, value) in &start.overrides {
         node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
     }
     node.image_known |= node.incomplete.is_none() && container.is_built_on_public_image();
     true
-}
-
-/// A custom image with an unknown start script, so it is unclear what it does with the variables.
-fn foreign(
-    reader: &mut Reader<'_>,
-    node: &mut Node,
-    container: &Container<'_>,
-    environment: &Environment<'_>,
-) -> bool {
-    let mount = server_mount(reader, container);
-    let found = mount.is_some() || environment.iter().any(|v| variable::names_server(v.name.as_str()));
-    if let Some((mount, path)) = mount {
-        let file = config_file(reader, node, mount, &path);
-        (node.settings, node.incomplete) = (file.settings, file.incomplete);
-    }
-    let place = container.words.first().map_or(node.anchor, Text::span);
-    node.incomplete
-        .get_or_insert_with(|| gap(place, "its own start script may change what the variables do"));
-    found
 }
 
 /// The image's entrypoint creates the settings.
@@ -207,7 +222,7 @@ fn by_entrypoint(
         }
     }
     let doubt = mount.as_ref().map(|(_, path)| PossibleEdits::about_path(path, &run.script.edits));
-    let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
+    let file = mount.map(|(mount, path)| config_file(reader, node, &mount, &path));
     let own_sample = container
         .mounts()
         .find(|mount| {
@@ -238,14 +253,29 @@ fn by_entrypoint(
     files::claim_formatted(reader, container, run, node);
     if !is_standard {
         let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
-        node.incomplete.get_or_insert_with(|| gap(span, "its command may override the environment"));
+        edited::mark_rewritten(reader, node, gap(span, "its command may override the environment"));
+    } else if let Some(place) = vendor_scripts::replaced(container, run) {
+        edited::mark_rewritten(
+            reader,
+            node,
+            gap(place, "this changes the image's start script, which makes the settings"),
+        );
     }
-    if container.is_undisturbed() || run.is_harmless {
+    if vendor_scripts::are_patched_for_kraft(container, run, node, environment) {
+        model::container_files::mark_known_patch(node);
+        let in_build = Script { commands: run.build.clone(), ..Script::default() }.formats();
+        node.cluster_ids.extend(
+            in_build
+                .iter()
+                .filter_map(commands::cluster_id)
+                .filter(|id| matches!(id.value, IdValue::Known(_))),
+        );
+    } else if container.is_undisturbed() || run.is_harmless {
         node.entry = Some(Box::new(Entry {
             rest: started.unused,
             file: place,
             complete: run.assigned.is_empty() && container.unseen_variables(run).is_none(),
-            pristine: container.is_pristine(),
+            pristine: vendor_scripts::are_pristine(container, run),
         }));
     }
     true

@@ -1,7 +1,6 @@
 //! Cluster ids that each pod of a StatefulSet draws for itself, or derives from its name. Their values are
 //! unknown, but they differ.
 
-use super::program;
 use super::view::Container;
 use crate::shared::commands;
 use crate::shared::prelude::*;
@@ -14,7 +13,7 @@ const HASHES: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
 const FORMATTERS: [&str; 9] = ["awk", "base64", "cut", "fold", "head", "od", "sed", "tr", "xxd"];
 
 /// Marks such ids of a node as random, and adds those with which its init containers format.
-pub(super) fn mark(reader: &mut Reader<'_>, container: &Container<'_>, pod: &Pod, node: &mut Node) {
+pub(super) fn mark(container: &Container<'_>, own: &Script, pod: &Pod, node: &mut Node) {
     let Some(name) = container.process.instance.numbered_name() else { return };
     let is_unknown = |id: &ClusterId| matches!(id.value, IdValue::Unknown);
     let is_alone = pod.count.as_ref().and_then(Text::number::<u32>).is_none_or(|count| count < 2);
@@ -22,7 +21,6 @@ pub(super) fn mark(reader: &mut Reader<'_>, container: &Container<'_>, pod: &Pod
         return;
     }
 
-    let own = program::unrolled(reader, container);
     let start =
         Start { pod, name, commands: container.earlier.commands.iter().chain(&own.commands).collect() };
     let differs = |id: &ClusterId| match id.value {

@@ -2,46 +2,43 @@
 
 use std::collections::BTreeMap;
 
-use super::files::text_at;
-use super::program;
 use super::view::Container;
 use crate::shared::prelude::*;
-use knowledge::script::Disk;
+use crate::shared::walk::Walk;
 use reading::container::MountKind;
 
 /// The known files, by the name of their volume and their path in it.
 type Files = BTreeMap<String, Text>;
 
 /// The container of a process, after its preparations have run.
-pub(super) fn prepared<'p>(reader: &mut Reader<'_>, process: &'p Process) -> Container<'p> {
+pub(super) fn prepared<'p, 'r: 'p>(reader: &mut Reader<'r>, process: &'p Process) -> Container<'p> {
     let (mut files, mut earlier) = (Files::new(), Script::default());
     for step in &process.preparations {
         let container = Container { prepared: mounts(step, &files), ..Container::new(reader, step) };
-        let script = program::unrolled(reader, &container);
-        run(reader, &container, &script, &mut files);
-        earlier.commands.extend(script.commands);
+        earlier.commands.extend(run(reader, &container, &mut files).commands);
     }
     Container { prepared: mounts(process, &files), earlier, ..Container::new(reader, process) }
 }
 
-fn run(reader: &mut Reader<'_>, container: &Container<'_>, script: &Script, files: &mut Files) {
-    let volumes = &container.process.shared_volumes;
-    let mut original = |path: &str| text_at(reader, container, path);
-    let mut disk = Disk::new(&container.variables());
+fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) -> Script {
+    let (volumes, start) = (&container.process.shared_volumes, container.start());
+    let mut walk = Walk::new(reader, &start);
     if container.words.is_empty() {
-        disk.lose();
+        walk.disk.lose();
     }
-    (1..).map_while(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, &mut original));
+    let script = walk.started().script;
+    walk.run(&script.commands, |_, _| {});
     let earlier = container.prepared.iter().map(|mount| mount.target.to_string());
-    for path in earlier.chain(disk.written()) {
+    for path in earlier.chain(walk.disk.written()) {
         let around =
             volumes.iter().filter_map(|(target, name)| Some((target.len(), moved(&path, target, name)?)));
         let Some((_, name)) = around.max() else { continue };
-        match disk.read(&path, &mut original) {
-            Some(file) => files.insert(name, file.text),
-            None => files.remove(&name),
+        match walk.file(&path) {
+            (Some(file), doubt) if doubt.is_empty() => files.insert(name, file.text),
+            _ => files.remove(&name),
         };
     }
+    script
 }
 
 /// The files as a process sees them.

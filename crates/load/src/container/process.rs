@@ -31,7 +31,7 @@ impl Stage<'_, '_> {
     /// Reads a pod after the first of its workload. It only adds a node: all else is the same in each pod.
     pub(super) fn read_further(
         &mut self,
-        deployment: &Deployment,
+        deployment: &mut Deployment,
         at: ProcessRef,
         name: &str,
         is_complete: bool,
@@ -46,6 +46,9 @@ impl Stage<'_, '_> {
             node::note_what_is_shown(&mut node, deployment, &run, is_complete);
             node.invisible = invisible;
             self.model.add(node);
+        }
+        if let Some(process) = deployment.processes.get_mut(at.process) {
+            run.started.record(process);
         }
     }
 
@@ -153,6 +156,7 @@ impl Stage<'_, '_> {
             (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
             process.outgoing.requests = script.requests;
             process.environment_incomplete = unseen;
+            run.started.record(process);
         }
     }
 }

@@ -1,6 +1,8 @@
 //! What the command of a container does, as plain data. `program` finds it out.
 
 use crate::shared::commands::Commands;
+use knowledge::script::Command;
+use model::started::Started;
 use reading::container::Gap;
 use reading::text::Text;
 
@@ -24,10 +26,14 @@ pub(super) enum Program {
 #[derive(Debug, Default)]
 pub(super) struct Run {
     pub(super) program: Program,
+    /// The commands of each `RUN`.
+    pub(super) build: Vec<Command>,
+    pub(super) started: Started,
+    /// The commands of its start, by what they do.
     pub(super) script: Commands,
     /// Nothing that runs before the entrypoint changes what it does.
     pub(super) is_harmless: bool,
-    /// One of its steps adds a jar or a key store.
+    /// One of its steps may add a file, such as a jar or a key store.
     pub(super) adds_files: bool,
     /// Its last real command is `kafka-topics`, so it ends afterwards.
     pub(super) ends_with_tool: bool,

@@ -3,21 +3,24 @@
 use std::borrow::Cow;
 
 use super::run::{Program, Run, is_assignment};
+use crate::shared::contents::Contents;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::walk::Start;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{mentions_entrypoint, never_runs, replaces_scripts};
+use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::image::{self, Environment, Family, Recognised};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
-use model::storage::mounts::provider;
+use model::EndpointKind;
 use reading::container::Gap;
 use reading::container::Words;
+use reading::source::Files;
 
 /// A container before it is known what its image does.
-#[derive(Debug)]
 pub(super) struct Container<'s> {
+    pub(super) files: &'s dyn Files,
     pub(super) process: &'s Process,
     /// The image's Dockerfile, if the image is built here and the file is available.
     pub(super) built: Option<Built>,
@@ -37,7 +40,7 @@ impl<'s> Container<'s> {
         self.process.environment_incomplete.as_ref().or(run.more_variables.as_ref())
     }
 
-    pub(super) fn new(reader: &mut Reader<'_>, process: &'s Process) -> Container<'s> {
+    pub(super) fn new<'r: 's>(reader: &mut Reader<'r>, process: &'s Process) -> Container<'s> {
         let read = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
         let (built, dockerfile) = read.map_or((None, None), |(built, file)| (Some(built), file));
         let of = |words: &Option<Words>| words.as_ref().map(|w| w.words.clone());
@@ -52,45 +55,61 @@ impl<'s> Container<'s> {
             (None, None) => own_program(process).into_iter().collect(),
         };
         words.extend(command.unwrap_or_default());
-        Container { process, built, dockerfile, words, prepared: Vec::new(), earlier: Script::default() }
+        Container {
+            files: reader.files,
+            process,
+            built,
+            dockerfile,
+            words,
+            prepared: Vec::new(),
+            earlier: Script::default(),
+        }
     }
 
     /// Files in it that come from elsewhere: a mount hides files that the Dockerfile copied.
     pub(super) fn mounts(&self) -> impl Iterator<Item = &Mount> {
-        self.process.mounts.iter().chain(&self.prepared).chain(self.built.iter().flat_map(|b| &b.files))
+        self.contents().all()
     }
 
-    /// What provides `path`: a mount, an init container or the Dockerfile.
-    pub(super) fn mount_at(&self, path: &str) -> Option<&Mount> {
-        // A relative path starts at the image's working directory, which is unknown.
-        if !path.starts_with('/') {
-            let end = format!("/{}", path.trim_end_matches('/'));
-            if let Some(mount) = self.mounts().find(|mount| mount.path().ends_with(&end)) {
-                return Some(mount);
-            }
-        }
-
-        let mounted = provider(self.prepared.iter().chain(&self.process.mounts), path, |mount| &mount.target);
-        let copies = self.built.iter().flat_map(|built| built.files.iter().rev());
-        let copied = provider(copies, path, |copy| &copy.target);
-
-        // Docker fills a new volume with the files of the image. Any other mount hides them.
-        match mounted.map(|mount| &mount.source) {
-            None => copied,
-            Some(MountSource::Volume(_) | MountSource::Anonymous) => {
-                copied.filter(|copy| copy.path() == path).or(mounted)
-            }
-            Some(_) => mounted,
+    pub(super) fn contents(&self) -> Contents<'_> {
+        Contents {
+            files: self.files,
+            mounts: &self.process.mounts,
+            prepared: &self.prepared,
+            copies: self.built.as_ref().map_or(&[], |built| &built.files),
+            context: self.process.build.as_ref().and_then(|build| build.folder.as_deref()),
         }
     }
 
-    /// The path of a script that it starts. A relative one starts at the `WORKDIR`, if the file is there.
-    pub(super) fn script_path(&self, written: &str) -> String {
-        let absolute = self.built.as_ref().map(|built| path::join(&built.folder, written));
-        match absolute {
-            Some(absolute) if self.mounts().any(|mount| mount.path() == absolute) => absolute,
-            Some(absolute) if self.mount_at(written).is_none() => absolute,
-            _ => written.to_owned(),
+    /// What provides a whole `path`: a mount, an init container or the Dockerfile.
+    pub(super) fn mount_at(&self, path: &str) -> Option<Mount> {
+        self.contents().mount_at(path)
+    }
+
+    pub(super) fn start(&self) -> Start<'_> {
+        let has_plain_base = self.is_built_on_public_image() && self.image(&[]).facts.is_unknown();
+        let is_folder = |name: &str| matches!(name, "working_dir" | "workingDir" | "--workdir" | "-w");
+        let own = self.process.other_options.iter().rfind(|option| is_folder(&option.name));
+        // A vendor's image may have a working directory of its own.
+        let of_image = self
+            .built
+            .as_ref()
+            .map(|built| built.folder.as_str())
+            .filter(|folder| has_plain_base || *folder != "/");
+        let may_use_variables = self.mounts().next().is_some()
+            || self.built.is_some()
+            || self.words.iter().any(|word| word.as_str().contains('$'));
+        Start {
+            contents: self.contents(),
+            built: self.built.as_ref(),
+            words: &self.words,
+            folder: own.map_or(of_image, |own| own.value.known()).unwrap_or_default(),
+            variables: if may_use_variables { self.variables() } else { Vec::new() },
+            has_no_others: may_use_variables && self.has_no_other_variables(),
+            has_plain_base,
+            has_service_links: matches!(self.process.networking(), model::Networking::Flat),
+            is_entrypoint: Box::new(|word| self.names_entrypoint(word)),
+            sample: None,
         }
     }
 
@@ -116,8 +135,15 @@ impl<'s> Container<'s> {
         run.program == Program::Unknown && self.built.as_ref().is_some_and(is_foreign)
     }
 
-    /// Does a word of a command name the image's entrypoint? `/run.sh` is Bitnami's, but also a common name for the user's own script.
+    /// Does a word of a command name the image's entrypoint? Bitnami's `/run.sh` and Debezium's `docker-entrypoint.sh` are also common
+    /// names for the user's own script.
     pub(super) fn names_entrypoint(&self, word: &str) -> bool {
+        if word.ends_with("docker-entrypoint.sh")
+            && self.image(&[]).facts.is_unknown()
+            && self.built.is_some()
+        {
+            return false;
+        }
         if word.trim() != "/run.sh" || self.mount_at("/run.sh").is_none() {
             return mentions_entrypoint(word);
         }
@@ -138,25 +164,6 @@ impl<'s> Container<'s> {
         words.all(|word| {
             is_assignment(word) || !word.contains([' ', '\n', ';']) && self.names_entrypoint(word)
         })
-    }
-
-    /// True if the image is the vendor's: at most, files and variables that we know were added, and no script
-    /// is replaced by a mount.
-    pub(super) fn is_pristine(&self) -> bool {
-        let official = self.reference().is_some_and(|image| Reference::parse(image.as_str()).is_official());
-        let plain = match &self.built {
-            Some(built) => !built.is_changed,
-            None => self.process.build.is_none(),
-        };
-        // Bash reads this file before each script.
-        let is_it = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
-        let is_prepared = self.process.environment.iter().any(is_it) || self.of_image(&[]).any(|v| is_it(&v));
-        official && plain && !is_prepared && !self.mounts().any(|m| self.may_run(m.target.as_str()))
-    }
-
-    /// May the start run something from a mount at `target`?
-    fn may_run(&self, target: &str) -> bool {
-        replaces_scripts(target) && !(self.words.is_empty() && never_runs(self.image(&[]).facts, target))
     }
 
     /// The variables of the Dockerfile that the service's `own` do not override.
@@ -186,11 +193,19 @@ impl<'s> Container<'s> {
         all.chain(self.hostname()).chain(files).collect()
     }
 
-    /// The variable with the name of a numbered pod, unless the user sets it.
+    /// The variable with its `hostname` or the name of a numbered pod, unless the user sets it.
     fn hostname(&self) -> Option<(Text, Text)> {
-        let (name, at) = (self.process.instance.numbered_name()?, self.process.name.span());
+        let at = self.process.name.span();
+        let given =
+            || self.process.endpoints().iter().find(|endpoint| endpoint.kind == EndpointKind::Hostname);
+        let name = match self.process.instance.numbered_name() {
+            Some(name) => Text::decoded(name, at),
+            None => given()
+                .filter(|_| matches!(self.process.networking(), model::Networking::Own))
+                .map(|given| Text::decoded(given.host.as_str(), given.host.span()))?,
+        };
         let is_free = self.process.variable("HOSTNAME").is_none();
-        is_free.then(|| (Text::decoded("HOSTNAME", at), Text::decoded(name, at)))
+        is_free.then(|| (Text::decoded("HOSTNAME", at), name))
     }
 
     /// See [`model::Node`].

@@ -1,11 +1,14 @@
 //! Property files that a Dockerfile near them copies into an image.
 
+use crate::shared::contents::Contents;
 use crate::shared::prelude::*;
+use crate::shared::walk::{Start, Walk};
 use crate::shared::{dockerfiles, edited, standalone};
+use knowledge::image::dockerfile;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::{self, Family, Image};
 use knowledge::kafka::placeholder;
-use knowledge::script::{Disk, Edit, Format, PossibleEdits};
+use knowledge::script::Format;
 use reading::compose::Build;
 
 /// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
@@ -14,11 +17,6 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         let Some(name) = node.files.first().map(|f| reader.sources.name(*f).to_owned()) else { continue };
         let folder = node.folder.clone();
         let near = [folder.as_str(), path::parent(&folder)];
-        let copies = |built: &Built| {
-            built.files.iter().any(
-                |m| matches!(&m.source, MountSource::Bind(_, Some(source)) if path::is_below(&name, source)),
-            )
-        };
         let found = near.into_iter().find_map(|folder| {
             if reader.files.lacks(folder, &["Dockerfile", "dockerfile"]) {
                 return None;
@@ -28,66 +26,88 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
                 || built.base.as_str().contains("kafka")
                 || file.is_some_and(|file| installs_kafka(reader.code(file).as_str()));
-            Some(built).filter(|built| is_ours && copies(built))
+            Some((path_of_copy(&built, &name).filter(|_| is_ours)?, built, folder))
         });
-        let Some(built) = found else { continue };
+        let Some((copy, built, context)) = found else { continue };
         let image = image::recognise(&built.base, reader.options_of(node).images);
         if reader.options_of(node).kafka_version.is_none() && image.tagged {
             node.versions = image.versions;
             node.image = Image { family: Family::Unknown, ..image };
         }
-        // A custom start script nearly always changes the file.
-        if let Some(words) = built.entrypoint.as_ref().or(built.command.as_ref())
-            && script::parse_argv(&words.words).server_starts().is_empty()
-        {
-            node.incomplete
-                .get_or_insert_with(|| gap(words.span, "the image's start script may change them"));
-        }
-        edit(reader, node, &name, &built);
-        let formats = built.runs.iter().flat_map(|run| script::parse_words(run.text.slice()).formats());
-        let started = built.entrypoint.as_ref().or(built.command.as_ref());
-        let formats =
-            formats.chain(started.into_iter().flat_map(|words| script::parse_argv(&words.words).formats()));
-        // The path of the copy, or the folder that it is in.
-        let copied = |format: &Format| {
-            let config = format.config.as_ref().and_then(Text::known);
-            config.is_some_and(|config| built.files.iter().any(|m| path::is_below(config, m.target.as_str())))
-        };
-        node.formats.extend(formats.filter(copied));
+        follow(reader, node, &built, context, &copy);
         node.built = Some(Box::new(built));
     }
 }
 
-/// Applies what the commands of a Dockerfile do to its copy of the node's file, which is called `name`.
-fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
-    if !name.ends_with(".properties") {
-        return;
-    }
-
-    let copy = built.files.iter().find_map(|copy| {
+/// Where the image has the file `name`.
+fn path_of_copy(built: &Built, name: &str) -> Option<String> {
+    built.files.iter().find_map(|copy| {
         let MountSource::Bind(_, Some(source)) = &copy.source else { return None };
-        if !path::is_below(name, source) {
-            return None;
-        }
-        let below = name.strip_prefix(source.as_str())?;
-        Some((path::join(copy.target.as_str(), below.trim_start_matches('/')), copy.target.span()))
-    });
-    let Some((copy, place)) = copy else { return };
+        let below = name.strip_prefix(source.as_str()).filter(|_| path::is_below(name, source))?;
+        Some(path::join(copy.target.as_str(), below.trim_start_matches('/')))
+    })
+}
 
-    let mut original = |path: &str| if path == copy { reader.text(name) } else { None };
-    let mut disk = Disk::new(&[]);
-    dockerfiles::build(&mut disk, built, &mut original);
-    match disk.read(&copy, &mut original).and_then(|file| edited::parse(&file.text)) {
-        Some(_) if !disk.has(&copy) => {}
-        Some(parsed) => node.replace_settings(standalone::settings(&parsed, placeholder::unknown)),
-        None => {
-            reader.log.left_out.extend(script::overgrown(&disk));
-            let edits: Vec<Edit> = built.edits().collect();
-            node.mark_edited_unknown(&PossibleEdits::about_path(
-                &copy,
-                edits.iter().filter(|edit| edit.follows(place)),
-            ));
-        }
+/// Applies what the build and the start do to the `copy` of the node's file. Whoever runs the image may set any variable.
+fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &str, copy: &str) {
+    let words =
+        Vec::from_iter(dockerfile::start(None, None, Some(built)).flat_map(|words| &words.words).cloned());
+    let paths = built
+        .variables
+        .iter()
+        .filter(|(name, value)| name.as_str() == "PATH" || value.as_str().starts_with('/'));
+    let start = Start {
+        contents: Contents {
+            files: reader.files,
+            mounts: &[],
+            prepared: &[],
+            copies: &built.files,
+            context: Some(context),
+        },
+        built: Some(built),
+        words: &words,
+        folder: &built.folder,
+        variables: paths.cloned().collect(),
+        has_no_others: false,
+        has_plain_base: true,
+        has_service_links: false,
+        is_entrypoint: Box::new(|_| false),
+        sample: None,
+    };
+    let mut walk = Walk::new(reader, &start);
+    let script = walk.started().script;
+    let end = script.commands.iter().rposition(script::starts_server);
+    walk.run(script.commands.split_at(end.unwrap_or(script.commands.len())).0, |_, _| {});
+    let (file, mut doubt) = walk.file(copy);
+    let Walk { disk, build, .. } = walk;
+    reader.log.left_out.extend(script::overgrown(&disk));
+
+    let is_copy = |name: &Text| disk.path(name.as_str()) == copy;
+    // The format commands of scripts find their nodes later.
+    let is_own = |format: &Format| {
+        format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
+    };
+    node.formats.extend(
+        Script { commands: build, ..Script::default() }
+            .formats()
+            .into_iter()
+            .chain(script.formats())
+            .filter(is_own),
+    );
+
+    let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");
+    if let Some(file) = file.filter(|_| is_property_file && disk.has(copy)) {
+        node.replace_settings(standalone::settings(
+            &edited::parse_known(&file.text, &mut doubt),
+            placeholder::unknown,
+        ));
+    }
+    let is_started = script.server_starts().iter().any(|start| start.config.as_ref().is_some_and(is_copy));
+    if let Some(words) = built.entrypoint.as_ref().or(built.command.as_ref()).filter(|_| !is_started) {
+        edited::mark_rewritten(reader, node, gap(words.span, "the image's start script may change them"));
+    }
+    if is_property_file {
+        edited::apply_doubt(reader, node, &doubt);
     }
 }
 

@@ -47,7 +47,7 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
 
     // These have the values of the build's arguments in their paths.
     for copy in node.built.iter().flat_map(|built| &built.files) {
-        let MountSource::Bind(written, _) = &copy.source else { continue };
+        let MountSource::Bind(written, Some(_)) = &copy.source else { continue };
         parts.extend(content(opener, copy, Takes::Restart).map(|part| (format!("COPY {written}"), part)));
     }
     if let Some(build) = &process.build {

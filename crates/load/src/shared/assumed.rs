@@ -2,6 +2,7 @@
 
 use model::ProcessRef;
 use reading::hash::{HashMap, HashSet};
+use reading::source::Span;
 
 #[derive(Default)]
 pub(crate) struct Assumed {
@@ -9,6 +10,10 @@ pub(crate) struct Assumed {
     pub(crate) inventories: HashMap<String, &'static str>,
     /// The containers that mount their settings by a path on the host, each with the end of that path.
     pub(crate) mounts: HashMap<ProcessRef, String>,
+    /// The processes and anchors of the nodes whose settings an unread program may change.
+    pub(crate) rewritten: HashSet<(Option<ProcessRef>, Span)>,
+    /// The keys to which a start script gives an empty value.
+    pub(crate) left_empty: HashSet<Span>,
     /// The files that such a path may mean, although it was not followed.
     pub(crate) perhaps_mounted: HashSet<String>,
 }

@@ -1,13 +1,15 @@
 //! The settings in a property file that commands have written or changed, and Kafka's sample file, with which many of them begin.
 
+use super::reader::Reader;
 use super::standalone;
 use knowledge::image;
-use knowledge::kafka::mention;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
-use knowledge::script::File;
+use knowledge::kafka::{mention, placeholder};
+use knowledge::script::{File, Uncertainty};
 use model::Node;
-use reading::properties::{self, Properties};
+use reading::container::Gap;
+use reading::properties::{self, Properties, Property};
 use reading::source::Span;
 use reading::text::Text;
 
@@ -56,4 +58,59 @@ pub(crate) fn apply(node: &mut Node, parsed: &Properties, sample: Span, value: i
         settings.set(Setting { origin, overrides: Vec::new(), ..setting.clone() });
     }
     node.replace_settings(settings);
+}
+
+/// The properties in `text`. A line whose key is not known adds to the `doubt`.
+pub(crate) fn parse_known(text: &Text, doubt: &mut Uncertainty) -> Properties {
+    let mut parsed = properties::parse_text(text.slice());
+    let mut known: Vec<Property> = Vec::new();
+    for property in std::mem::take(&mut parsed.properties) {
+        match property.key.known() {
+            Some(_) => known.push(property),
+            None => doubt.add_open_line(&property.key, known.iter().map(|earlier| earlier.key.as_str())),
+        }
+    }
+    parsed.properties = known;
+    parsed
+}
+
+/// Makes the settings unknown that commands may have changed.
+pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &Uncertainty) {
+    if let Some(edit) = &doubt.edit {
+        forget(node, |setting| doubt.concerns(setting.key()));
+        node.incomplete.get_or_insert_with(|| edit.clone());
+    }
+    if let Some(program) = doubt.unread {
+        mark_rewritten(
+            reader,
+            node,
+            model::gap(program, "this command may edit the configuration before Kafka starts"),
+        );
+    }
+}
+
+/// A program that was not read may change any setting. What looks unfinished is probably left for it to fill in.
+pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, why: Gap) {
+    let has_sample = node.sample.take().is_some();
+    let is_unfinished = |setting: &Setting| {
+        let value = setting.value.as_str().trim();
+        let is_id = matches!(setting.key(), "node.id" | "broker.id");
+        value.is_empty() || value.contains(['{', '$', '%']) || is_id && value.parse::<u32>().is_err()
+    };
+    let filled =
+        |setting: &Setting| Setting { value: placeholder::unknown(&setting.value), ..setting.clone() };
+    node.replace_settings(node.settings.iter().map(filled).collect());
+    forget(node, |setting| if setting.origin == Origin::Image { has_sample } else { is_unfinished(setting) });
+
+    node.incomplete.get_or_insert(why);
+    reader.assumed.rewritten.insert((node.process, node.anchor));
+}
+
+/// Makes the values of some settings unknown.
+pub(crate) fn forget(node: &mut Node, is_unknown: impl Fn(&Setting) -> bool) {
+    let new = |setting: &Setting| match is_unknown(setting) {
+        true => Setting { value: Text::hole(setting.value.span()), overrides: Vec::new(), ..setting.clone() },
+        false => setting.clone(),
+    };
+    node.replace_settings(node.settings.iter().map(new).collect());
 }

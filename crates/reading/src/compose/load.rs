@@ -66,7 +66,7 @@ pub(super) fn load(
         read.service.other_options = if options.keeps_other_options {
             other_options::read(&mut state, &model, raw, &read)
         } else {
-            other_options::about_ports(&mut state, raw, &read)
+            other_options::for_rules(&mut state, raw, &read)
         };
         services.push(read);
     }

@@ -48,11 +48,11 @@ pub(super) fn read(
     found.options.into_values().flatten().collect()
 }
 
-/// Only `expose`, which people mistake for `ports`, and the ports that could not be parsed.
-pub(super) fn about_ports(state: &mut Loading<'_, '_>, raw: &RawService, read: &Read) -> Vec<OtherOption> {
+/// Only `working_dir`, `expose`, which people mistake for `ports`, and the ports that could not be parsed.
+pub(super) fn for_rules(state: &mut Loading<'_, '_>, raw: &RawService, read: &Read) -> Vec<OtherOption> {
     let mut found = Found { state, options: BTreeMap::new() };
     let unparsed = raw.of(Field::Ports).filter(|_| read.service.ports_incomplete);
-    for layer in raw.named("expose").chain(unparsed) {
+    for layer in raw.named("expose").chain(raw.named("working_dir")).chain(unparsed) {
         found.add_layer(layer);
     }
     found.options.into_values().flatten().collect()

@@ -1,3 +1,5 @@
 services:
   queue:
     build: .
+    environment:
+      ID: 1

@@ -24,7 +24,10 @@ impl<'s> Sample<'s> {
     pub(crate) fn of_node(cx: &Context<'s>, node: &Node) -> Option<Sample<'s>> {
         let all = || node.id_setting().into_iter().chain(node.settings.iter());
         let in_file = all().filter(|s| s.origin == Origin::File && s.mapped.is_none());
-        let variables = all().filter(|s| matches!(s.origin, Origin::Environment | Origin::EnvFile));
+        let variables = all().filter(|s| {
+            matches!(s.origin, Origin::Environment | Origin::EnvFile)
+                || s.origin == Origin::File && s.mapped.is_some()
+        });
         let sample = in_file.chain(variables).find_map(|setting| Sample::of_setting(cx, node, setting));
         sample.or_else(|| Sample::of_container(cx, node).filter(|_| !starts_with_sample(node)))
     }
@@ -42,7 +45,7 @@ impl<'s> Sample<'s> {
     }
 
     /// `None` if the name is not written out, as in a sample file that a script only names.
-    fn of(cx: &Context<'s>, node: &Node, name: &Text, is_variable: bool) -> Option<Sample<'s>> {
+    pub(crate) fn of(cx: &Context<'s>, node: &Node, name: &Text, is_variable: bool) -> Option<Sample<'s>> {
         let (span, file) = (name.span(), cx.sources.file(name.file()));
         if file.text(span.range()) != name.as_str() {
             return None;
@@ -138,6 +141,12 @@ pub(crate) fn written<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -> Option<String> {
     if sample.map_or(node.entry.is_none(), |sample| !sample.is_variable) {
         return Some(key.to_owned());
+    }
+    // The user's own script makes keys of the variables with some prefix.
+    let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
+    let mut by_script = node.settings.iter().filter(|s| s.origin == Origin::File && s.mapped.is_some());
+    if let Some(prefix) = by_script.find_map(|s| s.name.as_str().strip_suffix(&in_capitals(s.key()))) {
+        return Some(format!("{prefix}{}", in_capitals(key)));
     }
     let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     style::of_container(image_facts(node), names)?.variable(key, node.versions)

@@ -58,8 +58,22 @@ impl Spelling {
 
 fn own_line(cx: &Context<'_>, node: &Node, key: &str) -> Option<Spelling> {
     let setting = written(node, key)?;
+    if let Some(name) = variable_behind(cx, node, setting) {
+        return Some(Spelling {
+            name: name.to_string(),
+            notation: Sample::of(cx, node, name, true)?.notation,
+        });
+    }
     let notation = Sample::of_setting(cx, node, setting)?.notation;
     Some(Spelling { name: setting.name.as_str().to_owned(), notation })
+}
+
+/// The variable of its container that a script writes as the whole value: `LIMIT` for `message.max.bytes=$LIMIT`.
+fn variable_behind<'m>(cx: &Context<'m>, node: &Node, setting: &Setting) -> Option<&'m Text> {
+    let is_it =
+        |value: &Text| value.span() == setting.value.span() && value.as_str() == setting.value.as_str();
+    let mut variables = cx.process_of(node).filter(|_| setting.origin == Origin::File)?.environment.iter();
+    Some(&variables.find(|variable| variable.value.as_ref().is_some_and(is_it))?.name)
 }
 
 fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> {
@@ -114,7 +128,10 @@ fn is_written_by_sed(cx: &Context<'_>, node: &Node, key: &str) -> bool {
     if !node.is_written_by_script {
         return false;
     }
-    let Some(setting) = written(node, key) else { return false };
+    let Some(setting) = written(node, key).filter(|setting| variable_behind(cx, node, setting).is_none())
+    else {
+        return false;
+    };
 
     let place = setting.name.span();
     let mut commands =

@@ -5,11 +5,11 @@
 use super::broken_healthcheck::address::only_on_host;
 use super::broken_healthcheck::inherited::{Taken, taken};
 use super::tool_not_in_image::{Misnamed, misnamed};
-use crate::base::lookups::copied_scripts;
 use crate::base::lookups::health_target::{Asked, asked, tool};
-use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use model::connections::{Route, on_port};
+use model::container_files::is_extended;
+use model::started::Started;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
@@ -76,15 +76,7 @@ pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
 fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool {
     let names = |command: &Command| command.mentions(name);
     let Some(process) = cx.process_of(node) else { return false };
-    let copied = node.built.iter().flat_map(|built| copied_scripts::at_start(cx, process, built));
-    let mounted = process
-        .actions()
-        .commands
-        .iter()
-        .flat_map(|command| &command.words)
-        .filter_map(|word| mounted_script(cx, process, &word.text));
-    let outer = mounted.chain(copied.filter_map(|script| cx.model.scripts.get(script.file)));
-    let mut before = outer.flat_map(|script| &script.actions.commands).chain(&process.actions().commands);
+    let mut before = Started::of(process).script.commands.iter();
     script.commands.iter().any(names) || before.any(|command| command.program() == "unset" && names(command))
 }
 
@@ -138,7 +130,7 @@ fn is_pod_of(pod: &str, workload: &str) -> bool {
 /// The image has the tool under another name, or not in its PATH.
 fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
-    let entry = node.entry.as_ref()?;
+    let entry = node.entry.as_ref().filter(|_| !is_extended(node))?;
     if !entry.pristine || !entry.complete || node.variable("PATH").is_some() || command.is_conditional {
         return None;
     }

@@ -1,8 +1,8 @@
 //! KL626: a container that runs a Kafka tool under a name that its image does not know.
 
-use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use knowledge::image;
+use model::started::Started;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
@@ -78,12 +78,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     if !facts.is_kafka() || process.variable("PATH").is_some() {
         return None;
     }
-    let mounted =
-        process.actions().own_words().filter_map(|word| Some(&*mounted_script(cx, process, word)?.actions));
-    let (command, word, name) = [process.actions()]
-        .into_iter()
-        .chain(mounted)
-        .find_map(|script| wrong_call(process, script, facts))?;
+    let (command, word, name) = wrong_call(process, &Started::of(process).script, facts)?;
     let Misnamed { label: what, help, right } = misnamed(facts, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{process} runs {file}, which is not found in its image");

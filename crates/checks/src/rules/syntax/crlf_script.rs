@@ -2,9 +2,9 @@
 //!
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
-use crate::base::lookups::copied_scripts;
 use crate::base::prelude::*;
 use model::Saved;
+use model::started::Started;
 use reading::source::File;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -102,8 +102,7 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
     let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
     let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();
     let Some((at, word)) = words.find(|(_, word)| word.as_str().contains(&path)) else {
-        let script =
-            copied_scripts::in_build(cx, built?).into_iter().find(|script| script.word.as_str() == path)?;
+        let script = Started::of(process).called.iter().find(|call| call.is_in_build && call.path == path)?;
         // A shell runs a script without `#!` itself.
         return Some(Run { span: script.word.span(), is_direct: false });
     };

@@ -1,15 +1,14 @@
 //! The result of building a Dockerfile: the base image, the variables, what its containers start, and where it
 //! copies our files.
 //!
-//! This covers only as much of BuildKit's grammar as needed (`frontend/dockerfile/parser`, `shell/lex.go`). The
-//! effect of `RUN` is unknown: it may replace any program or script in the image.
+//! This covers only as much of BuildKit's grammar as needed (`frontend/dockerfile/parser`, `shell/lex.go`).
 
 mod grammar;
 mod variables;
 
 use std::sync::OnceLock;
 
-use super::steps::is_jar_or_store;
+use super::scripts::is_jar_or_store;
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
 use reading::compose::{Build, Service};
@@ -92,6 +91,11 @@ impl RunInstruction {
         let text = self.text.slice();
         list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
     }
+}
+
+/// The program and the arguments of a `RUN`.
+pub fn run_words(run: &RunInstruction) -> Vec<Text> {
+    started(run.text.slice(), None).words
 }
 
 /// The entrypoint and the command with which a container starts. An entrypoint of its own also drops the command of the image.
@@ -400,6 +404,8 @@ fn copied(
         let name = path::file_name(from.as_str().trim_end_matches('/'));
         // The name is the only clue to whether the base has such a folder.
         let is_folder_there = target.ends_with('/')
+            || target == folder.trim_end_matches('/')
+            || name.contains('*') && !path::file_name(&target).contains('.')
             || matches!(path::file_name(&target), "bin" | "sbin")
             || matches!(target.as_str(), "/etc" | "/opt" | "/root" | "/tmp")
             || ends_with_any(name, &[".properties", ".jar"]) && !path::file_name(&target).contains('.');
@@ -410,9 +416,11 @@ fn copied(
         let (target, source) = if from.as_str().starts_with("<<") {
             (into(true), documents.next().map_or(MountSource::Other, |d| MountSource::Content(d.clone())))
         } else {
-            let known =
-                from.known().filter(|f| !elsewhere && !f.contains("://") && !f.contains(['*', '?', '[']));
+            let known = from.known().filter(|f| !elsewhere && !f.contains("://"));
             match known.zip(build.folder.as_deref()) {
+                Some((known, _)) if known.contains(['*', '?', '[']) => {
+                    (into(true), MountSource::Bind((*from).clone(), None))
+                }
                 Some((known, context)) => {
                     let source = path::join(context, known.trim_start_matches('/'));
                     let target = into(!is_folder(&source));

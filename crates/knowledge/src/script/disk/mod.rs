@@ -1,23 +1,26 @@
 //! What is in the files that a script writes and changes, command by command.
 //!
 //! A file stays known as long as each command certainly runs, and its [`Effect`] on that file is understood.
+//! After any other command it keeps its last known text, and an [`Uncertainty`] says how it may differ.
+
+mod uncertainty;
 
 use super::effect::{Effect, effects, packs};
 use super::heredoc::expand;
-use super::paths::{is_backup, is_pattern, is_same, is_vague, may_be_same, may_become};
-use super::sed::Sed;
-use super::{Command, Input, before_pipe, print};
+use super::lines::{WORK, changed};
+use super::paths::{is_backup, is_pattern, is_same, is_vague};
+use super::sed::{PER_PATTERN, Sed, is_in_no_file, plain_regex};
+use super::{Command, Input, before_pipe, print, programs};
 use reading::budget::{Limit, beyond};
 use reading::container::Gap;
 use reading::hash::HashMap;
 use reading::source::{Span, path};
-use reading::text::{HOLE, Text};
+use reading::text::{HOLE, Holes as _, Slice, Text};
+pub use uncertainty::Uncertainty;
+use uncertainty::{Change, Reach, Suspect};
 
 /// Gives what is in the file at a path before the script runs, if that is known.
 pub type Original<'o> = dyn FnMut(&str) -> Option<Text> + 'o;
-
-/// How many bytes are handled before all files count as unknown.
-pub(super) const WORK: usize = 2_000_000;
 
 /// Commands may double a file again and again. Kafka's own sample has 7 KiB.
 const LARGEST: usize = 128 << 10;
@@ -30,20 +33,32 @@ const ANYWHERE: &str = "\u{fdd0}*";
 #[derive(Debug)]
 pub struct Disk {
     /// Those that were written, by path.
-    files: Vec<(String, Option<File>)>,
+    files: Vec<(String, Option<File>, Uncertainty)>,
     /// The working directory.
     folder: String,
     /// Those to which `popd` and the ends of subshells return.
     earlier: Vec<String>,
     /// The environment, for `envsubst`.
     variables: HashMap<String, Option<Text>>,
-    /// The names of files that were changed where they were found. A link, `mv` or `cd` may give such a file a second path.
-    changed: Vec<String>,
-    /// The paths that were written, but whose names are partly unknown.
-    unnamed: Vec<String>,
+    /// The commands that may have changed the other files.
+    suspects: Vec<Suspect>,
+    /// The files and folders that came later, each with the number of the first suspect that can reach it.
+    placed: Vec<(String, usize)>,
+    /// The same number for Kafka's own files.
+    unpacked: usize,
+    /// That of the files which the current command has read.
+    carried: Uncertainty,
+    /// The files that it empties before it reads anything.
+    emptied: Vec<Text>,
+    /// The pairs of paths that lead to one file.
+    links: Vec<[String; 2]>,
+    /// Did the last `grep` find a line? `None` if that is unknown.
+    has_found: Option<bool>,
     /// Anything may have happened to the other files.
     is_lost: bool,
     work: usize,
+    /// The work that is left for uncertain changes.
+    work_on_doubts: usize,
     /// The first command that has made a property file too large.
     overgrown: Option<Span>,
 }
@@ -51,6 +66,42 @@ pub struct Disk {
 /// Names the limit, if a property file on the `disk` is unknown because of its size.
 pub fn overgrown(disk: &Disk) -> Option<Gap> {
     Some(beyond(TOO_LARGE, disk.overgrown?, "the file that this command writes was not checked"))
+}
+
+/// The last known text of a file, and how it may differ from that now.
+pub fn last_known(disk: &mut Disk, name: &str, original: &mut Original<'_>) -> (Option<File>, Uncertainty) {
+    let path = disk.path(name);
+    let (file, doubt) = match disk.find(&path).and_then(|at| disk.files.get(at)) {
+        _ if is_pattern(&path) => Default::default(),
+        Some((_, file, doubt)) => (file.clone(), doubt.clone()),
+        None if disk.is_lost => Default::default(),
+        None => {
+            let (text, mut doubt) = (original(&path), Uncertainty::default());
+            let placed =
+                disk.placed.iter().rfind(|(place, _)| path::is_below(&path, place) || is_same(place, &path));
+            for suspect in disk.suspects.iter().skip(placed.map_or(disk.unpacked, |(_, first)| *first)) {
+                suspect.apply(
+                    &path,
+                    text.as_ref().map_or("", Text::as_str),
+                    &mut doubt,
+                    &mut disk.work_on_doubts,
+                );
+            }
+            (text.map(|text| File { text, is_edited: false }), doubt)
+        }
+    };
+    disk.work = disk.work.saturating_sub(file.as_ref().map_or(0, |file| file.text.as_str().len()));
+    (file.filter(|_| disk.work > 0), doubt)
+}
+
+/// A file or folder is copied or mounted to `path` now, so no earlier command has changed it. Nor does a later one if it is read-only.
+pub fn place(disk: &mut Disk, path: &str, is_read_only: bool) {
+    disk.placed.push((path.to_owned(), if is_read_only { usize::MAX } else { disk.suspects.len() }));
+}
+
+/// The next commands run in a new shell, in this folder. It is empty if it is unknown.
+pub fn begin_shell(disk: &mut Disk, folder: &str) {
+    (disk.folder, disk.earlier) = (path::normalise(folder), Vec::new());
 }
 
 /// A file whose content is known.
@@ -72,8 +123,14 @@ impl Disk {
             folder: String::new(),
             earlier: Vec::new(),
             variables,
-            changed: Vec::new(),
-            unnamed: Vec::new(),
+            suspects: Vec::new(),
+            placed: Vec::new(),
+            unpacked: 0,
+            carried: Uncertainty::default(),
+            emptied: Vec::new(),
+            links: Vec::new(),
+            has_found: None,
+            work_on_doubts: WORK,
             is_lost: false,
             work: WORK,
             overgrown: None,
@@ -87,7 +144,7 @@ impl Disk {
 
     /// Forgets what was written to the files that are `replaced` now.
     pub fn forget(&mut self, replaced: impl Fn(&str) -> bool) {
-        self.files.retain(|(path, _)| !replaced(path));
+        self.files.retain(|(path, ..)| !replaced(path));
     }
 
     /// The path for a name in the working directory.
@@ -106,43 +163,35 @@ impl Disk {
 
     /// The paths of the files that were written.
     pub fn written(&self) -> Vec<String> {
-        self.files.iter().map(|(path, _)| path.clone()).collect()
+        self.files.iter().map(|(path, ..)| path.clone()).collect()
     }
 
     /// What is in a file now.
     pub fn read(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
-        let path = Some(self.path(name)).filter(|path| !is_pattern(path))?;
-        let file = match self.find(&path) {
-            Some(at) => self.files.get(at)?.1.clone(),
-            None if self.is_lost || self.changed.iter().any(|name| name == path::file_name(&path)) => None,
-            None if self.unnamed.iter().any(|written| may_become(written, &path)) => None,
-            None => original(&path).map(|text| File { text, is_edited: false }),
-        }?;
-        self.work = self.work.saturating_sub(file.text.as_str().len());
-        (self.work > 0).then_some(file)
+        let (file, doubt) = last_known(self, name, original);
+        file.filter(|_| !doubt.is_touched)
     }
 
-    /// What is in a file that is about to be changed.
+    /// The text of a file that the current command reads.
     fn open(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
-        let (file, own) = (self.read(name, original), path::file_name(name));
-        if !self.has(name) {
-            self.files
-                .iter_mut()
-                .filter(|(path, _)| path::file_name(path) == own)
-                .for_each(|(_, file)| *file = None);
-            self.changed.push(own.to_owned());
+        let (file, mut doubt) = last_known(self, name, original);
+        if let Some(emptied) =
+            self.emptied.iter().find(|other| is_same(&self.path(other.as_str()), &self.path(name)))
+        {
+            doubt.add(&Change::Any, &changed(emptied, true), "", &mut 0);
         }
+        self.carried.merge(doubt);
         file
     }
 
     fn find(&self, path: &str) -> Option<usize> {
-        self.files.iter().position(|(known, _)| is_same(known, path))
+        self.files.iter().position(|(known, ..)| is_same(known, path))
     }
 
     /// Runs the last of `commands`. Those before it may be part of its pipeline.
     pub fn run(&mut self, commands: &[Command], original: &mut Original<'_>) {
         let Some(command) = commands.last() else { return };
-        self.work = self.work.saturating_sub(10 * (self.files.len() + self.unnamed.len()));
+        self.work = self.work.saturating_sub(10 * (self.files.len() + self.suspects.len() / 10));
         if self.work == 0 {
             return self.lose();
         }
@@ -152,42 +201,50 @@ impl Disk {
             path::file_name(word.as_str()).starts_with("kafka") && word.as_str().ends_with(".tgz")
         };
         if command.program() == "tar" && !packs(command) && command.arguments().iter().any(is_kafka) {
-            self.is_lost = false;
-            self.unnamed.clear();
+            (self.is_lost, self.unpacked) = (false, self.suspects.len());
+        }
+        if command.guard.zip(self.has_found).is_some_and(|(wanted, has_found)| wanted != has_found) {
+            return;
+        }
+        if command.program() == "grep" {
+            self.has_found = if command.is_conditional { None } else { self.grep(command, original) };
         }
 
         let (mut effects, mut printed) = (effects(command), None);
         if !command.hosts.is_empty() {
             effects.retain(|effect| matches!(effect, Effect::Print { .. }));
         }
-        // A file is emptied before anything reads it.
         for effect in &effects {
             if let Effect::Print { file, appends: false } = effect {
-                self.write(command, file.as_str(), None, false, original);
+                self.emptied.push(file.clone());
             }
         }
 
         for effect in effects {
+            if printed.is_none() {
+                self.carried = Uncertainty::default();
+            }
             match effect {
                 Effect::Print { file, appends } => {
                     let output = printed.get_or_insert_with(|| self.output(commands, original));
                     let output = if command.hosts.is_empty() { output.clone() } else { None };
-                    self.write(command, file.as_str(), output, appends, original);
+                    self.write(
+                        command,
+                        &file,
+                        if appends { Write::Append(output) } else { Write::Replace(output) },
+                        original,
+                    );
                 }
-                Effect::Sed(name) => {
-                    let sed = Sed::new(&command.arguments());
-                    let file = self.open(name.as_str(), original).and_then(|file| self.sed(&sed, &file));
-                    self.write(command, name.as_str(), file, false, original);
-                }
-                Effect::Copy { source, file } => self.copy(command, source.as_str(), file.as_str(), original),
+                Effect::Sed(name) => self.write(command, name, Write::Sed, original),
+                Effect::Copy { source, file } => self.copy(command, source, &file, original),
                 Effect::Spoil(name) if self.matters(name.as_str()) => {
-                    self.open(name.as_str(), original);
-                    self.write(command, name.as_str(), None, false, original);
+                    self.write(command, &name, Write::Spoil, original)
                 }
                 Effect::Spoil(_) => {}
-                Effect::Unseen => self.lose(),
+                Effect::Unseen => self.run_unread(command),
             }
         }
+        self.emptied.clear();
         if command.hosts.is_empty() {
             self.change_shell(command);
         }
@@ -202,20 +259,50 @@ impl Disk {
             || self.has(name)
     }
 
-    fn copy(&mut self, by: &Command, source: &str, target: &str, original: &mut Original<'_>) {
-        if !self.matters(source) && !self.matters(target) {
+    /// Does `grep -q PATTERN FILE` find a line?
+    fn grep(&mut self, command: &Command, original: &mut Original<'_>) -> Option<bool> {
+        let [options @ .., pattern, name] = &*command.arguments() else { return None };
+        let letters: String =
+            options.iter().map(|word| word.as_str().strip_prefix('-')).collect::<Option<_>>()?;
+        if letters.contains(|letter| !"Eqs".contains(letter)) || !self.matters(name.as_str()) {
+            return None;
+        }
+        self.work = self.work.saturating_sub(PER_PATTERN);
+        let regex = plain_regex(pattern.slice(), letters.contains('E'))?;
+        let text = self.read(name.as_str(), original)?.text;
+        if text.as_str().lines().any(|line| regex.is_match(line)) {
+            return Some(true);
+        }
+
+        // It may also be in an unknown value, or in a comment of Kafka's sample file.
+        let pattern = pattern.as_str();
+        let is_key = pattern.starts_with('^')
+            && !pattern.contains('#')
+            && !pattern.trim_end_matches('=').contains('=');
+        let is_known = |line: Slice<'_>| match is_key {
+            true => !line.as_str().split('=').next().is_some_and(str::has_hole),
+            false => !line.has_hole() && (line.as_str().len() < 2 || !is_in_no_file(line)),
+        };
+        text.slice().split(b'\n').all(is_known).then_some(false)
+    }
+
+    fn copy(&mut self, by: &Command, source: &Text, target: &Text, original: &mut Original<'_>) {
+        if !self.matters(source.as_str()) && !self.matters(target.as_str()) {
             return;
         }
         let file = match by.program() {
-            // From now on, one file has two names.
-            "ln" => return self.lose(),
-            "cp" | "mv" | "install" => self.read(source, original),
+            "cp" | "mv" | "install" | "ln" => self.open(source.as_str(), original),
             _ => None,
         };
         if by.program() == "mv" {
-            self.write(by, source, None, false, original);
+            self.write(by, source, Write::Replace(None), original);
         }
-        self.write(by, target, file, false, original);
+        self.write(by, target, Write::Replace(file), original);
+        // From now on, one file has two names.
+        if by.program() == "ln" {
+            self.run_unread(by);
+            self.links.push([self.path(source.as_str()), self.path(target.as_str())]);
+        }
     }
 
     /// Follows the working directory and the environment.
@@ -255,57 +342,113 @@ impl Disk {
 
     /// Makes all files unknown.
     pub fn lose(&mut self) {
-        self.files.iter_mut().for_each(|(_, file)| *file = None);
+        self.files.iter_mut().for_each(|(_, file, _)| *file = None);
         self.is_lost = true;
     }
 
-    fn write(
-        &mut self,
-        by: &Command,
-        name: &str,
-        mut new: Option<File>,
-        appends: bool,
-        original: &mut Original<'_>,
-    ) {
-        let path = self.path(name);
-        // It may be any file.
+    fn run_unread(&mut self, command: &Command) {
+        let gap = changed(&Text::hole(command.words.first().map_or(command.span, |word| word.span)), false);
+        self.suspect(Suspect { reach: Reach::All, written: String::new(), change: Change::Unread, gap });
+    }
+
+    fn suspect(&mut self, suspect: Suspect) {
+        for (path, file, doubt) in &mut self.files {
+            suspect.apply(
+                path,
+                file.as_ref().map_or("", |file| file.text.as_str()),
+                doubt,
+                &mut self.work_on_doubts,
+            );
+        }
+        self.suspects.push(suspect);
+    }
+
+    fn write(&mut self, by: &Command, target: &Text, write: Write, original: &mut Original<'_>) {
+        let (name, path) = (target.as_str(), self.path(target.as_str()));
+        let gap = changed(target, !matches!(write, Write::Spoil));
+        let change = match &write {
+            Write::Sed => sed_of(by),
+            Write::Append(Some(new)) | Write::Replace(Some(new)) if is_vague(name) => {
+                Change::between("", &format!("{}\n", new.text.as_str()))
+            }
+            Write::Append(Some(new)) => Change::between("", new.text.as_str()),
+            _ if is_vague(name) && by.program() == "{" => Change::Unread,
+            _ => Change::Any,
+        };
+        let suspect = |reach, change| Suspect { reach, written: path.clone(), change, gap: gap.clone() };
         if is_vague(name) && !is_backup(name)
             || is_pattern(name)
             || name.ends_with(".properties") && is_pattern(&path)
         {
-            return self.lose();
+            return self.suspect(suspect(Reach::All, change));
         }
-        if is_vague(name) || name.ends_with(".properties") && path::file_name(name).contains(HOLE) {
-            self.files
-                .iter_mut()
-                .filter(|(other, _)| may_become(&path, other))
-                .for_each(|(_, file)| *file = None);
-            return self.unnamed.push(path);
+        if is_vague(name) || name.ends_with(".properties") && path::file_name(name).has_hole() {
+            return self.suspect(suspect(Reach::FittingName, change));
         }
 
-        if appends {
-            new = self.open(name, original).zip(new).map(|(File { mut text, .. }, new)| {
-                text.push(new.text.slice());
-                File { text, is_edited: true }
-            });
+        let is_found_there = !self.has(name) && !matches!(write, Write::Replace(_));
+        let (file, doubt) = self.after(by, name, write, &suspect(Reach::All, change.clone()), original);
+        if is_found_there {
+            self.suspect(suspect(Reach::SameName, Change::Any));
         }
-        let is_too_large =
-            new.as_ref().is_some_and(|file| file.is_edited && file.text.as_str().len() > LARGEST);
+        for written in self.links.clone().into_iter().filter(|pair| pair.contains(&path)).flatten() {
+            self.suspect(Suspect { written, ..suspect(Reach::SameName, Change::Any) });
+        }
+        if path.has_hole() || self.files.iter().any(|(other, ..)| other.has_hole()) {
+            self.suspect(suspect(Reach::FittingPath, change));
+        }
+        match self.find(&path).and_then(|at| self.files.get_mut(at)) {
+            Some(stored) => (stored.1, stored.2) = (file, doubt),
+            None => self.files.push((path, file, doubt)),
+        }
+    }
+
+    /// What is known about a file after a write. If the result is not certain, the file keeps its text, and gets the doubt of `fallback`.
+    fn after(
+        &mut self,
+        by: &Command,
+        name: &str,
+        write: Write,
+        fallback: &Suspect,
+        original: &mut Original<'_>,
+    ) -> (Option<File>, Uncertainty) {
+        let runs = !by.is_conditional || by.guard.is_some() && self.has_found.is_some();
+        let replaces = matches!(write, Write::Replace(Some(_)));
+        let (old, mut doubt) =
+            if runs && replaces { Default::default() } else { last_known(self, name, original) };
+        let mut new = match write {
+            Write::Replace(new) => new,
+            Write::Append(more) => old.clone().zip(more).map(|(File { mut text, .. }, more)| {
+                text.push(more.text.slice());
+                File { text, is_edited: true }
+            }),
+            Write::Sed => {
+                doubt.pass_through(&fallback.change, &mut self.work_on_doubts);
+                old.as_ref().and_then(|old| self.sed(by, old))
+            }
+            Write::Spoil => None,
+        };
+        let is_too_large = new.take_if(|new| new.is_edited && new.text.as_str().len() > LARGEST).is_some();
         if is_too_large && name.contains(".prop") {
             self.overgrown.get_or_insert(by.span);
         }
-        if by.is_conditional || is_too_large {
-            new = None;
-        }
 
-        // `$PWD/server.properties` may be `server.properties`.
-        let is_alias =
-            |other: &str| (path.contains(HOLE) || other.contains(HOLE)) && may_be_same(other, &path);
-        self.files.iter_mut().filter(|(other, _)| is_alias(other)).for_each(|(_, file)| *file = None);
-        match self.find(&path).and_then(|at| self.files.get_mut(at)) {
-            Some((_, file)) => *file = new,
-            None => self.files.push((path, new)),
-        }
+        doubt.merge(self.carried.clone());
+        let change = match (&old, &new) {
+            (_, Some(_)) if runs => return (new, doubt),
+            (Some(old), Some(new)) => Change::between(old.text.as_str(), new.text.as_str()),
+            // Without this command, there is probably no such file.
+            (None, Some(_)) => return (new, doubt.touched()),
+            _ if is_too_large => Change::Any,
+            _ => fallback.change.clone(),
+        };
+        doubt.add(
+            &change,
+            &fallback.gap,
+            old.as_ref().map_or("", |old| old.text.as_str()),
+            &mut self.work_on_doubts,
+        );
+        (old, doubt)
     }
 
     /// What the last of `commands` prints.
@@ -314,15 +457,15 @@ impl Disk {
         let edited = |text: Text| File { text, is_edited: true };
         let words = command.arguments();
         match (command.program(), words.as_slice()) {
-            ("" | ":" | "true" | "[" | "[[" | "test", _) => Some(edited(Text::at(command.span))),
+            _ if programs::is_silent(command) => Some(edited(Text::at(command.span))),
             ("echo", _) => print::echo(&words, command.span).map(edited),
             ("printf", _) => print::printf(&words, command.span).map(edited),
             _ if !command.hosts.is_empty() && command.input.is_none() => None,
             ("cat", []) | ("tee", _) => self.input(commands, original),
             ("cat", [first, others @ ..]) => {
-                let mut all = self.read(first.as_str(), original)?;
+                let mut all = self.open(first.as_str(), original)?;
                 for name in others {
-                    all.text.push(self.read(name.as_str(), original)?.text.slice());
+                    all.text.push(self.open(name.as_str(), original)?.text.slice());
                     all.is_edited = true;
                 }
                 Some(all)
@@ -334,12 +477,18 @@ impl Disk {
                 }
                 let input = match sed.files.as_slice() {
                     [] => self.input(commands, original),
-                    [name] => self.read(name.as_str(), original),
+                    [name] => self.open(name.as_str(), original),
                     _ => None,
                 };
-                self.sed(&sed, &input?)
+                let (input, change) = (input?, sed_of(command));
+                self.carried.pass_through(&change, &mut self.work_on_doubts);
+                self.sed(command, &input).or_else(|| {
+                    let gap = changed(self.emptied.first()?, true);
+                    self.carried.add(&change, &gap, input.text.as_str(), &mut self.work_on_doubts);
+                    Some(input)
+                })
             }
-            ("envsubst", []) => {
+            ("envsubst", [] | [_]) => {
                 let template = self.input(commands, original)?.text;
                 // To `envsubst`, a backslash is an ordinary character.
                 if ["\\$", "\\\\", "\\`"].iter().any(|sign| template.as_str().contains(sign)) {
@@ -347,13 +496,23 @@ impl Disk {
                 }
 
                 let mut text = Text::at(template.place());
-                let mut variables = self.variables.clone();
+                let mut variables = match &command.environment {
+                    Some(environment) => environment.for_template(&template),
+                    None => self.variables.clone(),
+                };
                 variables.extend(
                     command
                         .assignments
                         .iter()
                         .map(|(name, value)| (name.as_str().to_owned(), Some(value.clone()))),
                 );
+                // `envsubst '$A $B'` only replaces these.
+                if let Some(list) = words.first() {
+                    let names = Vec::from_iter(
+                        list.as_str().split('$').skip(1).map(|name| name.trim_matches(['{', '}', ' ', ','])),
+                    );
+                    variables.retain(|name, _| names.contains(&name.as_str()));
+                }
                 expand(template.slice(), &variables, &mut text);
                 Some(edited(text))
             }
@@ -365,14 +524,30 @@ impl Disk {
     fn input(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
         match commands.last()?.input.as_ref()? {
             Input::Text(text) => Some(File { text: text.clone(), is_edited: false }),
-            Input::File(name) => self.read(name.as_str(), original),
+            Input::File(name) => self.open(name.as_str(), original),
             Input::Pipe => self.output(before_pipe(commands)?, original),
         }
     }
 
-    fn sed(&mut self, sed: &Sed<'_>, file: &File) -> Option<File> {
-        Some(File { text: sed.apply(&file.text, &mut self.work)?, is_edited: true })
+    fn sed(&mut self, command: &Command, file: &File) -> Option<File> {
+        Some(File {
+            text: Sed::new(&command.arguments()).apply(&file.text, &mut self.work)?,
+            is_edited: true,
+        })
     }
+}
+
+/// How a command writes a file. `None` is an unknown text.
+enum Write {
+    Replace(Option<File>),
+    Append(Option<File>),
+    Sed,
+    /// It names the file, and may do anything to it.
+    Spoil,
+}
+
+fn sed_of(command: &Command) -> Change {
+    Change::Sed(command.words.iter().map(|word| word.text.clone()).collect())
 }
 
 #[cfg(test)]

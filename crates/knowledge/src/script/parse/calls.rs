@@ -21,6 +21,17 @@ impl Calls {
         (self.current, self.locals) = (function.to_owned(), HashSet::default());
     }
 
+    /// Takes over what a first pass has found.
+    pub(super) fn add(&mut self, found: Calls) {
+        self.setters.extend(found.setters);
+        self.shared.extend(found.shared);
+    }
+
+    /// Does any function set this variable for its caller?
+    pub(super) fn shares(&self, name: &str) -> bool {
+        self.shared.contains(name)
+    }
+
     /// `local NAME`
     pub(super) fn declare(&mut self, name: &str) {
         self.locals.insert(name.to_owned());

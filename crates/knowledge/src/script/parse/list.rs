@@ -1,10 +1,9 @@
 //! Which commands behind `&&` and `||` certainly run.
 
 use super::Parser;
-use super::branch::holds;
 use super::state::Kind;
+use crate::script::programs;
 use crate::script::wrapper::{bare, program};
-use crate::script::{programs, starts_server};
 
 /// What to expect of the command before `&&`.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -17,7 +16,7 @@ pub(super) enum Outcome {
     Decides,
 }
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// That of the command that is being read.
     pub(super) fn outcome(&self) -> Outcome {
         let first = bare(&self.words).first().map(|word| program(&word.text));
@@ -36,81 +35,65 @@ impl Parser<'_, '_> {
 
     /// `&&`, or else `||`.
     pub(super) fn joins(&mut self, is_and: bool) {
-        let runs = self.result().map(|holds| holds == is_and);
         let last = self.last.take();
         if let Some((at, _)) = last {
             self.state.is_followed(at, is_and);
         }
         let outcome = last.map(|(_, outcome)| outcome).unwrap_or_default();
+        let was_tail = self.state.top() == Some(Kind::Tail);
+        let is_first = !was_tail && self.state.top() != Some(Kind::Chain) && self.state.repeats();
+        let guard = self.state.scopes.last().filter(|_| was_tail).and_then(|tail| tail.guard);
+        let was_and = std::mem::replace(&mut self.repeats.was_and, is_and);
+        let is_negated = self.is_negated;
         if !is_and {
             self.ends_list();
+        } else if was_tail {
+            self.state.close();
         }
-        match (self.state.top(), outcome) {
-            (Some(Kind::Tail), _) => {
-                self.ends_tail();
-                self.begins_tail(None);
+
+        let runs = self.state.status.map(|succeeds| succeeds == is_and);
+        match runs {
+            Some(true) => {}
+            _ if runs.is_some() || was_tail || !is_and || outcome == Outcome::Decides => {
+                self.state.open(Kind::Tail);
+                self.state.decide(runs);
+                match (last, self.state.scopes.last_mut()) {
+                    (Some((at, _)), _) if is_first => self.state.depend_on_grep(at, is_and != is_negated),
+                    // `grep … && sed … || echo …`
+                    (_, Some(tail)) if was_and && outcome == Outcome::Succeeds => {
+                        tail.guard = guard.map(|wanted| wanted == is_and)
+                    }
+                    _ => {}
+                }
             }
-            _ if !is_and || outcome == Outcome::Decides => self.begins_tail(runs),
-            (Some(Kind::Chain), _) | (_, Outcome::Succeeds) => {}
+            _ if self.state.top() == Some(Kind::Chain) || outcome == Outcome::Succeeds => {}
             _ => self.state.open(Kind::Chain),
         }
         (self.is_continued, self.is_negated) = (true, false);
     }
 
-    /// The result of the test that has just ended, if it is known and the first command of its list.
-    fn result(&self) -> Option<bool> {
-        let is_first = !matches!(self.state.top(), Some(Kind::Tail | Kind::Chain));
-        if !self.state.repeats() || !is_first || self.is_negated {
-            return None;
-        }
-
-        let (at, _) = self.last?;
-        let [test] = self.state.script.commands.get(at..)? else { return None };
-        match self.repeats.has_matched {
-            Some(has_matched) if test.program() == "[[" => Some(has_matched),
-            _ if self.has_operator => None,
-            _ => holds(test),
-        }
-    }
-
-    /// `runs` is `None` if it is unknown whether the next command runs.
-    fn begins_tail(&mut self, runs: Option<bool>) {
-        self.state.open(Kind::Tail);
-        let depth = self.state.scopes.len();
-        self.repeats.skipped.retain(|(other, _)| *other < depth);
-        if runs == Some(false) && self.state.spend(0) {
-            self.repeats.skipped.push((depth, self.state.variables()));
-        }
-        if let Some(scope) = self.state.scopes.last_mut() {
-            scope.runs = runs == Some(true);
-        }
-    }
-
-    fn ends_tail(&mut self) {
-        let (depth, first) =
-            (self.state.scopes.len(), self.state.scopes.last().map_or(0, |scope| scope.first_command));
-        self.state.close();
-        if let Some((_, before)) = self.repeats.skipped.pop_if(|(own, _)| *own == depth) {
-            self.state.skip(first..self.state.script.commands.len());
-            self.state.restore(before);
-        }
-    }
-
     /// Ends the commands that `&&` and `||` have joined.
     pub(super) fn ends_list(&mut self) {
-        (self.last, self.is_negated, self.has_operator) = (None, false, false);
+        (self.last, self.is_negated) = (None, false);
         if self.state.top() == Some(Kind::Tail) {
-            self.ends_tail();
+            self.state.close();
         }
         if self.state.top() != Some(Kind::Chain) {
             return;
         }
         // A failure in the last line ends the script, and one before the start keeps Kafka from starting.
-        let is_last = self.rest().trim_start().is_empty() && !self.state.is_in_subshell();
+        let is_last = self.rest().trim_start().is_empty()
+            && !self.state.is_in_subshell()
+            && self.state.locals.is_none()
+            && self.state.open_files <= 1;
         let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
-        let commands = self.state.script.commands.get_mut(first..).unwrap_or_default();
-        if !is_last && !commands.iter().any(starts_server) {
-            commands.iter_mut().for_each(|command| command.is_conditional = true);
+        if !is_last && !self.state.has_started_kafka(first) {
+            self.state
+                .script
+                .commands
+                .iter_mut()
+                .skip(first)
+                .for_each(|command| command.is_conditional = true);
             self.state.doubt();
         }
         self.state.close();

@@ -3,6 +3,7 @@
 
 use crate::script::{Command, Output, Script};
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -28,7 +29,8 @@ impl Outermost {
     }
 
     fn around(&self, command: &Command) -> Option<&Block> {
-        let after = self.0.partition_point(|block| block.span.start <= command.span.start);
+        let place = (command.span.file, command.span.start);
+        let after = self.0.partition_point(|block| (block.span.file, block.span.start) <= place);
         self.0.get(after.checked_sub(1)?).filter(|block| block.span.contains(command.span))
     }
 }
@@ -42,6 +44,14 @@ pub(super) struct Blocks {
 }
 
 impl Blocks {
+    /// Adds those of another script.
+    pub(super) fn add(&mut self, other: Blocks) {
+        for (own, new) in [(&mut self.redirected, other.redirected), (&mut self.functions, other.functions)] {
+            own.0.extend(new.0);
+            own.0.order_by_key(|block| block.span);
+        }
+    }
+
     /// Tells each command which function it is in, and whether it only shows a message.
     pub(super) fn mark(&self, script: &mut Script) {
         for command in &mut script.commands {

@@ -6,18 +6,23 @@
 
 mod branch;
 mod calls;
+mod conditions;
+mod files;
+mod functions;
 mod list;
 mod messages;
 mod numbers;
 mod output;
+mod parameters;
 mod parts;
 mod redirection;
 mod repeat;
+mod shells;
 mod state;
 mod word;
 
 use super::wrapper::is_name;
-use super::{Input, LoopTest, Script, Shell, Word};
+use super::{Input, LoopTest, Script, ScriptFiles, Shell, Word};
 use list::Outcome;
 use messages::Block;
 use reading::hash::HashMap;
@@ -25,7 +30,7 @@ use reading::source::Span;
 use reading::text::{Slice, Text};
 use redirection::{Here, Redirections};
 use repeat::Repeats;
-use state::{Kind, Simple, State, twice};
+use state::{Kind, Simple, State, has_strict_shebang, twice};
 use word::{Draft, Quoting, shell};
 
 /// The maximum nesting of scripts in scripts (`$(…)`, `bash -c`, `ssh`). Anything deeper is skipped.
@@ -35,11 +40,9 @@ const MAX_DEPTH: u32 = 12;
 const MOST_ITEMS: usize = 4096;
 
 pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
-    let first = text.as_str().lines().next().unwrap_or("");
-    let ends_on_failure = first.starts_with("#!") && first.contains(" -e");
-    twice(shell, |state| {
-        state.ends_on_failure = ends_on_failure;
-        Parser::new(text, state, 0).list(None);
+    twice(shell, None, |state| {
+        state.ends_on_failure = has_strict_shebang(text.as_str());
+        Parser::new(text, state, 0).list(Kind::Subshell, None);
     })
     .script
 }
@@ -47,9 +50,9 @@ pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
 /// The here-documents with their variables replaced, by the offset in `text` at which they begin.
 pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
     let read = |repeats: bool| {
-        let state = twice(Shell { repeats, ..Shell::default() }, |state| {
+        let state = twice(Shell { repeats, ..Shell::default() }, None, |state| {
             state.documents = Some(HashMap::default());
-            Parser::new(text, state, 0).list(None);
+            Parser::new(text, state, 0).list(Kind::Subshell, None);
         });
         let is_whole = state.repeats() == repeats;
         if is_whole { state.documents.unwrap_or_default() } else { HashMap::default() }
@@ -65,15 +68,26 @@ pub(super) fn run_argv(words: &[Text], shell: Shell<'_>) -> Script {
 
 /// Commands that are already split into words.
 pub(super) fn run_each(commands: &[&[Text]], shell: Shell<'_>) -> Script {
-    let word = |t: &Text| Word { text: t.clone(), span: t.place(), random_uuid: false };
-    let simple = |words: &[Text]| Simple { words: words.iter().map(word).collect(), ..Simple::default() };
-    twice(shell, |state| commands.iter().for_each(|words| state.command(simple(words), false, 0))).script
+    twice(shell, None, |state| commands.iter().for_each(|words| state.command(simple(words), false, 0)))
+        .script
 }
 
-struct Parser<'a, 's> {
+/// One such command, with the scripts among the `files` that it calls.
+pub(super) fn walk(words: &[Text], shell: Shell<'_>, files: &mut dyn ScriptFiles) -> Script {
+    twice(shell, Some(files), |state| state.command(simple(words), false, 0)).script
+}
+
+fn simple(words: &[Text]) -> Simple {
+    let word = |t: &Text| Word { text: t.clone(), span: t.place(), random_uuid: false };
+    Simple { words: words.iter().map(word).collect(), ..Simple::default() }
+}
+
+struct Parser<'a, 's, 'f> {
     source: Slice<'a>,
+    /// Where `source` begins in the outermost script, if it is that script or one of its functions.
+    origin: Option<usize>,
     at: usize,
-    state: &'s mut State,
+    state: &'s mut State<'f>,
     depth: u32,
     words: Vec<Word>,
     assignments: Vec<(Text, Word, bool)>,
@@ -84,8 +98,8 @@ struct Parser<'a, 's> {
     last: Option<(usize, Outcome)>,
     /// `!` came before.
     is_negated: bool,
-    /// `[[ … ]]` had an operator that is not among its words.
-    has_operator: bool,
+    /// The signs of `[[ … ]]` that are not among its words, each with the number of the word behind it.
+    operators: Vec<(usize, char)>,
     /// `&&`, `||` or `|` came last, so the end of the line ends nothing.
     is_continued: bool,
     /// Where the `$` is that is being read.
@@ -99,8 +113,8 @@ struct Parser<'a, 's> {
     repeats: Repeats,
     /// What the command that is being read takes besides its words.
     reads: Vec<Text>,
-    /// The beginnings of the compound commands that are open.
-    blocks: Vec<Block>,
+    /// The beginnings of the compound commands that are open, with the numbers of their first commands.
+    blocks: Vec<(Block, usize)>,
     /// The compound command that has ended last.
     last_block: Option<Span>,
     /// The test of a loop is being read.
@@ -114,10 +128,11 @@ enum Head {
     Test,
 }
 
-impl<'a, 's> Parser<'a, 's> {
-    fn new(source: Slice<'a>, state: &'s mut State, depth: u32) -> Parser<'a, 's> {
+impl<'a, 's, 'f> Parser<'a, 's, 'f> {
+    fn new(source: Slice<'a>, state: &'s mut State<'f>, depth: u32) -> Self {
         Parser {
             source,
+            origin: (depth == 0).then_some(0),
             at: 0,
             state,
             depth,
@@ -127,7 +142,7 @@ impl<'a, 's> Parser<'a, 's> {
             here: Vec::new(),
             last: None,
             is_negated: false,
-            has_operator: false,
+            operators: Vec::new(),
             is_continued: false,
             quoting: Quoting::default(),
             head: None,
@@ -166,16 +181,11 @@ impl<'a, 's> Parser<'a, 's> {
     }
 
     /// Reads commands up to `end`, which only counts if nothing else is open, or to the end of the text.
-    fn list(&mut self, end: Option<char>) {
+    fn list(&mut self, kind: Kind, end: Option<char>) {
         let base = self.state.scopes.len();
-        self.state.open(Kind::Subshell);
+        self.state.open(kind);
         self.commands(base, end);
         self.end_command();
-        // It may have called a function.
-        while end.is_none() && self.next().is_some() {
-            self.commands(base, end);
-            self.end_command();
-        }
         self.ends_list();
         while self.state.scopes.len() > base {
             self.state.close();
@@ -189,7 +199,8 @@ impl<'a, 's> Parser<'a, 's> {
                 continue;
             }
             if self.head == Some(Head::Test) && matches!(c, '&' | '|' | '<' | '>' | '(' | ')' | ';' | '\n') {
-                (self.at, self.has_operator) = (self.at + 1, true);
+                self.operators.extend((c != '\n').then_some((self.words.len(), c)));
+                self.at += 1;
                 continue;
             }
             match c {
@@ -222,14 +233,14 @@ impl<'a, 's> Parser<'a, 's> {
                     self.at += line.len();
                 }
                 ';' => {
-                    let next_case = self.eat(";;&") || self.eat(";;") || self.eat(";&");
+                    let goes_on = self.eat(";;&") || self.eat(";&");
+                    let next_case = goes_on || self.eat(";;");
                     self.at += usize::from(!next_case);
                     self.redirections = Redirections::default();
                     self.ends_list();
                     if next_case && self.state.top() == Some(Kind::Case) {
                         // Variables set in one branch do not apply to the next.
-                        self.state.close();
-                        self.state.open(Kind::Case);
+                        self.ends_case(goes_on);
                         self.pattern = true;
                     }
                 }
@@ -282,30 +293,53 @@ impl<'a, 's> Parser<'a, 's> {
                 if let Some(name) = words.first() {
                     self.state.set(name.text.as_str(), None, false);
                 }
-                self.begins_for(&words);
+                if !self.state.is_dead() {
+                    self.begins_for(&words);
+                }
                 self.state.script.items.extend(words.into_iter().map(|word| word.text).chain(reads));
             }
-            Some(Head::Case) => self.state.script.items.extend(reads),
-            Some(Head::Test) => {
-                self.state.command(Simple { words, reads, loop_test, ..Simple::default() }, false, self.depth)
+            Some(Head::Case) => {
+                self.begins_case(&words);
+                self.state.script.items.extend(reads);
             }
-            None if !self.has_output(&writes) && self.calls(&words, &assignments) => {}
-            None => {
-                let read = self.reads(&words, &assignments);
-                let first = self.state.script.commands.len();
-                // What it does to its own shell is lost with that shell.
-                let is_lost = is_apart
-                    && words.first().is_none_or(|word| matches!(word.text.as_str(), "export" | "cd"));
-                self.state.command(
-                    Simple { words, assignments, writes, appends, output, reads, loop_test },
-                    is_lost,
-                    self.depth,
-                );
-                self.feed(first, input);
-                for (name, value) in read {
-                    self.state.set(&name, Some((&value, false)), false);
-                }
-            }
+            _ => self.run(
+                Simple { words, assignments, writes, appends, output, input, reads, loop_test },
+                is_apart,
+            ),
+        }
+        self.operators.clear();
+    }
+
+    /// Adds a simple command. `is_apart`: it has a shell of its own.
+    fn run(&mut self, command: Simple, is_apart: bool) {
+        let (first, input) = (self.state.script.commands.len(), command.input.clone());
+        if self.state.is_dead() {
+            self.repeats.here_string = None;
+            self.state.command(command, false, self.depth);
+            return self.feed(first, None);
+        }
+        self.repeats.was_negated = self.is_negated;
+        if self.calls(&command, is_apart) {
+            self.state.status = self.state.status.map(|succeeds| succeeds != self.is_negated);
+            return;
+        }
+
+        let (status, read) = (self.status_of(&command), self.reads(&command.words, &command.assignments));
+        let word = |at: usize| command.words.get(at).map(|word| word.text.as_str());
+        // What it does to its own shell is lost with that shell.
+        let is_lost = is_apart && matches!(word(0), None | Some("export" | "cd" | "." | "source"));
+        let leaves =
+            ["break", "continue", "exec", "exit", "return"].into_iter().find(|name| word(0) == Some(name));
+        let leaves = leaves.map(|name| (name, word(1).map(str::to_owned)));
+
+        self.state.command(command, is_lost, self.depth);
+        self.state.status = status.map(|succeeds| succeeds != self.is_negated);
+        self.feed(first, input);
+        for (name, value) in read {
+            self.state.set(&name, Some((&value, false)), false);
+        }
+        if let Some((name, number)) = leaves.filter(|_| self.state.repeats() && !is_apart) {
+            self.leaves(name, number.as_deref());
         }
     }
 
@@ -321,16 +355,22 @@ impl<'a, 's> Parser<'a, 's> {
         })
     }
 
-    /// Only the first pass notes blocks, because it reads each of them once.
     fn begins_block(&mut self) {
-        if self.state.learning {
-            let span = self.span(self.at.saturating_sub(1), self.at);
-            self.blocks.push(Block { span, function: self.function.clone() });
-        }
+        let span = self.span(self.at.saturating_sub(1), self.at);
+        self.blocks.push((Block { span, function: self.function.clone() }, self.state.script.commands.len()));
+        self.is_negated = false;
     }
 
+    /// Only the first pass notes blocks, because it reads each of them once.
     fn ends_block(&mut self) {
-        let Some(mut block) = self.blocks.pop() else { return };
+        let Some((mut block, first)) = self.blocks.pop() else { return };
+        self.redirections.group = block.function.is_none().then_some(first);
+        if !self.state.is_dead() {
+            self.state.status = None;
+        }
+        if !self.state.learning {
+            return;
+        }
         block.span = block.span.cover(self.span(self.at.saturating_sub(1), self.at));
         self.last_block = Some(block.span);
         if block.function.is_some() {
@@ -345,6 +385,7 @@ impl<'a, 's> Parser<'a, 's> {
             self.assigns(self.source.range(self.at..self.at + end));
             self.at += end;
             (self.head, self.last) = (None, Some((usize::MAX, Outcome::Decides)));
+            self.state.status = None;
             return;
         }
 
@@ -373,7 +414,8 @@ impl<'a, 's> Parser<'a, 's> {
         {
             // A=(…): an array.
             let adds = std::mem::replace(append, true);
-            value.random_uuid = false;
+            (value.text, value.random_uuid) = (Text::hole(value.span), false);
+            self.state.set(name.as_str(), None, false);
             let mut quote = None;
             let mut end = call.len();
             for (i, c) in call.char_indices() {
@@ -387,7 +429,7 @@ impl<'a, 's> Parser<'a, 's> {
                     _ => {}
                 }
             }
-            if self.state.repeats() {
+            if self.state.repeats() && !self.state.is_dead() {
                 let (name, start) = (name.as_str().to_owned(), self.at + 1);
                 let inside = self.source.range(start..start + end);
                 let items = Parser::new(inside, self.state, self.depth + 1).items();
@@ -428,9 +470,10 @@ impl<'a, 's> Parser<'a, 's> {
         self.pattern = false;
         let word = trimmed.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or("");
         if word == "esac" {
-            return;
+            return self.state.decide(Some(true));
         }
         self.eat("(");
+        let start = self.at;
         let mut quote = None;
         while let Some(c) = self.next() {
             self.at += c.len_utf8();
@@ -442,6 +485,7 @@ impl<'a, 's> Parser<'a, 's> {
                 _ => {}
             }
         }
+        self.ends_pattern(self.source.as_str().get(start..self.at).unwrap_or_default());
     }
 
     /// Reads a word in the position of a command or an argument.
@@ -476,7 +520,12 @@ impl<'a, 's> Parser<'a, 's> {
             self.assignments.push((text, word, append));
             return;
         }
-        let draft = self.draft(true);
+        // `export A=$B` does not split the value.
+        let declares = self
+            .words
+            .first()
+            .is_some_and(|word| matches!(word.text.as_str(), "export" | "local" | "readonly"));
+        let draft = self.draft(!(declares && is_name(name) && behind.starts_with('=')));
         // `2>`: the number belongs to the redirection.
         let written = raw.get(..self.at - start).unwrap_or("");
         if let (Ok(stream), Some('<' | '>')) = (written.parse(), self.next()) {
@@ -492,7 +541,7 @@ impl<'a, 's> Parser<'a, 's> {
         }
         if self.head == Some(Head::Case)
             && raw.starts_with("in")
-            && self.words.len() > 1
+            && (self.words.len() > 1 || !self.reads.is_empty())
             && self.at - start == 2
         {
             self.end_command();
@@ -524,9 +573,8 @@ impl<'a, 's> Parser<'a, 's> {
                 self.ends_block();
             }
             match token {
-                "}" if matches!(self.state.top(), Some(Kind::Function | Kind::Call)) => self.ends_function(),
+                "}" if self.state.top() == Some(Kind::Function) => self.ends_function(),
                 "}" if self.state.top() == Some(Kind::Group) => {
-                    self.redirections.group = self.state.scopes.last().map(|group| group.first_command);
                     if self.is_apart() {
                         self.state.doubt();
                     }
@@ -541,10 +589,10 @@ impl<'a, 's> Parser<'a, 's> {
                 "!" => self.is_negated = true,
                 _ if kind => {
                     self.begins_block();
-                    let function = self.function.take();
-                    let kind = if function.is_some() { Kind::Function } else { Kind::Group };
-                    function.into_iter().for_each(|name| self.begins_function(name));
-                    self.state.open(kind);
+                    match self.function.take() {
+                        Some(name) => self.begins_function(name),
+                        None => self.state.open(Kind::Group),
+                    }
                     if self.redirections.input.is_some() {
                         self.state.doubt();
                     }
@@ -581,9 +629,15 @@ impl<'a, 's> Parser<'a, 's> {
             }
             "else" | "elif" | "fi" => (None, None),
             "done" if self.goes_back() => return true,
+            "esac" if self.state.top() == Some(Kind::Case) => {
+                if self.ends_apart() {
+                    self.state.doubt();
+                }
+                self.ends_branch(true);
+                (None, None)
+            }
             "done" | "esac" => {
-                let kind = if name == "done" { Kind::Loop } else { Kind::Case };
-                if self.state.top() == Some(kind) || name == "done" && self.state.top() == Some(Kind::Round) {
+                if name == "done" && matches!(self.state.top(), Some(Kind::Loop | Kind::Round)) {
                     self.state.close();
                 }
                 (None, None)
@@ -617,7 +671,7 @@ impl<'a, 's> Parser<'a, 's> {
         }
         match name {
             "do" => self.begins_body(),
-            "if" => self.begins_choice(),
+            "if" | "case" => self.begins_choice(),
             "then" => self.ends_test(),
             "elif" | "else" => self.goes_on(name == "elif"),
             _ => {}

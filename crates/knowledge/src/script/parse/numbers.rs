@@ -11,7 +11,7 @@ use std::ops::Range;
 /// A loop with more rounds is read once.
 const MOST_ROUNDS: i64 = 64;
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// Inserts the result of the `$((…))` from `start` to here.
     pub(super) fn arithmetic(&mut self, start: usize, draft: &mut Draft) {
         let inside = self.source.range(start + "$((".len()..self.at.saturating_sub("))".len()));

@@ -1,147 +1,148 @@
-//! What a short pipeline in `$(…)` prints, if commands are repeated: `$(hostname | cut -d- -f2)`.
+//! What the commands in `$(…)` print, if commands are repeated: `$(hostname | cut -d- -f2)`, `$(dirname "$0")`.
 
+use super::state::{Kind, State};
 use super::word::Draft;
-use super::{MAX_DEPTH, Parser, numbers};
+use super::{Parser, numbers};
 use crate::script::sed::PER_PATTERN;
-use crate::script::{arithmetic, filter, print};
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use crate::script::{Command, Input, Output, arithmetic, filter, print, programs};
+use reading::source::{Span, path};
+use reading::text::{Slice, Text, Use};
 
-/// Longer pipelines do something else.
-const LONGEST: usize = 200;
-
-/// The programs with which a known pipeline begins, unless it reads a text behind `<<<`.
-const SOURCES: [&str; 6] = ["cat", "echo", "expr", "hostname", "printf", "seq"];
-
-struct Pipeline<'t> {
-    commands: Vec<Slice<'t>>,
-    length: usize,
-}
-
-impl<'t> Pipeline<'t> {
-    /// The commands before `closer`, if nothing but `|` joins them.
-    fn read(text: Slice<'t>, closer: u8) -> Option<Pipeline<'t>> {
-        let (mut commands, mut from) = (Vec::new(), 0);
-        let (mut quote, mut depth) = (None, 0_usize);
-        let mut bytes = text.as_str().bytes().take(LONGEST).enumerate();
-        while let Some((at, byte)) = bytes.next() {
-            match (quote, byte) {
-                // Between backquotes, the shell removes some of them first.
-                (_, b'\\') if closer == b'`' => return None,
-                (None | Some(b'"'), b'\\') => _ = bytes.next(),
-                (Some(open), _) if open == byte => quote = None,
-                (Some(_), _) => {}
-                (None, _) if depth == 0 && (byte == b'|' || byte == closer) => {
-                    commands.push(text.range(from..at).trim());
-                    from = at + 1;
-                    if byte == closer {
-                        return Some(Pipeline { commands, length: at });
-                    }
-                }
-                (None, b'"' | b'\'') => quote = Some(byte),
-                (None, b'(') => depth += 1,
-                (None, b')') => depth = depth.checked_sub(1)?,
-                (None, b';' | b'&' | b'>' | b'\n') => return None,
-                _ => {}
-            }
-        }
-        None
-    }
-}
-
-impl Parser<'_, '_> {
-    /// Inserts the output of the commands in the `$(…)` or backquotes at `start`, if it is known.
-    pub(super) fn known_output(&mut self, start: usize, draft: &mut Draft) -> bool {
-        if !self.state.repeats() || self.depth >= MAX_DEPTH {
-            return false;
-        }
-        let (from, closer) = if self.next() == Some('`') { (start + 1, b'`') } else { (start + 2, b')') };
-        let rest = self.source.range(from..self.source.as_str().len());
-        let Some(Pipeline { commands, length }) = Pipeline::read(rest, closer) else { return false };
-        let Some((first, filters)) = commands.split_first() else { return false };
-
-        let end = from + length + 1;
-        let Some(lines) = self.output(*first, filters, self.span(start, end)) else { return false };
-        if lines.len() != 1 && !self.quoting.splits() {
-            return false;
-        }
-        self.at = end;
-        self.several(start, first.as_str(), &lines, draft);
-        true
+impl Parser<'_, '_, '_> {
+    /// Reads the commands of a substitution, which begin at `at` in `source`. Returns where they end.
+    pub(super) fn substituted(&mut self, source: Slice<'_>, at: usize, end: Option<char>) -> usize {
+        let state = &mut *self.state;
+        let outside = std::mem::replace(&mut state.substitution, (state.scopes.len(), state.hosts.len()));
+        state.substitutions += 1;
+        let mut inner = Parser { at, ..Parser::new(source, state, self.depth + 1) };
+        inner.list(Kind::Subshell, end);
+        let end = inner.at;
+        (state.substitutions, state.substitution) = (state.substitutions - 1, outside);
+        end
     }
 
-    /// The lines that a pipeline prints.
-    fn output(&mut self, first: Slice<'_>, filters: &[Slice<'_>], place: Span) -> Option<Vec<Text>> {
-        let mut printed = match first.as_str().find("<<<") {
-            Some(at) => {
-                let words = self.words_of(first.range(at + "<<<".len()..first.as_str().len()))?;
-                let [input] = words.as_slice() else { return None };
-                self.filtered(first.range(0..at), &format!("{}\n", input.known()?))?
-            }
-            None if SOURCES.contains(&first.as_str().split(' ').next()?) => {
-                let words = self.words_of(first)?;
-                match self.stored(&words) {
-                    // It keeps the place where it is written.
-                    Some(text) if filters.is_empty() => return Some(vec![text.clone()]),
-                    Some(text) => format!("{}\n", text.known()?),
-                    None => computed(&words, place)?,
-                }
-            }
-            None => return None,
+    /// Inserts the output of the substitution from `start` to here, whose first command has this number.
+    pub(super) fn insert_output(&mut self, start: usize, first: usize, draft: &mut Draft) {
+        let span = self.span(start, self.at);
+        let Some(text) = self.state.output_since(first, span) else {
+            draft.random |= self.state.has_drawn_id(first);
+            return draft.text.push_hole(span);
         };
-        for command in filters {
-            printed = self.filtered(*command, &printed)?;
+
+        let commands = &mut self.state.script.commands;
+        if commands.iter().skip(first).all(|command| command.printed.is_some() && command.writes.is_empty()) {
+            commands.truncate(first);
         }
-        Some(printed.trim_end_matches('\n').split('\n').map(|line| Text::decoded(line, place)).collect())
+        let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
+        let name = written.trim_start_matches(['$', '(', '`']).split('|').next().unwrap_or_default().trim();
+        self.insert(start, &text, false, Use { span, name: name.into() }, draft);
+    }
+}
+
+impl State<'_> {
+    /// Does a command from number `first` on generate a cluster id?
+    pub(super) fn has_drawn_id(&self, first: usize) -> bool {
+        self.script.commands.iter().skip(first).any(|command| command.has_word("random-uuid"))
     }
 
-    fn filtered(&mut self, command: Slice<'_>, input: &str) -> Option<String> {
-        let words = self.words_of(command)?;
-        if matches!(words.first()?.as_str(), "sed" | "grep") {
-            self.state.spend(PER_PATTERN);
-        }
-        filter::apply(&words, input)
+    /// Where to show what was computed from `value`. A key that is made from the name of a variable is changed there.
+    pub(super) fn place_of_result(&self, value: &Text, computed_at: Span) -> Span {
+        let start = value.slice().range(0..1).span();
+        self.names
+            .iter()
+            .filter(|name| name.as_str() != "HOSTNAME")
+            .map(Text::span)
+            .find(|name| name.contains(start))
+            .unwrap_or(computed_at)
     }
 
-    /// `None` if it has commands inside, which would be listed twice, or takes its input from a file.
-    fn words_of(&mut self, command: Slice<'_>) -> Option<Vec<Text>> {
-        let rest = command.as_str().replace("$((", "").replace("$(hostname)", "");
-        if rest.contains("$(") || rest.contains(['`', '<']) {
+    fn output_since(&self, first: usize, place: Span) -> Option<Text> {
+        // `$(< FILE)` has no command.
+        let commands = self.script.commands.get(first..).filter(|all| self.repeats() && !all.is_empty())?;
+        let mut text = Text::at(place);
+        for command in commands.iter().filter(|command| command.substitutions == self.substitutions + 1) {
+            let is_taken =
+                command.output == Output::Inherited || command.writes.iter().any(|file| file.as_str() == "1");
+            if !is_taken || command.delegates || programs::is_silent(command) {
+                continue;
+            }
+            let printed = command.printed.as_ref()?;
+            match printed.known() {
+                Some(known) if printed.span() == command.span => text.push_decoded(known, place),
+                _ => text.push(printed.slice()),
+            }
+        }
+        Some(text.slice().range(0..text.as_str().trim_end_matches('\n').len()).to_text())
+    }
+
+    /// What a command in a substitution prints, if that is known and it certainly runs.
+    pub(super) fn printed(&mut self, command: &Command) -> Option<Text> {
+        if self.substitutions == 0 || !self.repeats() {
             return None;
         }
-        Some(Parser::new(command, self.state, self.depth + 1).items())
+        let (scope, hosts) = self.substitution;
+        if hosts != self.hosts.len() || !self.is_certain_in(scope) {
+            return None;
+        }
+        let words = Vec::from_iter(command.words.iter().map(|word| word.text.clone()));
+        let input = match &command.input {
+            Some(Input::Pipe) => self.script.commands.last()?.printed.as_deref()?,
+            Some(Input::Text(text)) => text,
+            Some(Input::File(_)) => return None,
+            None => return self.stored(&words, command.span).or_else(|| computed(&words, command.span)),
+        };
+        let output =
+            Text::decoded(filter::apply(&words, input.known()?)?, self.place_of_result(input, command.span));
+        if matches!(command.program(), "sed" | "grep") {
+            self.spend(PER_PATTERN);
+        }
+        Some(output)
     }
 
-    /// The name of the host or the content of a file, if the command prints that.
-    fn stored(&self, command: &[Text]) -> Option<&Text> {
-        let variable = |name: &str| Some(&self.state.variable(name)?.text);
-        match *Vec::from_iter(command.iter().map(Text::as_str)) {
-            ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME"),
-            ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.')),
-            ["cat", file] if file.starts_with('/') => variable(file),
-            _ => None,
-        }
+    /// The name of the host, a path or the content of a file, if the command prints that.
+    fn stored(&self, command: &[Text], place: Span) -> Option<Text> {
+        let variable = |name: &str| Some(self.variable(name)?.text.clone());
+        let mut line = match *command.iter().map(Text::known).collect::<Option<Vec<_>>>()? {
+            ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
+            ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
+            ["cat", file] if file.starts_with('/') => variable(file)?,
+            ["pwd"] | ["pwd", "-P"] => variable("PWD")?,
+            ["readlink", "-f", file] | ["realpath", file] if self.has_file(file) => {
+                Text::decoded(self.path_of(file), place)
+            }
+            _ => return None,
+        };
+        line.push_decoded("\n", place);
+        Some(line)
     }
 }
 
 /// What a command makes of its arguments alone.
-fn computed(command: &[Text], place: Span) -> Option<String> {
+fn computed(command: &[Text], place: Span) -> Option<Text> {
     let words: Vec<&str> = command.iter().map(Text::known).collect::<Option<_>>()?;
     // The shell may replace these with names of files, or with several words.
     if words.iter().any(|word| word.contains(['*', '?', '[', '{', '~'])) {
         return None;
     }
     let arguments = Vec::from_iter(command.iter().skip(1));
-    let sequence = |first, last| Some(numbers::range(first, last)?.map(|n| n.to_string() + "\n").collect());
-    match *words {
-        ["seq", last] => sequence("1", last),
-        ["seq", first, last] => sequence(first, last),
+    let sequence =
+        |first, last| Some(Vec::from_iter(numbers::range(first, last)?.map(|n| n.to_string())).join("\n"));
+    let line = match *words {
+        ["echo", ..] => return print::echo(&arguments, place),
+        ["printf", ..] => return print::printf(&arguments, place),
+        ["seq", last] => sequence("1", last)?,
+        ["seq", first, last] => sequence(first, last)?,
         ["expr", one, sign @ ("+" | "-"), other] => {
             let (one, other) = (one.parse::<u32>().ok()?, other.parse::<u32>().ok()?);
-            Some(format!("{}\n", arithmetic::evaluate(&format!("{one}{sign}{other}"), &|_| None)?))
+            arithmetic::evaluate(&format!("{one}{sign}{other}"), &|_| None)?.to_string()
         }
-        ["echo", ..] => Some(print::echo(&arguments, place)?.known()?.to_owned()),
-        ["printf", ..] => Some(print::printf(&arguments, place)?.known()?.to_owned()),
-        _ => None,
-    }
+        ["dirname", file] | ["dirname", "--", file] if !file.ends_with('/') => match file.rsplit_once('/') {
+            Some(("", _)) => "/".to_owned(),
+            Some((folder, _)) => folder.to_owned(),
+            None => ".".to_owned(),
+        },
+        ["basename", file] if !file.ends_with('/') => path::file_name(file).to_owned(),
+        _ => return None,
+    };
+    Some(Text::decoded(line + "\n", place))
 }

@@ -12,13 +12,19 @@ const LONGEST: usize = 128;
 /// The groups of a match that are kept, as variables with these names.
 const GROUPS: [&str; 4] = ["BASH_REMATCH[0]", "BASH_REMATCH[1]", "BASH_REMATCH[2]", "BASH_REMATCH[3]"];
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// What is left of a value after `operation`, which is all that follows the name in `${…}`.
     pub(super) fn part_of(&mut self, value: &Text, operation: Slice<'_>) -> Option<Text> {
         let (text, written) = (value.known()?, operation.as_str());
         let has_command = written.contains('`') || written.contains("$(");
         if !text.is_ascii() || has_command || self.depth >= MAX_DEPTH {
             return None;
+        }
+        let place = self.state.place_of_result(value, operation.span());
+        match written {
+            ",," => return Some(Text::decoded(text.to_ascii_lowercase(), place)),
+            "^^" => return Some(Text::decoded(text.to_ascii_uppercase(), place)),
+            _ => {}
         }
         let sign =
             ["##", "#", "%%", "%", "//", "/", ":"].into_iter().find(|sign| written.starts_with(sign))?;
@@ -31,7 +37,7 @@ impl Parser<'_, '_> {
             "#" | "##" => chosen(self.pattern(operand, text.len())?.prefixes(text))..text.len(),
             "%" | "%%" => 0..text.len() - chosen(self.pattern(operand, text.len())?.suffixes(text)),
             ":" => self.substring(operand, text.len())?,
-            _ => return Some(Text::decoded(self.replaced(text, operand, is_doubled)?, operation.span())),
+            _ => return Some(Text::decoded(self.replaced(text, operand, is_doubled)?, place)),
         };
         Some(value.slice().range(kept).to_text())
     }
@@ -117,7 +123,11 @@ impl Parser<'_, '_> {
         let length = rest.bytes().take(LONGEST).position(|byte| byte == b' ')?;
         let (written, behind) = rest.split_at_checked(length)?;
         let is_literal = !written.trim_end_matches('$').contains(['$', '`', '"', '\'', '\\']);
-        if self.has_operator || !is_literal || !behind.starts_with(" ]]") || !self.state.spend(PER_PATTERN) {
+        if !self.operators.is_empty()
+            || !is_literal
+            || !behind.starts_with(" ]]")
+            || !self.state.spend(PER_PATTERN)
+        {
             return None;
         }
 

@@ -2,9 +2,10 @@
 
 use super::Parser;
 use super::messages::{Block, is_for_people};
-use super::state::Simple;
+use super::state::{Simple, State};
 use super::word::{Draft, Quoting};
 use crate::script::{Input, Output, Word};
+use reading::source::Span;
 use reading::text::{Slice, Text};
 use std::ops::Range;
 
@@ -17,7 +18,7 @@ pub(super) struct Redirections {
     /// `2>` or `&>`
     pub(super) hides_errors: bool,
     pub(super) input: Option<Input>,
-    /// They follow `{ … }`, whose first command has this number.
+    /// They follow a compound command, whose first command has this number.
     pub(super) group: Option<usize>,
 }
 
@@ -33,7 +34,7 @@ pub(super) struct Here {
     readers: Option<Range<usize>>,
 }
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// `stream`: the number before the sign.
     pub(super) fn redirection(&mut self, stream: Option<u32>) {
         let rest = self.rest();
@@ -142,29 +143,8 @@ impl Parser<'_, '_> {
         {
             self.state.blocks.redirected.add(Block { span, function: None });
         }
-        if !writes.iter().any(|file| self.state.repeats() || file.as_str().ends_with(".properties")) {
-            return;
-        }
-
-        let group = if self.state.repeats() { group } else { None };
-        self.stand_in(if group.is_some() { ":" } else { "{" });
-        if let Some((first, file)) = group.zip(output.file(&writes)) {
-            let level = self.state.substitutions;
-            for command in self.state.script.commands.iter_mut().skip(first) {
-                if command.output == Output::Inherited && command.substitutions == level && !command.delegates
-                {
-                    (command.output, command.appends) = (Output::File(command.writes.len()), true);
-                    command.writes.push(file.clone());
-                }
-            }
-        }
-
-        let simple =
-            Simple { words: std::mem::take(&mut self.words), writes, appends, output, ..Simple::default() };
-        self.state.command(simple, false, self.depth);
-        // The file is opened before the group runs.
-        if let Some(inside) = group.and_then(|first| self.state.script.commands.get_mut(first..)) {
-            inside.rotate_right(1.min(inside.len()));
+        if !writes.is_empty() {
+            self.state.redirect(group, writes, appends, output, self.span(self.at, self.at));
         }
     }
 
@@ -197,6 +177,9 @@ impl Parser<'_, '_> {
                 if (if strip { line.trim_start_matches('\t') } else { line }) != delimiter {
                     continue;
                 }
+                if self.state.is_dead() && readers.as_ref().is_none_or(Range::is_empty) {
+                    break;
+                }
                 let written = self.source.range(start..end);
                 let count = self.state.script.commands.len();
                 self.state.here_script(written, is_quoted, self.depth);
@@ -204,8 +187,8 @@ impl Parser<'_, '_> {
                 self.note_document(readers.clone().unwrap_or_default(), written, is_script);
                 if self.state.repeats() || self.state.documents.is_some() {
                     let text = self.document(written, strip, is_quoted);
-                    if self.depth == 0 {
-                        self.state.keep_document(start, &text);
+                    if let Some(origin) = self.origin {
+                        self.state.keep_document(origin + start, &text);
                     }
                     self.give(readers.unwrap_or_default(), &Input::Text(text));
                 }
@@ -258,5 +241,42 @@ impl Parser<'_, '_> {
             starts_line = c == '\n';
         }
         draft.text
+    }
+}
+
+impl State<'_> {
+    /// Redirects what the commands from number `first` on print: those of a block, a function or a script.
+    pub(super) fn redirect(
+        &mut self,
+        first: Option<usize>,
+        writes: Vec<Text>,
+        appends: bool,
+        output: Output,
+        span: Span,
+    ) {
+        let matters = writes.iter().any(|file| self.repeats() || file.as_str().ends_with(".properties"));
+        if !matters && output != Output::Pipe || self.is_dead() {
+            return;
+        }
+
+        let (level, first) = (self.substitutions, first.filter(|_| self.repeats()));
+        for command in self.script.commands.iter_mut().skip(first.unwrap_or(usize::MAX)) {
+            let prints =
+                command.output == Output::Inherited && command.substitutions == level && !command.delegates;
+            if let Some(file) = output.file(&writes).filter(|_| prints) {
+                (command.output, command.appends) = (Output::File(command.writes.len()), true);
+                command.writes.push(file.clone());
+            }
+            command.substitutions += u32::from(output == Output::Pipe);
+        }
+
+        // The file is opened before they run. Nobody knows what `{` prints.
+        let first = first.filter(|_| output != Output::Pipe);
+        let text = Text::decoded(if first.is_some() { ":" } else { "{" }, span);
+        let words = vec![Word { text, span, random_uuid: false }];
+        self.command(Simple { words, writes, appends, output, ..Simple::default() }, false, 0);
+        if let Some(inside) = first.and_then(|first| self.script.commands.get_mut(first..)) {
+            inside.rotate_right(1.min(inside.len()));
+        }
     }
 }

@@ -1,37 +1,32 @@
-//! Repeats the commands in loops and functions, so that the variables in them have values.
+//! Repeats the commands in loops, so that the variables in them have values.
 //!
-//! The parser goes back in its text: to the start of a loop for each further item, and into a function for each call. It only does so if the
+//! The parser goes back to the start of a loop for each further item. It only does so if the
 //! [`crate::script::Shell`] asks for it, because most questions need each command once.
 
 use super::branch::Choice;
-use super::state::{Kind, Outside, Scope, Variables};
+use super::state::Kind;
 use super::word::Draft;
 use super::{Parser, numbers};
 use crate::script::Word;
 use crate::script::effect::{Effect, effects};
-use reading::hash::HashMap;
 use reading::text::{Holes as _, Slice, Text, Use};
-use std::ops::Range;
-
-/// How deep calls may be nested.
-const CALLS: usize = 6;
 
 /// What the parser has to repeat.
 #[derive(Default)]
 pub(super) struct Repeats {
     pub(super) choices: Vec<Choice>,
-    /// For each command behind `&&` or `||` that does not run: how many scopes are open in it, and the variables before it.
-    pub(super) skipped: Vec<(usize, Variables)>,
     rounds: Vec<Round>,
     reads: Vec<Read>,
-    calls: Vec<Call>,
     /// The functions whose end is not reached yet: the name, the start of the body, and the number of its first command.
-    open: Vec<(String, usize, usize)>,
-    functions: HashMap<String, Function>,
+    pub(super) open: Vec<(String, usize, usize)>,
     /// `<<< TEXT` of the current command.
     pub(super) here_string: Option<Text>,
     /// The result of the last `[[ … ]]`, if it is a known match with `=~`.
     pub(super) has_matched: Option<bool>,
+    /// Of `&&` and `||`, the first came last.
+    pub(super) was_and: bool,
+    /// The last command had a `!` before it.
+    pub(super) was_negated: bool,
     /// The last `for` came behind a `|`.
     pub(super) is_piped: bool,
     /// The words are in the condition of a `while`.
@@ -57,20 +52,6 @@ struct Read {
     start: usize,
     first_command: usize,
     fields: Fields,
-}
-
-struct Call {
-    depth: usize,
-    start: usize,
-    back: usize,
-    outside: Outside,
-}
-
-struct Function {
-    start: usize,
-    /// Those that were found where it is defined, with unknown arguments.
-    commands: Range<usize>,
-    is_called: bool,
 }
 
 /// The variables of a `read`, and the signs between their values; `None` for blanks.
@@ -111,12 +92,15 @@ impl Fields {
     }
 }
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// The commands of a `for` begin here. With unknown items, they are read once.
     pub(super) fn begins_for(&mut self, words: &[Word]) {
         let [name, is_in, items @ ..] = words else { return };
         if !self.state.repeats() || is_in.text.as_str() != "in" {
             return;
+        }
+        if items.is_empty() {
+            return self.state.decide(Some(false));
         }
         let items: Vec<Text> = items.iter().flat_map(|word| numbers::items(&word.text)).collect();
         if !items.iter().all(|item| item.known().is_some_and(|text| !text.contains(['*', '?', '[', '{']))) {
@@ -159,7 +143,7 @@ impl Parser<'_, '_> {
         // Without values, it stands for any number of rounds.
         self.state.open(if values.is_empty() { Kind::Loop } else { Kind::Round });
         if let Some(scope) = self.state.scopes.last_mut() {
-            scope.runs = !values.is_empty() && !round.is_apart;
+            scope.runs = !values.is_empty() && !round.is_apart || scope.is_dead;
         }
         for (name, value) in round.names.iter().zip(&values) {
             self.state.set(name, Some((value, false)), false);
@@ -262,167 +246,23 @@ impl Parser<'_, '_> {
         Vec::new()
     }
 
-    /// `{` of a function.
-    pub(super) fn begins_function(&mut self, name: String) {
-        self.state.calls.define(&name);
-        self.repeats.open.push((name, self.at, self.state.script.commands.len()));
+    /// The loops in scope number `at` have no further rounds.
+    pub(super) fn ends_rounds(&mut self, at: usize) {
+        self.repeats.rounds.iter_mut().filter(|round| round.depth > at).for_each(|round| round.left.clear());
     }
 
-    /// `}`: the end of a function, or of a call.
-    pub(super) fn ends_function(&mut self) {
-        if self.state.top() == Some(Kind::Call) {
-            let Some(call) = self.repeats.calls.pop() else { return };
-            while self.state.scopes.len() >= call.depth {
-                self.state.close();
-            }
-            self.state.return_to(call.outside);
-            self.state.spend(self.at.abs_diff(call.start));
-            self.at = call.back;
-            return;
-        }
-        self.state.close();
-        if let Some((name, start, first)) = self.repeats.open.pop() {
-            let commands = first..self.state.script.commands.len();
-            // Which of two definitions counts may depend on a condition.
-            if self.repeats.functions.remove(&name).is_none() || !self.state.is_conditional() {
-                self.repeats.functions.insert(name, Function { start, commands, is_called: false });
-            }
-        }
-    }
-
-    /// Goes to the function that the command calls, if it is one of this script.
-    pub(super) fn calls(&mut self, words: &[Word], assignments: &[(Text, Word, bool)]) -> bool {
-        if !self.state.repeats() {
-            return false;
-        }
-
-        let Some((first, arguments)) = words.split_first() else { return false };
-        self.changes_arguments(first.text.as_str(), arguments);
-        self.leaves(first.text.as_str(), !arguments.is_empty());
-        let Some(function) = self.repeats.functions.get_mut(first.text.as_str()) else { return false };
-        if self.repeats.calls.len() >= CALLS || !self.here.is_empty() || !self.state.spend(100) {
-            return false;
-        }
-
-        if !std::mem::replace(&mut function.is_called, true) {
-            self.state.skip(function.commands.clone());
-        }
-        let start = function.start;
-        let outside = self.state.enter(arguments.iter().map(|word| word.text.clone()).collect());
-        self.state.open(Kind::Call);
-        for (name, value, append) in assignments {
-            self.state.set(name.as_str(), (!append).then_some((&value.text, false)), false);
-        }
-        self.repeats.calls.push(Call { depth: self.state.scopes.len(), start, back: self.at, outside });
-        self.at = start;
-        true
-    }
-
-    /// Does the output of the command that ends here go to a file that may matter, or to another command? That of a function is unknown.
-    pub(super) fn has_output(&self, writes: &[Text]) -> bool {
-        let is_log =
-            |file: &str| file.starts_with("/dev/") || file.ends_with(".log") || matches!(file, "1" | "2");
-        self.is_piped() || writes.iter().any(|file| !is_log(file.as_str()))
-    }
-
-    /// After `return`, `continue` or `break`, the rest may not run. For which items of a loop it does is unknown.
-    fn leaves(&mut self, command: &str, has_number: bool) {
-        let scopes = &self.state.scopes;
-        let is_loop = |scope: &Scope| matches!(scope.kind, Kind::Round | Kind::Loop);
-        let left = match command {
-            "return" => scopes.iter().rposition(|scope| matches!(scope.kind, Kind::Call | Kind::Function)),
-            "continue" | "break" if has_number => scopes.iter().position(is_loop),
-            "continue" | "break" => scopes.iter().rposition(is_loop),
-            "exit" if self.state.is_in_subshell() => {
-                scopes.iter().rposition(|scope| scope.kind == Kind::Subshell)
-            }
-            _ => None,
-        };
-        let Some(at) = left else { return };
-        let first = scopes.get(at).map_or(0, |scope| scope.first_command);
+    /// It is unknown for which of their items these loops run to the end.
+    pub(super) fn may_end_rounds(&mut self, at: usize) {
+        let first = self.state.scopes.get(at).map_or(0, |scope| scope.first_command);
         let so_far = self.state.script.commands.get(first..).unwrap_or_default();
         let has_written = so_far.iter().any(|command| effects(command).iter().any(Effect::is_evident));
         self.state.spend(so_far.len());
-        self.state.scopes.iter_mut().skip(at).for_each(|scope| scope.may_be_left = true);
-        if matches!(command, "continue" | "break") {
-            for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
-                // The other rounds may write something else.
-                round.left.truncate(usize::from(has_written));
-                round.left.iter_mut().for_each(Vec::clear);
-                round.names.iter().for_each(|name| self.state.set(name, None, false));
-            }
+        for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
+            // The other rounds may write something else.
+            round.left.truncate(usize::from(has_written || self.state.files.is_some()));
+            round.left.iter_mut().for_each(Vec::clear);
+            round.names.iter().for_each(|name| self.state.set(name, None, false));
         }
-    }
-
-    /// `shift` drops the first argument of a function. After any other change, the arguments are unknown.
-    fn changes_arguments(&mut self, command: &str, rest: &[Word]) {
-        let is_certain = self.state.top() == Some(Kind::Call);
-        match (command, &mut self.state.arguments) {
-            ("shift", Some(all)) if is_certain && rest.is_empty() && !all.is_empty() => drop(all.remove(0)),
-            ("shift", all) => *all = None,
-            ("set", all)
-                if rest.iter().any(|word| word.text.as_str() == "--")
-                    || rest.first().is_some_and(|word| !word.text.as_str().starts_with(['-', '+'])) =>
-            {
-                *all = None
-            }
-            _ => {}
-        }
-    }
-
-    /// Inserts an argument of a function that was called: `$1`, `"$@"`.
-    pub(super) fn argument(&mut self, start: usize, name: char, draft: &mut Draft) -> bool {
-        let Some(arguments) = self.state.arguments.clone() else { return false };
-        self.quoting.is_argument &= name != '*' || !self.quoting.is_quoted;
-        match name.to_digit(10) {
-            Some(number) if number > 0 => {
-                let found = usize::try_from(number - 1).ok().and_then(|i| arguments.get(i));
-                self.several(start, &format!("${name}"), found.map_or(&[], std::slice::from_ref), draft);
-            }
-            None if matches!(name, '@' | '*') => self.several(start, &format!("${name}"), &arguments, draft),
-            _ => return false,
-        }
-        true
-    }
-
-    /// `${1}`, `${2:-3}`, and `${t%%:*}` if commands are repeated.
-    pub(super) fn expansion(
-        &mut self,
-        start: usize,
-        name: &str,
-        has_colon: bool,
-        operator: &str,
-        draft: &mut Draft,
-    ) -> bool {
-        if !self.state.repeats() {
-            return false;
-        }
-        let arguments = self.state.arguments.as_ref();
-        let number = name.parse::<usize>().ok().filter(|number| *number > 0).zip(arguments);
-        let value = match number {
-            Some((number, arguments)) => arguments.get(number - 1).cloned(),
-            None => self.state.variable(name).map(|variable| variable.text.clone()),
-        };
-        let value = value.filter(|value| !has_colon || !value.as_str().is_empty());
-        match (operator.chars().next(), value) {
-            (None | Some('-' | '='), Some(value)) if number.is_some() => {
-                self.several(start, &format!("${name}"), &[value], draft)
-            }
-            (Some('-' | '='), None) if number.is_some() && !operator.contains(['$', '`', '"', '\'']) => {
-                let end = self.at - 1;
-                self.push(end + 1 - operator.len(), end, draft);
-            }
-            (None, None) if number.is_some() => {}
-            (Some('%' | '#'), None) if self.state.is_unset(name) => {}
-            (Some(_), Some(value)) => {
-                let from = start + "${".len() + name.len();
-                let operation = self.source.range(from..from + usize::from(has_colon) + operator.len());
-                let Some(part) = self.part_of(&value, operation) else { return false };
-                self.several(start, name, &[part], draft);
-            }
-            _ => return false,
-        }
-        true
     }
 
     /// Evaluates `$(echo "$t" | cut -d: -f1)`, if commands are repeated.
@@ -454,9 +294,8 @@ impl Parser<'_, '_> {
     /// Inserts texts, each but the first as a word of its own.
     pub(super) fn several(&mut self, start: usize, name: &str, texts: &[Text], draft: &mut Draft) {
         let usage = Use { span: self.span(start, self.at), name: name.into() };
-        // An empty list is no word at all, but `"$2"` always is one.
-        draft.quoted &=
-            !texts.is_empty() || name.starts_with('$') && name.ends_with(|c: char| c.is_ascii_digit());
+        // An empty list is no word at all.
+        draft.quoted &= !texts.is_empty();
         for (i, text) in texts.iter().enumerate() {
             if i > 0 && !self.quoting.is_argument {
                 // `IFS` decides what comes between them.

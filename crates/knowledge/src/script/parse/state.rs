@@ -4,15 +4,19 @@
 use super::messages::Blocks;
 use reading::hash::{HashMap, HashSet};
 
+use super::MAX_DEPTH;
 use super::calls::Calls;
-use super::{MAX_DEPTH, Parser};
-use crate::script::wrapper::{Inner, inner, is_name, reads_script};
-use crate::script::{Command, LoopTest, Output, Script, Shell, Word};
+use crate::script::effect::{Effect, effects};
+use crate::script::environment::{Environment, may_be_given};
+use crate::script::wrapper::{Inner, inner, is_name};
+use crate::script::{Command, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word};
 use reading::sort::Order as _;
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use reading::source::{Span, path};
+use reading::text::Text;
 use reading::words::contains_any;
+use std::cell::Cell;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The longest value of a variable that is expanded, in bytes.
 const MAX_VALUE: usize = 4096;
@@ -21,54 +25,59 @@ const MAX_VALUE: usize = 4096;
 const WORK: usize = 2_000_000;
 
 /// The state after the second `pass`; the first only finds out which values are uncertain. Without variables, one is enough.
-pub(super) fn twice(shell: Shell<'_>, pass: impl Fn(&mut State)) -> State {
-    let run = |mut state: State| {
+pub(super) fn twice<'f>(
+    shell: Shell<'_>,
+    files: Option<&'f mut dyn ScriptFiles>,
+    pass: impl Fn(&mut State<'_>),
+) -> State<'f> {
+    let run = |state: &mut State<'_>| {
         state.has_no_others = shell.has_no_others;
+        state.names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
         for (name, value) in shell.variables {
             state.set(name.as_str(), Some((value, false)), true);
         }
-        pass(&mut state);
-        state
+        pass(state);
     };
-    let mut first = run(State { learning: true, ..State::default() });
-    if !shell.repeats && first.counts.is_empty() {
-        first.blocks.mark(&mut first.script);
-        return first;
+    let mut state = State::first_pass();
+    run(&mut state);
+    if shell.repeats || files.is_some() || !state.counts.is_empty() {
+        let second = State { files, work: if shell.repeats { WORK } else { 0 }, ..State::default() };
+        let first = std::mem::replace(&mut state, second);
+        state.learn_from(first);
+        run(&mut state);
     }
-    let State { counts, looped, calls, blocks, .. } = first;
-    let mut state =
-        run(State { counts, looped, calls, work: if shell.repeats { WORK } else { 0 }, ..State::default() });
     if shell.repeats {
         state.script.commands.retain(|command| state.work > 0 && !command.is_skipped);
     }
-    blocks.mark(&mut state.script);
+    state.blocks.mark(&mut state.script);
     state
 }
 
-/// The option of a shell in `sh -ec …`.
-fn is_errexit(word: &str) -> bool {
-    let letters = word.strip_prefix('-').unwrap_or_default();
-    letters.contains('e') && letters.chars().all(|letter| "celouvx".contains(letter))
+/// `#!/bin/sh -e`
+pub(super) fn has_strict_shebang(text: &str) -> bool {
+    text.lines().next().is_some_and(|first| first.starts_with("#!") && first.contains(" -e"))
 }
 
-/// What a call of a function hides until its end.
-pub(super) struct Outside {
-    variables: HashMap<String, Variable>,
-    arguments: Option<Vec<Text>>,
-    locals: Vec<String>,
+pub(super) struct Function {
+    pub(super) body: Text,
+    /// Where the body begins in the outermost script, if it is in there.
+    pub(super) origin: Option<usize>,
+    /// Until it is called: the commands that were found where it is defined, with unknown arguments.
+    pub(super) commands: Cell<Range<usize>>,
 }
 
-/// The variables at one point.
-pub(super) struct Variables {
-    values: HashMap<String, Variable>,
-    touched: HashSet<String>,
+/// A variable that belongs to one call.
+pub(super) struct Local {
+    pub(super) name: String,
+    pub(super) hidden: Option<Variable>,
+    pub(super) was_touched: bool,
 }
 
 #[derive(Clone)]
 pub(super) struct Variable {
     pub(super) text: Text,
     pub(super) random: bool,
-    exported: bool,
+    pub(super) exported: bool,
     loops: u32,
     functions: u32,
     calls: u32,
@@ -88,7 +97,7 @@ pub(super) enum Kind {
     Subshell,
     /// A loop whose items are known, in one of its rounds.
     Round,
-    /// A function that was called.
+    /// A function that was called, or a file that is sourced.
     Call,
     /// What follows `||`, or a test and `&&`.
     Tail,
@@ -99,42 +108,61 @@ pub(super) enum Kind {
 pub(super) struct Scope {
     pub(super) kind: Kind,
     /// Where the variables that are set inside begin in [`State::assigned`].
-    first_assigned: usize,
+    pub(super) first_assigned: usize,
     /// A scope around it may not run.
     is_in_doubt: bool,
     /// It is a loop, or inside one.
     is_repeated: bool,
     /// It is a subshell that has changed its working directory.
     has_moved: bool,
+    /// `PWD` before that.
+    folder: Option<Variable>,
     pub(super) first_command: usize,
     /// There was a `return`, `continue` or `break` for it.
     pub(super) may_be_left: bool,
-    /// It is a branch or a round of a loop that certainly runs.
+    /// It is a branch or a round of a loop that certainly runs, as far as it is not dead.
     pub(super) runs: bool,
-}
-
-/// Which variables of the script around it a script sees.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Sees {
-    Nothing,
-    Exported,
-    All,
+    /// See [`Command`].
+    pub(super) guard: Option<bool>,
+    /// The commands at this point certainly do not run.
+    pub(super) is_dead: bool,
 }
 
 /// The state while reading a script and those inside it.
 #[derive(Default)]
-pub(super) struct State {
+pub(super) struct State<'f> {
+    /// Those of the container, if its scripts are followed.
+    pub(super) files: Option<&'f mut dyn ScriptFiles>,
+    /// How many of these scripts are being read.
+    pub(super) open_files: u32,
+    /// Those that have had their first pass.
+    pub(super) learned: HashSet<Span>,
+    /// The names of the files that commands have changed, without folders.
+    pub(super) written: HashSet<String>,
+    /// The commands that were added to the start scripts of the image.
+    pub(super) for_entrypoint: HashSet<Span>,
+    /// The number of the first command before which the current script may have ended.
+    pub(super) first_exit: Option<usize>,
+    /// The names of the variables with which the first shell began.
+    pub(super) names: Vec<Text>,
+    pub(super) defined: Rc<HashMap<String, Rc<Function>>>,
+    /// Did the last command succeed? `None` if that is unknown.
+    pub(super) status: Option<bool>,
+    /// `set -a` applies.
+    pub(super) exports_all: bool,
     pub(super) script: Script,
-    variables: HashMap<String, Variable>,
+    pub(super) variables: HashMap<String, Variable>,
     pub(super) scopes: Vec<Scope>,
-    loops: u32,
-    functions: u32,
+    pub(super) loops: u32,
+    pub(super) functions: u32,
     /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
-    assigned: Vec<String>,
+    pub(super) assigned: Vec<String>,
     /// How many shells are open.
-    shells: u32,
+    pub(super) shells: u32,
     /// How many `$(…)` are open.
     pub(super) substitutions: u32,
+    /// The number of the scope of the innermost one, and how many hosts are around it.
+    pub(super) substitution: (usize, usize),
     /// The text is inside `$((…))`.
     pub(super) is_computing: bool,
     pub(super) calls: Calls,
@@ -145,21 +173,21 @@ pub(super) struct State {
     /// See [`super::documents`]. `None` for one that is not the same each time.
     pub(super) documents: Option<HashMap<usize, Option<Text>>>,
     pub(super) expanded: usize,
-    hosts: Vec<Text>,
+    pub(super) hosts: Vec<Text>,
     /// `set -e` applies.
     pub(super) ends_on_failure: bool,
     /// The rest of [`WORK`]; 0 if nothing is repeated.
     work: usize,
     /// The items of arrays.
     pub(super) lists: HashMap<String, Vec<Text>>,
-    /// Those of the function that was called.
+    /// Those of the function or script that was called.
     pub(super) arguments: Option<Vec<Text>>,
-    /// The variables that this function has declared.
-    locals: Vec<String>,
+    /// In a call: the variables that it has declared.
+    pub(super) locals: Option<Vec<Local>>,
     /// The environment has no other variables than those that it began with.
-    has_no_others: bool,
+    pub(super) has_no_others: bool,
     /// While that holds: the variables that were set so far.
-    touched: HashSet<String>,
+    pub(super) touched: HashSet<String>,
     /// This is the first pass, which fills the next three fields.
     pub(super) learning: bool,
     pub(super) blocks: Blocks,
@@ -179,11 +207,25 @@ pub(super) struct Simple {
     pub(super) writes: Vec<Text>,
     pub(super) appends: bool,
     pub(super) output: Output,
+    pub(super) input: Option<Input>,
     pub(super) reads: Vec<Text>,
     pub(super) loop_test: Option<LoopTest>,
 }
 
-impl State {
+impl State<'_> {
+    pub(super) fn first_pass() -> Self {
+        State { learning: true, ..State::default() }
+    }
+
+    pub(super) fn learn_from(&mut self, first_pass: State<'_>) {
+        for (name, count) in first_pass.counts {
+            *self.counts.entry(name).or_default() += count;
+        }
+        self.looped.extend(first_pass.looped);
+        self.calls.add(first_pass.calls);
+        self.blocks.add(first_pass.blocks);
+    }
+
     pub(super) fn repeats(&self) -> bool {
         self.work > 0
     }
@@ -194,7 +236,7 @@ impl State {
         self.work > 0
     }
 
-    /// Leaves out commands: those of a branch that does not run, and those of a function where it is defined, if it is called.
+    /// Leaves out the commands of a function where it is defined, because it is called.
     pub(super) fn skip(&mut self, commands: Range<usize>) {
         self.script
             .commands
@@ -202,20 +244,6 @@ impl State {
             .into_iter()
             .flatten()
             .for_each(|command| command.is_skipped = !matches!(command.program(), "(" | ")"));
-    }
-
-    /// All variables, to go back to them later.
-    pub(super) fn variables(&self) -> Variables {
-        Variables { values: self.variables.clone(), touched: self.touched.clone() }
-    }
-
-    pub(super) fn restore(&mut self, earlier: Variables) {
-        // If the loop around it is cut short, a later round may have set them.
-        if self.is_repeated() {
-            let set = earlier.values.keys().filter(|name| !self.variables.contains_key(*name));
-            self.assigned.extend(set.cloned());
-        }
-        (self.variables, self.touched) = (earlier.values, earlier.touched);
     }
 
     pub(super) fn keep_document(&mut self, start: usize, text: &Text) {
@@ -232,22 +260,6 @@ impl State {
         }
     }
 
-    /// Begins a call.
-    pub(super) fn enter(&mut self, arguments: Vec<Text>) -> Outside {
-        Outside {
-            variables: self.variables.clone(),
-            arguments: self.arguments.replace(arguments),
-            locals: std::mem::take(&mut self.locals),
-        }
-    }
-
-    /// Ends a call, whose scope is closed. The variables that it has set are unknown, unless they were its own.
-    pub(super) fn return_to(&mut self, mut outside: Outside) {
-        outside.variables.retain(|name, _| self.variables.contains_key(name) || self.locals.contains(name));
-        (self.variables, self.arguments, self.locals) =
-            (outside.variables, outside.arguments, outside.locals);
-    }
-
     /// May a command at this point not run?
     pub(super) fn is_conditional(&self) -> bool {
         self.scopes.last().is_some_and(|scope| {
@@ -255,6 +267,42 @@ impl State {
                 matches!(scope.kind, Kind::Subshell | Kind::Group | Kind::Round | Kind::Call | Kind::Chain);
             scope.is_in_doubt || scope.may_be_left || !runs && !scope.runs
         })
+    }
+
+    /// Does a command at this point certainly not run?
+    pub(super) fn is_dead(&self) -> bool {
+        self.scopes.last().is_some_and(|scope| scope.is_dead)
+    }
+
+    /// Does a command at this point run whenever scope number `at` does, and in the same shell?
+    pub(super) fn is_certain_in(&self, at: usize) -> bool {
+        let scopes = || self.scopes.iter().skip(at);
+        scopes().all(|scope| !scope.may_be_left) && scopes().skip(1).all(|scope| scope.runs)
+    }
+
+    /// Says whether the rest of the innermost scope runs, if that is known.
+    pub(super) fn decide(&mut self, runs: Option<bool>) {
+        if let Some(scope) = self.scopes.last_mut().filter(|scope| !scope.is_dead) {
+            (scope.runs, scope.is_dead) = (runs.is_some(), runs == Some(false));
+        }
+    }
+
+    /// Lets the innermost scope depend on a `grep`, if that is command number `at` and certainly runs.
+    pub(super) fn depend_on_grep(&mut self, at: usize, must_find: bool) {
+        let Some(scope) = self.scopes.last_mut().filter(|scope| !scope.is_in_doubt) else { return };
+        if let Some([test]) = self.script.commands.get_mut(at..)
+            && test.program() == "grep"
+        {
+            (scope.guard, test.is_conditional) = (Some(must_find), false);
+        }
+    }
+
+    /// A script that was called ends here.
+    pub(super) fn exit(&mut self) {
+        if self.is_certain_in(0) {
+            return self.scopes.iter_mut().for_each(|scope| scope.is_dead = true);
+        }
+        self.first_exit.get_or_insert(self.script.commands.len());
     }
 
     /// Does a shell around this one go on after it?
@@ -269,7 +317,7 @@ impl State {
         }
     }
 
-    fn is_repeated(&self) -> bool {
+    pub(super) fn is_repeated(&self) -> bool {
         self.scopes.last().is_some_and(|scope| scope.is_repeated)
     }
 
@@ -286,7 +334,10 @@ impl State {
             has_moved: false,
             first_command: self.script.commands.len(),
             may_be_left: false,
-            runs: false,
+            folder: None,
+            guard: None,
+            runs: matches!(kind, Kind::Group | Kind::Call) || self.is_dead(),
+            is_dead: self.is_dead(),
         });
     }
 
@@ -301,20 +352,27 @@ impl State {
         {
             self.mark(")", last.span);
         }
-        if scope.may_be_left || !scope.runs && !matches!(scope.kind, Kind::Group | Kind::Chain) {
+        if scope.runs && (!scope.may_be_left || self.is_dead()) {
+            return;
+        }
+        self.status = None;
+        if scope.may_be_left || scope.kind != Kind::Chain {
             for name in self.assigned.drain(scope.first_assigned.min(self.assigned.len())..) {
                 self.variables.remove(&name);
+                self.touched.extend(self.has_no_others.then_some(name));
             }
         }
+        self.variables.extend(scope.folder.map(|folder| ("PWD".to_owned(), folder)));
     }
 
     /// `cd` in a subshell only counts until its end. The commands `(` and `)` mark that stretch.
     fn moves(&mut self, span: Span) {
         if self.repeats()
-            && self.is_in_subshell()
+            && (self.is_in_subshell() || self.open_files > 0)
             && let Some(shell) = self.scopes.iter_mut().rfind(|scope| scope.kind == Kind::Subshell)
             && !std::mem::replace(&mut shell.has_moved, true)
         {
+            shell.folder = self.variables.get("PWD").cloned();
             self.mark("(", span);
         }
     }
@@ -332,41 +390,40 @@ impl State {
     /// The variable, if its value at this point is certain.
     pub(super) fn variable(&self, name: &str) -> Option<&Variable> {
         let variable = self.variables.get(name)?;
-        let next_round = self.loops > variable.loops && self.looped.contains(name);
+        let is_looped = || self.looped.contains(name) || self.repeats() && self.calls.shares(name);
+        let next_round = self.loops > variable.loops && is_looped();
         let is_shared = self.functions > variable.functions || self.calls.may_have_set(name, variable.calls);
         let later = is_shared && self.counts.get(name).is_some_and(|n| *n > 1);
         (!next_round && !later).then_some(variable)
     }
 
-    /// Does the variable certainly have no value at this point? Images and shells set some on their own.
+    /// Does the script set this variable anywhere?
+    pub(super) fn assigns(&self, name: &str) -> bool {
+        self.counts.contains_key(name)
+    }
+
+    /// `$1` and those behind it, if they are certain.
+    pub(super) fn arguments(&self) -> Option<&[Text]> {
+        let may_be_others = self.functions > 0 || self.loops > 0 && self.looped.contains("@");
+        self.arguments.as_deref().filter(|_| !may_be_others)
+    }
+
+    /// Does the variable certainly have no value at this point?
     pub(super) fn is_unset(&self, name: &str) -> bool {
-        const GIVEN: [&str; 13] = [
-            "HOSTNAME",
-            "HOME",
-            "LANG",
-            "OSTYPE",
-            "PATH",
-            "PWD",
-            "SHELL",
-            "TERM",
-            "UID",
-            "USER",
-            "VERSION",
-            "_OPTS",
-            "_SERVICE_HOST",
-        ];
-        const COUNTERS: [&str; 7] =
-            ["LINENO", "OPTIND", "PPID", "RANDOM", "SECONDS", "SHLVL", "_SERVICE_PORT"];
         let may_be_set_later = self.loops + self.functions > 0 && self.counts.contains_key(name);
         self.has_no_others
             && is_name(name)
             && !self.touched.contains(name)
             && !may_be_set_later
-            && !name.starts_with("BASH")
-            && !GIVEN.iter().chain(&COUNTERS).any(|end| name.ends_with(end))
+            && !self.calls.may_have_set(name, 0)
+            && !may_be_given(name)
     }
 
     pub(super) fn set(&mut self, name: &str, value: Option<(&Text, bool)>, exported: bool) {
+        if self.is_dead() {
+            // If the loop around it is cut short, a later round may have set it.
+            return self.assigned.extend(self.is_repeated().then(|| name.to_owned()));
+        }
         if self.has_no_others {
             self.touched.insert(name.to_owned());
         }
@@ -393,7 +450,7 @@ impl State {
             && !self.opaque.contains(name)
             && text.as_str().len() <= MAX_VALUE
         {
-            let exported = exported || old.is_some_and(|old| old.exported);
+            let exported = exported || self.exports_all || old.is_some_and(|old| old.exported);
             let variable = Variable {
                 text: text.clone(),
                 random,
@@ -408,23 +465,119 @@ impl State {
 
     /// Adds a simple command. `maybe` says that it only runs on a condition.
     pub(super) fn command(&mut self, simple: Simple, maybe: bool, depth: u32) {
-        let Simple { words, assignments: set, writes, appends, output, reads, loop_test } = simple;
+        let Some(mut command) = self.run_builtin(simple, maybe).filter(|_| !self.is_dead()) else { return };
+        let at = self.script.commands.len();
+        // Most containers have one command, which is kept for the whole run.
+        self.script.commands.reserve_exact(usize::from(at == 0));
+        if depth >= MAX_DEPTH {
+            return self.script.commands.push(command);
+        }
+        if let Some(called) = self.find_script(&command) {
+            return self.follow(command, called, maybe, depth);
+        }
+        self.read_unseen(&command);
+
+        let inner = inner(&command.words);
+        command.delegates = !matches!(inner, Inner::Nothing);
+        command.passed_on = inner.among(&command.words);
+        match inner {
+            Inner::Nothing => command.printed = self.printed(&command).map(Box::new),
+            Inner::Script { text, host } => self.script_in_word(&command, &text, host, depth),
+            Inner::Words { words, host } => {
+                let count = self.hosts.len();
+                // `sudo echo … > FILE`
+                let writes = if host.is_none() { std::mem::take(&mut command.writes) } else { Vec::new() };
+                let Command { appends, output, loop_test, .. } = command;
+                self.hosts.extend(host);
+                self.command(
+                    Simple { words, writes, appends, output, loop_test, ..Simple::default() },
+                    maybe,
+                    depth + 1,
+                );
+                self.hosts.truncate(count);
+            }
+        }
+        if self.files.is_some() {
+            self.note_files(&mut command);
+        }
+        self.appended(&command, depth);
+        self.script.commands.insert(at.min(self.script.commands.len()), command);
+    }
+
+    /// Notes which files a command changes, and what `envsubst` fills into them.
+    fn note_files(&mut self, command: &mut Command) {
+        let all = effects(command);
+        self.written.extend(
+            all.iter().filter_map(Effect::file).map(|file| path::file_name(file.as_str()).to_owned()),
+        );
+        if command.program() == "envsubst" && self.spend(0) {
+            let value = |name: &str| Some(self.variable(name).filter(|found| found.exported)?.text.clone());
+            let values =
+                self.variables.keys().chain(&self.touched).map(|name| (name.clone(), value(name))).collect();
+            let is_whole =
+                self.has_no_others && self.files.as_ref().is_some_and(|files| files.shows_all_variables());
+            command.environment = Some(Box::new(Environment { values, is_whole }));
+        }
+    }
+
+    /// `source` or `eval`, with a text that may set any variable.
+    fn read_unseen(&mut self, command: &Command) {
+        if !matches!(command.texts().next(), Some("." | "source" | "eval")) {
+            return;
+        }
+        self.has_no_others = false;
+        // The user's profile adds variables, but knows nothing of this script's.
+        if !command.texts().nth(1).is_some_and(|file| file.ends_with("profile") || file.ends_with("bashrc")) {
+            self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD"));
+            self.lists.clear();
+        }
+    }
+
+    /// The value of `NAME=value` or `NAME+=value`.
+    fn assigned_value(&self, name: &str, value: Text, appends: bool) -> Option<Text> {
+        if !appends || self.repeats() && self.is_unset(name) {
+            return Some(value).filter(|_| !self.opaque.contains(name));
+        }
+        let mut whole = self.variable(name).filter(|_| self.repeats())?.text.clone();
+        whole.push(value.slice());
+        Some(whole)
+    }
+
+    /// Applies what a command does to its own shell.
+    fn run_builtin(&mut self, simple: Simple, maybe: bool) -> Option<Command> {
+        let Simple { words, assignments: set, writes, appends, output, input, reads, loop_test } = simple;
         let first = words.first().map_or("", |w| w.text.as_str());
-        let is_export = matches!(first, "export" | "declare" | "typeset" | "local" | "readonly");
-        let alone = words.is_empty();
+        let mut is_export = matches!(first, "export" | "declare" | "typeset" | "local" | "readonly");
         let mut assignments = Vec::new();
         for (name, word, append) in set {
-            if alone {
-                let value = (!maybe && !append).then_some((&word.text, word.random_uuid));
-                self.set(name.as_str(), value, false);
+            let value = self.assigned_value(name.as_str(), word.text, append);
+            if words.is_empty() {
+                self.set(
+                    name.as_str(),
+                    value.as_ref().filter(|_| !maybe).map(|value| (value, word.random_uuid)),
+                    false,
+                );
             }
-            let value =
-                if append || self.opaque.contains(name.as_str()) { Text::hole(word.span) } else { word.text };
-            assignments.push((name, value));
+            assignments.push((name, value.unwrap_or_else(|| Text::hole(word.span))));
         }
+        if self.is_dead() {
+            let declared = words.iter().skip(1).take_while(|_| is_export || first == "read");
+            declared
+                .filter_map(|word| names_in(word.text.as_str()).next())
+                .for_each(|name| self.set(name, None, false));
+            return None;
+        }
+
         self.calls.run(first, self.functions > 0);
         match first {
             _ if is_export => self.declare(&words, maybe, &mut assignments),
+            "set" | "shift" => self.change_arguments(&words),
+            "unset" if self.repeats() && !maybe && !words.iter().any(|word| word.text.as_str() == "-f") => {
+                for name in words.iter().skip(1).filter_map(|word| names_in(word.text.as_str()).next()) {
+                    self.forget(name);
+                    self.touched.remove(name);
+                }
+            }
             "read" | "unset" | "getopts" | "mapfile" | "readarray" | "let" => {
                 for word in words.iter().skip(1).map(|word| word.text.as_str()) {
                     // Neither an option nor a prompt.
@@ -443,37 +596,28 @@ impl State {
                     self.set(name.text.as_str(), None, false);
                 }
             }
-            // The user's profile adds variables, but knows nothing of this script's.
-            "." | "source"
-                if words.get(1).is_some_and(|file| {
-                    ["profile", "bashrc"].iter().any(|end| file.text.as_str().ends_with(end))
-                }) =>
-            {
-                self.has_no_others = false;
-            }
-            // The text that they read may set any variable.
-            "." | "source" | "eval" => {
-                self.variables.clear();
-                self.lists.clear();
-                self.has_no_others = false;
-            }
             _ => {}
+        }
+        if self.files.is_some() && (is_export || words.is_empty()) {
+            let is_exported =
+                |name: &Text| self.variables.get(name.as_str()).map_or(is_export, |found| found.exported);
+            is_export = assignments.iter().all(|(name, _)| is_exported(name));
         }
         let spans =
             words.iter().map(|w| w.span).chain(assignments.iter().map(|a| a.0.place().cover(a.1.place())));
-        let Some(span) = spans.reduce(Span::cover) else { return };
+        let span = spans.reduce(Span::cover)?;
         if matches!(first, "cd" | "pushd" | "popd") {
             self.moves(span);
+            if self.files.is_some() {
+                self.enter_folder(&words, maybe);
+            }
         }
-        let at = self.script.commands.len();
-        // Most containers have one command, which is kept for the whole run.
-        self.script.commands.reserve_exact(usize::from(at == 0));
         let hosts = self.hosts.clone();
         let is_conditional = maybe || self.is_conditional();
         if first == "set" {
             self.read_set(&words);
         }
-        let mut command = Command {
+        Some(Command {
             words,
             assignments,
             is_export,
@@ -481,7 +625,7 @@ impl State {
             span,
             writes,
             appends,
-            input: None,
+            input,
             is_repeated: self.is_repeated(),
             output,
             substitutions: self.substitutions,
@@ -495,122 +639,15 @@ impl State {
             reads,
             loop_test,
             function: None,
-        };
-        if depth >= MAX_DEPTH {
-            self.script.commands.push(command);
-            return;
-        }
-        let inner = inner(&command.words);
-        let delegates = !matches!(inner, Inner::Nothing);
-        command.passed_on = inner.among(&command.words);
-        match inner {
-            Inner::Nothing => {}
-            Inner::Script { text, host } => {
-                let sees = if host.is_none() { Sees::Exported } else { Sees::Nothing };
-                // `A=1 sh -c …`, `env A=1 sh -c …`
-                let before = command
-                    .words
-                    .iter()
-                    .rev()
-                    .skip(1)
-                    .filter_map(|word| Some(word.text.as_str().split_once('=')?.0));
-                let given = before.chain(command.assignments.iter().map(|(name, _)| name.as_str()));
-                given.for_each(|name| self.forget(name));
-                let is_strict = host.is_none() && command.texts().any(is_errexit);
-                self.script_inside(text.slice(), host, sees, is_strict, depth);
-                for inside in self.script.commands.iter_mut().skip(at) {
-                    // Its output is only a part of what the whole script prints.
-                    inside.substitutions += u32::from(output != Output::Inherited);
-                }
-            }
-            Inner::Words { words, host } => {
-                let count = self.hosts.len();
-                // `sudo echo … > FILE`
-                let writes = if host.is_none() { std::mem::take(&mut command.writes) } else { Vec::new() };
-                self.hosts.extend(host);
-                self.command(
-                    Simple { words, writes, appends, output, loop_test, ..Simple::default() },
-                    maybe,
-                    depth + 1,
-                );
-                self.hosts.truncate(count);
-            }
-        }
-        self.appended(&command, depth);
-        self.script.commands.insert(at.min(self.script.commands.len()), Command { delegates, ..command });
-    }
-
-    /// Reads a script that another shell runs.
-    fn script_inside(
-        &mut self,
-        text: Slice<'_>,
-        host: Option<Text>,
-        sees: Sees,
-        is_strict: bool,
-        depth: u32,
-    ) {
-        let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
-        let is_repeated = self.is_repeated();
-        let arguments = self.arguments.take_if(|_| sees != Sees::All);
-        let outer = std::mem::take(&mut self.variables);
-        // Skipped if that alone would take long.
-        if sees != Sees::Nothing && outer.len() < 1000 {
-            let seen = outer.iter().filter(|v| v.1.exported || sees == Sees::All);
-            self.variables = seen.map(|(k, v)| (k.clone(), v.clone())).collect();
-        }
-        let (scopes, loops) = (std::mem::take(&mut self.scopes), std::mem::take(&mut self.loops));
-        let functions = std::mem::take(&mut self.functions);
-        let ends_on_failure = std::mem::replace(&mut self.ends_on_failure, is_strict);
-        let has_no_others = self.has_no_others;
-        self.has_no_others &= sees != Sees::Nothing;
-        let count = self.hosts.len();
-        self.hosts.extend(host);
-        Parser::new(text, self, depth + 1).list(None);
-        for inside in self.script.commands.iter_mut().skip(first) {
-            inside.is_conditional |= is_conditional && inside.hosts.is_empty();
-            inside.is_repeated |= is_repeated;
-        }
-        self.arguments = arguments.or(self.arguments.take());
-        self.has_no_others = has_no_others;
-        self.hosts.truncate(count);
-        (self.variables, self.scopes, self.loops, self.functions) = (outer, scopes, loops, functions);
-        self.ends_on_failure = ends_on_failure;
-    }
-
-    /// Reads a here-document that the last command runs as a script: `ssh host <<EOF`, `docker exec -i kafka bash <<EOF`.
-    pub(super) fn here_script(&mut self, text: Slice<'_>, is_quoted: bool, depth: u32) {
-        if depth >= MAX_DEPTH {
-            return;
-        }
-
-        let Some(last) = self.script.commands.last() else { return };
-        let Some(host) = reads_script(&last.words) else { return };
-        let mut hosts: Vec<Text> = last.hosts.clone();
-        hosts.extend(host);
-        // The shell replaces variables before it passes the text on, unless the delimiter is quoted.
-        let sees = if is_quoted { Sees::Nothing } else { Sees::All };
-        let outside = std::mem::replace(&mut self.hosts, hosts);
-        self.script_inside(text, None, sees, false, depth);
-        self.hosts = outside;
-    }
-
-    /// `echo "kafka-storage format …" >> /etc/confluent/docker/ensure`: the image's start scripts run that command later. They begin with
-    /// `set -o errexit`.
-    fn appended(&mut self, command: &Command, depth: u32) {
-        let is_start_script = |file: &Text| file.as_str().starts_with("/etc/confluent/docker/");
-        let is_echo = command.words.first().is_some_and(|w| matches!(w.text.as_str(), "echo" | "printf"));
-        if !is_echo || !command.writes.iter().any(is_start_script) {
-            return;
-        }
-        let outside = std::mem::replace(&mut self.ends_on_failure, true);
-        let scopes = std::mem::take(&mut self.scopes);
-        for word in command.words.iter().skip(1) {
-            let first = self.script.commands.len();
-            Parser::new(word.text.slice(), self, depth + 1).list(None);
-            let inside = self.script.commands.iter_mut().skip(first).flat_map(|c| &mut c.words);
-            inside.for_each(|w| w.random_uuid |= word.random_uuid && w.text.slice().has_hole());
-        }
-        (self.scopes, self.ends_on_failure) = (scopes, outside);
+            guard: self
+                .scopes
+                .last()
+                .filter(|scope| !maybe && !scope.may_be_left)
+                .and_then(|scope| scope.guard),
+            printed: None,
+            environment: None,
+            has_own_shell: false,
+        })
     }
 
     /// `&&` or `||` follows command number `at`: whether the commands after it need its success.
@@ -620,15 +657,18 @@ impl State {
         }
     }
 
-    /// `set -e`, `set -euo pipefail`, `set -o errexit`, and the same with `+`.
+    /// `set -e`, `set -euo pipefail`, `set -o errexit`, `set -a`, and the same with `+`.
     fn read_set(&mut self, words: &[Word]) {
         let mut words = words.iter().skip(1).map(|word| word.text.as_str());
         while let Some(option) = words.next()
             && option.starts_with(['-', '+'])
             && option != "--"
         {
-            let is_named = option.contains('o') && words.next() == Some("errexit");
-            if is_named || option.contains('e') {
+            let name = if option.contains('o') { words.next() } else { None };
+            if name == Some("allexport") || option.contains('a') {
+                self.exports_all = option.starts_with('-') && !self.is_conditional();
+            }
+            if name == Some("errexit") || option.contains('e') {
                 self.ends_on_failure = option.starts_with('-');
             }
         }
@@ -647,6 +687,13 @@ impl State {
             rest.iter().partition(|word| word.text.as_str().starts_with(['-', '+']));
         let options: String = options.iter().map(|word| word.text.as_str()).collect();
         let exports = first.text.as_str() == "export" || options.contains('x');
+        // A sourced file is no function, so what it declares stays.
+        let is_in_function =
+            self.locals.as_ref().is_some_and(|all| all.iter().all(|own| own.name != "BASH_SOURCE"));
+        let is_local = match first.text.as_str() {
+            "declare" | "typeset" => is_in_function && !options.contains('g'),
+            other => other == "local",
+        };
         for word in rest {
             let text = word.text.as_str();
             if options.contains(|c| !"-agprx".contains(c)) {
@@ -656,9 +703,9 @@ impl State {
                     self.forget(name);
                 }
             }
-            if let ("local", Some(name)) = (first.text.as_str(), names_in(text).next()) {
+            if let Some(name) = names_in(text).next().filter(|_| is_local) {
                 self.calls.declare(name);
-                self.locals.extend(self.arguments.is_some().then(|| name.to_owned()));
+                self.make_local(name);
                 // Without a value, it hides the variable outside.
                 if name == text {
                     self.set(name, None, false);
@@ -672,11 +719,17 @@ impl State {
     fn declared(&mut self, word: &Word, exports: bool, maybe: bool, assignments: &mut Vec<(Text, Text)>) {
         if let Some((written, value)) = word.text.slice().split_once(b'=') {
             let name = written.range(0..written.as_str().trim_end_matches('+').len());
-            let is_plain = name.as_str() == written.as_str() && !self.opaque.contains(name.as_str());
-            let value = if is_plain { value.to_text() } else { Text::hole(value.span()) };
+            let whole =
+                self.assigned_value(name.as_str(), value.to_text(), name.as_str() != written.as_str());
+            let value = whole.unwrap_or_else(|| Text::hole(value.span()));
             self.set(name.as_str(), (!maybe).then_some((&value, word.random_uuid)), exports);
             assignments.push((name.to_text(), value));
             return;
+        }
+        // `export $(cat .env)`
+        if word.text.known().is_none() && self.files.is_some() {
+            self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD"));
+            self.has_no_others = false;
         }
         let value = self.variable(word.text.as_str()).map(|v| v.text.clone());
         if let Some(variable) = self.variables.get_mut(word.text.as_str()) {

@@ -31,7 +31,7 @@ impl Quoting {
     }
 }
 
-impl Parser<'_, '_> {
+impl Parser<'_, '_, '_> {
     /// What `echo` prints for `a{1,2}` and `*` is unknown. For other commands, the pattern says more than a hole.
     pub(super) fn without_patterns(&self, mut draft: Draft, written: &str) -> Draft {
         if !self.words.first().is_some_and(|word| matches!(word.text.as_str(), "echo" | "printf")) {
@@ -164,9 +164,6 @@ impl Parser<'_, '_> {
     pub(super) fn backquote(&mut self, draft: &mut Draft, quoting: Quoting) {
         self.quote(quoting);
         let start = self.at;
-        if self.known_output(start, draft) {
-            return;
-        }
         let inside = self.rest().get(1..).unwrap_or("");
         let mut length = inside.len();
         let mut chars = inside.char_indices();
@@ -184,46 +181,38 @@ impl Parser<'_, '_> {
         }
         let from = start + 1;
         self.at = (from + length + 1).min(self.source.as_str().len());
+        let first = self.state.script.commands.len();
         if self.depth < MAX_DEPTH {
-            let before = self.state.script.commands.len();
-            let slice = self.source.range(from..from + length);
-            self.state.substitutions += 1;
-            Parser::new(slice, self.state, self.depth + 1).list(None);
-            self.state.substitutions -= 1;
-            draft.random |= self.is_random(before);
+            self.substituted(self.source.range(from..from + length), 0, None);
         }
-        draft.text.push_hole(self.span(start, self.at));
-    }
-
-    /// Whether a command since `before` generates a cluster id.
-    fn is_random(&self, before: usize) -> bool {
-        let commands = self.state.script.commands.get(before..).unwrap_or_default();
-        commands.iter().any(|c| c.has_word("random-uuid"))
+        // Between backquotes, the shell removes some backslashes first.
+        if inside.get(..length).is_some_and(|text| text.contains('\\')) {
+            self.state.script.commands.iter_mut().skip(first).for_each(|command| command.printed = None);
+        }
+        self.insert_output(start, first, draft);
     }
 
     /// Reads `(…)` here, whose `$` or other sign is at `start`.
     pub(super) fn substitution(&mut self, start: usize, draft: &mut Draft) {
-        self.at += 1;
+        let first = self.state.script.commands.len();
         if self.depth >= MAX_DEPTH {
             self.at = self.source.as_str().len();
         } else {
-            let before = self.state.script.commands.len();
-            self.state.substitutions += 1;
-            let mut inner = Parser::new(self.source, self.state, self.depth + 1);
-            inner.at = self.at;
-            inner.list(Some(')'));
-            self.at = inner.at;
-            self.state.substitutions -= 1;
+            self.at = self.substituted(self.source, self.at + 1, Some(')'));
             self.eat(")");
-            draft.random |= self.is_random(before);
         }
-        draft.text.push_hole(self.span(start, self.at));
+        match self.source.as_str().get(start..=start) {
+            Some("$") => self.insert_output(start, first, draft),
+            _ => draft.text.push_hole(self.span(start, self.at)),
+        }
     }
 
     /// Notes where an expansion begins. In `[[ … ]]`, it is always one word.
     fn quote(&mut self, quoting: Quoting) {
-        self.quoting =
-            Quoting { is_argument: quoting.is_argument && self.head != Some(Head::Test), ..quoting };
+        self.quoting = Quoting {
+            is_argument: quoting.is_argument && !matches!(self.head, Some(Head::Test | Head::Case)),
+            ..quoting
+        };
     }
 
     /// Reads `$…` here.
@@ -241,7 +230,7 @@ impl Parser<'_, '_> {
                 self.at += 1 + arithmetic_length(rest);
                 self.arithmetic(start, draft);
             }
-            '(' if self.cut_field(start, draft) || self.known_output(start, draft) => {}
+            '(' if self.cut_field(start, draft) => {}
             '(' => {
                 self.at += 1;
                 self.substitution(start, draft);
@@ -273,10 +262,7 @@ impl Parser<'_, '_> {
             }
             c if c.is_ascii_digit() || "@*#?$!-".contains(c) => {
                 self.at += 2;
-                if self.argument(start, c, draft) {
-                    return;
-                }
-                draft.text.push_hole(self.span(start, self.at));
+                self.expand(start, c.encode_utf8(&mut [0; 4]), draft);
             }
             _ => {
                 self.push(start, start + 1, draft);
@@ -309,64 +295,9 @@ impl Parser<'_, '_> {
             }
         }
         self.at = (start + length + 3).min(self.source.as_str().len());
-
-        let inside = inside.get(..length).unwrap_or("");
-        let name = inside.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
-        if name == "BASH_REMATCH" {
-            return self.expand(start, inside, draft);
+        if self.parameter(start, self.source.range(start + 2..start + 2 + length), draft).is_none() {
+            draft.text.push_hole(self.span(start, self.at));
         }
-
-        let operator = inside.get(name.len()..).unwrap_or("");
-        let (has_colon, operator) = operator.strip_prefix(':').map_or((false, operator), |rest| (true, rest));
-        if matches!(operator, "[@]" | "[*]")
-            && let Some(list) = self.state.lists.get(name)
-        {
-            let list = list.clone();
-            self.quoting.is_argument &= operator == "[@]" || !self.quoting.is_quoted;
-            self.several(start, name, &list, draft);
-            return;
-        }
-        if self.expansion(start, name, has_colon, operator, draft) {
-            return;
-        }
-
-        // With a default or an error message, the variable's own value is still used if there is one.
-        let counts = self.state.variable(name).is_some_and(|v| !v.text.as_str().is_empty() || v.random);
-        match operator.chars().next() {
-            None => self.expand(start, name, draft),
-            Some('-' | '?' | '=') if counts => self.expand(start, name, draft),
-            Some('-')
-                if self.state.is_unset(name) && !operator.contains(['$', '`', '"', '\'', '\\', ' ', '~']) =>
-            {
-                self.push(self.at - operator.len(), self.at - 1, draft);
-            }
-            _ => {
-                draft.random |= operator.starts_with("-$(")
-                    && operator.ends_with(" random-uuid)")
-                    && !operator.contains('|')
-                    && self.state.is_unset(name);
-                if operator.starts_with('=') {
-                    self.state.set(name, None, false);
-                }
-                draft.text.push_hole(self.span(start, self.at));
-            }
-        }
-    }
-
-    /// Inserts the value of `name`, which is used from `start` to here.
-    fn expand(&mut self, start: usize, name: &str, draft: &mut Draft) {
-        let usage = Use { span: self.span(start, self.at), name: name.into() };
-        let found = self.state.variable(name).map(|v| (v.text.clone(), v.random));
-        // In `[[ … ]]`, an empty value is a word, too.
-        draft.quoted |= self.head == Some(Head::Test);
-        if found.is_none() && (self.is_in_test() || self.state.is_computing) && self.state.is_unset(name) {
-            return;
-        }
-        let Some((text, random)) = found else {
-            draft.text.push_hole(usage.span);
-            return;
-        };
-        self.insert(start, &text, random, usage, draft);
     }
 
     /// Inserts a value, which may be several words.

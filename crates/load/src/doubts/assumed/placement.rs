@@ -1,14 +1,33 @@
 //! That a node gets the files that it was read with.
 
 use crate::shared::search::Search;
-use model::Clusters;
-use model::doubts::{About, Doubt, Doubts, Target};
+use knowledge::kafka::setting::Origin;
+use model::doubts::{About, Cause, Doubt, Doubts, Target};
+use model::{Aspect, Clusters};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
+    if !assumed.left_empty.is_empty() {
+        let text = "If the start script takes this value from a variable, set that variable for the container instead: none of its files does.";
+        doubts.add(Doubt::assumed(About::Placed, text), assumed.left_empty.iter().copied().map(Target::Text));
+    }
     for node in &search.model.nodes {
         if let Some(text) = node.host.as_ref().and_then(|host| assumed.inventories.get(&host.inventory)) {
             doubts.add(Doubt::assumed(About::Placed, *text), [Target::Node(node.at)]);
+        }
+        if let Some(gap) = &node.incomplete
+            && assumed.rewritten.contains(&(node.process, node.anchor))
+        {
+            doubts.add(Cause::OtherTool.may_change(Aspect::Settings, gap.span), [Target::Node(node.at)]);
+            let text = "This assumes that the container's start, which kraftlint cannot follow, leaves this setting as it is.";
+            let written = node
+                .settings
+                .iter()
+                .filter(|setting| !matches!(setting.origin, Origin::Override | Origin::Image));
+            let places = written.flat_map(|setting| {
+                setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
+            });
+            doubts.add(Doubt::assumed(About::Placed, text), places.map(Target::Text));
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
             let text = format!("This assumes that the mounted path on the host leads to {file}.");

@@ -17,6 +17,7 @@ use knowledge::image::variable::without_prefix;
 use knowledge::image::{self, Facts};
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
+use reading::container::OtherOption;
 use reading::container::{Gap, UNSEEN_SOURCE, Words};
 use reading::{comments, jinja};
 
@@ -146,6 +147,9 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     let empty =
         volumes::of(workload, container).filter(|mounted| is_kafka && mounted.starts_empty(container));
     process.empty_folders = empty.map(|mounted| mounted.target).collect();
+    process
+        .other_options
+        .extend(container.text("workingDir").map(|folder| OtherOption::new("workingDir", folder)));
     process.memory = container.text("resources.limits.memory");
     process.user = user(workload.spec, container);
     process.read_only = container.text("securityContext.readOnlyRootFilesystem");

@@ -12,7 +12,6 @@ pub(crate) mod program;
 mod timing;
 mod trust;
 
-use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use checked::Checked;
 use knowledge::image::scripts::replaces_scripts;
@@ -93,7 +92,8 @@ fn connection(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) -> Opt
 fn in_script(cx: &Context<'_>, checked: &Checked<'_>, words: &Words) -> Option<Finding> {
     let Checked { node, process, .. } = checked;
     let file = words.words.last()?;
-    let [only] = mounted_script(cx, process, file)?.actions.commands.as_slice() else { return None };
+    let script = cx.model.scripts.get(cx.sources.find(&process.file_at(file.known()?)?)?)?;
+    let [only] = script.actions.commands.as_slice() else { return None };
 
     let mut targets = process.mounts.iter().map(|mount| mount.target.as_str());
     let is_changed = stock_image(cx.model, node).is_none()

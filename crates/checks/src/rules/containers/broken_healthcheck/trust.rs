@@ -66,13 +66,16 @@ impl<'m> Trust<'m> {
             return trust;
         };
 
-        if entry.pristine {
+        // A `RUN` may have installed any program.
+        let has_other_programs = model::container_files::is_extended(checked.node);
+        if entry.pristine && !has_other_programs {
             trust.shell = checked.contents();
         }
         if entry.pristine && entry.complete {
             trust.listeners = true;
-            trust.program = deciding(words, script);
         }
+        let deciding_command = deciding(words, script).filter(|_| trust.listeners);
+        trust.program = deciding_command.filter(|_| !has_other_programs);
 
         if greps_errors(words) {
             return trust;
@@ -81,7 +84,7 @@ impl<'m> Trust<'m> {
         let has_listeners =
             trust.listeners || are_all_shown(checked.node) && checked.node.listeners().is_some();
         let connection = deciding(words, script).filter(|_| has_listeners);
-        Trust { variables: trust.program, connection, duration: trust.program, ..trust }
+        Trust { variables: deciding_command, connection, duration: deciding_command, ..trust }
     }
 }
 

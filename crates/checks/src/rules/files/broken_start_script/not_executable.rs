@@ -2,12 +2,11 @@
 //!
 //! Source: execve(2), `EACCES`. A mounted or copied file keeps the mode that it has on the host.
 
-use crate::base::lookups::copied_scripts;
-use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::image::dockerfile::Built;
-use knowledge::script::Command;
+use knowledge::script::{Launch, fits};
+use model::started::{Called, Started};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if cx.model.scripts.iter().all(|script| script.is_executable) {
@@ -38,13 +37,25 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn without_mode<'m>(cx: &WholeRun<'m>, at: ProcessRef, file: FileId, word: &Text) -> Option<&'m str> {
     let name = cx.sources.name(file);
     let is_changed = |path: &str| cx.model.is_path_in_doubt(at, Aspect::Modes, path);
-    (!cx.model.scripts.get(file)?.is_executable && !is_changed(name) && !is_changed(word.as_str()))
-        .then_some(name)
+    let is_changed_inside = Started::of(cx.model.process(at)?)
+        .called
+        .iter()
+        .any(|call| call.file == file && is_changed(&call.path));
+    (!cx.model.scripts.get(file)?.is_executable
+        && !is_changed_inside
+        && !is_changed(name)
+        && !is_changed(word.as_str()))
+    .then_some(name)
 }
 
 fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding> {
-    let Some(finding) = in_commands(cx, at, process, &process.actions().commands) else {
-        return in_commands(cx, at, process, &process.health_script()?.commands);
+    let mut calls = direct_calls(process).filter(|call| !call.is_copied);
+    let Some(finding) = calls.find_map(|call| mounted(cx, at, process, call.file, &call.word)) else {
+        let mut words = process.health_script()?.commands.iter().filter_map(|command| command.words.first());
+        return words.find_map(|word| {
+            let file = cx.sources.find(&process.file_at(word.text.known()?)?)?;
+            mounted(cx, at, process, file, &word.text)
+        });
     };
     Some(match cx.model.node_of(at) {
         Some(node) => finding.harm(Damage::Stops(vec![node.at])),
@@ -52,31 +63,31 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
     })
 }
 
-fn in_commands(
+fn direct_calls(process: &Process) -> impl Iterator<Item = &Called> {
+    Started::of(process).called.iter().filter(|call| call.launch == Launch::Direct)
+}
+
+fn mounted(
     cx: &WholeRun<'_>,
     at: ProcessRef,
     process: &Process,
-    commands: &[Command],
+    file: FileId,
+    word: &Text,
 ) -> Option<Finding> {
-    commands.iter().find_map(|command| {
-        let word = &command.words.first()?.text;
-        let name = without_mode(cx, at, mounted_script(cx, process, word)?.file, word)?;
-        let message = format!("{process} cannot run {word}, because {name} is not executable");
-        let help = format!("A mounted file has the same permissions as on the host. Run `chmod +x {name}` and commit the change.");
-        Some(Finding::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
-    })
+    let name = without_mode(cx, at, file, word)?;
+    let message = format!("{process} cannot run {word}, because {name} is not executable");
+    let help = format!(
+        "A mounted file has the same permissions as on the host. Run `chmod +x {name}` and commit the change."
+    );
+    Some(Finding::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
 }
 
 fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option<Finding> {
-    let scripts = copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(
-        cx,
-        cx.model.process(at)?,
-        built,
-    ));
-    let (name, script) = scripts
-        .filter(|script| {
-            !built.with_mode.iter().any(|copy| path::is_below(script.word.as_str(), copy.as_str()))
-        })
+    let has_mode = |path: &str| {
+        built.with_mode.iter().any(|copy| path::is_below(path, copy.as_str()) || fits(copy.as_str(), path))
+    };
+    let (name, script) = direct_calls(cx.model.process(at)?)
+        .filter(|call| call.is_copied && !has_mode(&call.path))
         .find_map(|script| Some((without_mode(cx, at, script.file, &script.word)?, script)))?;
     let message = format!("{who} cannot run {}, because {name} is not executable", script.word);
     let finding = Finding::at(Code::KL017, script.word.slice(), message)

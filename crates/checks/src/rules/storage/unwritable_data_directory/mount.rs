@@ -2,9 +2,9 @@
 //!
 //! Source: moby `daemon/volumes_unix.go`, which makes missing host folders.
 
-use crate::base::lookups::mounted_scripts::mounted_script;
 use crate::base::prelude::*;
 use knowledge::image;
+use model::started::Started;
 use model::storage::dirs::dirs;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
@@ -40,11 +40,8 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
     let contents = known.facts.contents(image.as_str(), known.image.versions)?;
 
-    let own = process.actions();
-    let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();
-    let mounted = called.iter().filter_map(|word| Some(&*mounted_script(cx, process, word)?.actions));
-    let scripts: Vec<_> = mounted.chain([own]).collect();
-    let written = scripts.iter().flat_map(|s| &s.commands).filter(|c| !c.delegates).flat_map(|c| &c.writes);
+    let script = &Started::of(process).script;
+    let written = script.commands.iter().filter(|c| !c.delegates).flat_map(|c| &c.writes);
     written.filter(|file| file.known().is_some()).find_map(|file| {
         let mount = process.mount_at(file.as_str())?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };

@@ -1,0 +1,163 @@
+//! Follows the scripts that commands call or source, if the files of the container are known.
+
+use super::Parser;
+use super::shells::NewShell;
+use super::state::{Kind, State, has_strict_shebang};
+use crate::script::wrapper::{bare, is_shell, program};
+use crate::script::{Command, Launch, Word, called_script, programs, starts_server};
+use reading::source::path;
+use reading::text::{Holes as _, Text};
+use std::mem::take;
+
+/// How deep scripts may call each other.
+const DEEPEST: u32 = 4;
+
+/// After this many commands, no further script is followed. Scripts that call each other would multiply.
+const MOST_COMMANDS: usize = 10_000;
+
+/// The `PATH` that Docker gives a container.
+const USUAL_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+/// A script that a command runs.
+pub(super) struct Called {
+    text: Text,
+    launch: Launch,
+    /// `$0`
+    name: Text,
+    arguments: Vec<Text>,
+}
+
+impl State<'_> {
+    /// The path of a file. It stays relative if the working directory is unknown.
+    pub(super) fn path_of(&self, name: &str) -> String {
+        path::join(self.variable("PWD").map_or("", |folder| folder.text.as_str()), name)
+    }
+
+    /// `cd`, `pushd` or `popd`
+    pub(super) fn enter_folder(&mut self, words: &[Word], maybe: bool) {
+        let folder = match words {
+            [_, name] | [_, _, name] if !maybe && !name.text.as_str().starts_with(['-', '+', '~']) => {
+                Some(Text::decoded(self.path_of(name.text.as_str()), name.span))
+            }
+            _ => None,
+        };
+        let is_clear = |path: &str| path.starts_with('/') && !path.has_hole() && !path.contains('*');
+        let folder = folder.filter(|folder| is_clear(folder.as_str()));
+        self.set("PWD", folder.as_ref().map(|folder| (folder, false)), true);
+    }
+
+    /// Is this certainly a file of the container?
+    pub(super) fn has_file(&self, name: &str) -> bool {
+        let is_there = self.files.as_ref().is_some_and(|files| files.has_file(&self.path_of(name)));
+        is_there && !self.written.contains(path::file_name(name))
+    }
+
+    pub(super) fn find_script(&mut self, command: &Command) -> Option<Called> {
+        let is_within_limits = self.open_files < DEEPEST && self.script.commands.len() < MOST_COMMANDS;
+        if self.files.is_none() || !self.hosts.is_empty() || !is_within_limits {
+            return None;
+        }
+        let (word, words) = (called_script(command)?, bare(&command.words));
+        let written = word.known().filter(|name| !self.written.contains(path::file_name(name)))?;
+        let launch = match program(&words.first()?.text) {
+            "." | "source" => Launch::Sourced,
+            name if is_shell(name) => Launch::ByShell,
+            _ if programs::is_common(written) => return None,
+            _ => Launch::Direct,
+        };
+
+        let places = self.places(written, launch);
+        let files = self.files.as_mut()?;
+        let (text, path) = places.iter().find_map(|path| Some((files.script(path, word, launch)?, path)))?;
+        let name = if written.contains('/') { word.clone() } else { Text::decoded(path, word.span()) };
+        let texts = words.iter().map(|word| &word.text);
+        let arguments = texts.skip_while(|text| !std::ptr::eq(*text, word)).skip(1).cloned().collect();
+        Some(Called { text, launch, name, arguments })
+    }
+
+    /// Where the shell looks for a script, in order. The image may have more in its `PATH` than we know.
+    fn places(&self, name: &str, launch: Launch) -> Vec<String> {
+        if name.contains('/') {
+            return vec![self.path_of(name)];
+        }
+        let search = self.variable("PATH").map_or(USUAL_PATH, |path| path.text.as_str());
+        let folders =
+            search.split(':').flat_map(|part| if part.has_hole() { USUAL_PATH } else { part }.split(':'));
+        let mut places = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
+        match launch {
+            Launch::ByShell => places.insert(0, self.path_of(name)),
+            Launch::Sourced => places.push(self.path_of(name)),
+            Launch::Direct => places.extend(name.ends_with(".sh").then(|| name.to_owned())),
+        }
+        places
+    }
+
+    /// Adds `command`, and the commands of the script that it runs.
+    pub(super) fn follow(&mut self, mut command: Command, called: Called, maybe: bool, depth: u32) {
+        let Called { text, launch, name, arguments } = called;
+        let first = self.script.commands.len();
+        self.learn(&text);
+        self.spend(text.as_str().len());
+
+        self.open_files += 1;
+        let mut shell = NewShell::of(&command);
+        shell.variables.push(("BASH_SOURCE".to_owned(), name.clone()));
+        if launch == Launch::Sourced {
+            let arguments = if arguments.is_empty() { self.arguments.clone() } else { Some(arguments) };
+            self.call(&text, None, arguments, &shell.variables, maybe, depth);
+        } else {
+            shell.variables.push(("0".to_owned(), name));
+            shell.ends_on_failure |= has_strict_shebang(text.as_str());
+            (shell.arguments, shell.is_file) = (Some(arguments), true);
+            self.in_new_shell(text.slice(), shell, depth);
+        }
+        self.open_files -= 1;
+        self.status = None;
+        self.redirect(
+            Some(first),
+            take(&mut command.writes),
+            command.appends,
+            take(&mut command.output),
+            command.span,
+        );
+
+        // `wait-for.sh db -- kafka-server-start.sh …` runs its arguments in the end, even if we cannot see how.
+        if self.starts_kafka(&command) && !self.has_started_kafka(first) {
+            return self.script.commands.push(command);
+        }
+        self.script.commands.insert(first, Command { delegates: true, ..command });
+    }
+
+    /// Finds out which values in another file are uncertain.
+    fn learn(&mut self, text: &Text) {
+        if !self.learned.insert(text.span()) {
+            return;
+        }
+        let mut first_pass = State::first_pass();
+        Parser::new(text.slice(), &mut first_pass, 0).list(Kind::Subshell, None);
+        self.learn_from(first_pass);
+    }
+
+    /// A script has ended, whose first command has this number. If Kafka starts later, its variables are lost by then.
+    pub(super) fn ends_file(&mut self, first: usize) {
+        if self.has_started_kafka(first) {
+            return;
+        }
+        let exit = self.first_exit.unwrap_or(usize::MAX);
+        for (at, command) in self.script.commands.iter_mut().enumerate().skip(first) {
+            command.is_conditional |= at >= exit;
+            command.printed.take_if(|_| at >= exit);
+            command.has_own_shell = !self.for_entrypoint.contains(&command.span);
+        }
+    }
+
+    pub(super) fn has_started_kafka(&self, first: usize) -> bool {
+        self.script.commands.iter().skip(first).any(|command| self.starts_kafka(command))
+    }
+
+    fn starts_kafka(&self, command: &Command) -> bool {
+        let is_entrypoint = |word| self.files.as_ref().is_some_and(|files| files.is_entrypoint(word));
+        let may_run_it = !command.delegates && !programs::is_common(command.program());
+        starts_server(command) || may_run_it && command.texts().any(is_entrypoint)
+    }
+}

@@ -1,0 +1,143 @@
+//! The settings of a container that starts Kafka itself: its property file, after the build and the start have changed it.
+
+use super::files::{as_received, config_file};
+use super::run::Run;
+use super::view::Container;
+use crate::shared::prelude::*;
+use crate::shared::walk::{Start, Walk};
+use crate::shared::{edited, owner};
+use knowledge::image::reference::Reference;
+use knowledge::script::Format;
+
+/// Gives the node the settings that are in the file `config` when Kafka starts.
+pub(super) fn read_file(
+    reader: &mut Reader<'_>,
+    node: &mut Node,
+    container: &Container<'_>,
+    run: &Run,
+    config: &Text,
+) {
+    let sample = with_sample(reader, node, container).map(|versions| (versions, config.span()));
+    let start = Start { sample, ..container.start() };
+    let commands = &run.started.script.commands;
+    let (before, rest) =
+        commands.split_at(commands.iter().rposition(script::starts_server).unwrap_or(commands.len()));
+
+    let mut walk = Walk::new(reader, &start);
+    walk.run(before, |walk, command| {
+        if let [Format { span, config: Some(file), .. }] = run.script.formats.as_slice()
+            && *span == command.span
+            && let (Some(file), doubt) = walk.file(file.as_str())
+        {
+            node.formatted_dirs = edited::log_dirs(&file).filter(|_| doubt.is_empty());
+        }
+    });
+    let (file, mut doubt) = walk.file(config.as_str());
+    let Walk { disk, mut read, .. } = walk;
+    reader.log.left_out.extend(script::overgrown(&disk));
+
+    let path = start.contents.whole_path(&disk.path(config.as_str()));
+    let (mount, given) = (start.contents.mount_at(&path), start.contents.text_at(reader, &path));
+    let is_lost = file.is_none() && (given.is_some() || disk.has(config.as_str()));
+    let is_as_given = |text: &Text| {
+        given.as_ref().is_some_and(|given| {
+            given.as_str() == text.as_str() && given.slice().spans() == text.slice().spans()
+        })
+    };
+    match (file.filter(|file| !is_as_given(&file.text)), &mount) {
+        (Some(file), _) => {
+            let parsed = edited::parse_known(&file.text, &mut doubt);
+            reader.log.comments.extend(&parsed.comments);
+            edited::apply(node, &parsed, config.span(), as_received(node));
+            name_by_variables(node, &start.variables);
+            if start.has_plain_base {
+                let empty = node.settings.iter().filter(|setting| setting.value.as_str().is_empty());
+                reader.assumed.left_empty.extend(empty.map(|setting| setting.name.span()));
+            }
+        }
+        (None, Some(mount)) => {
+            let file = config_file(reader, node, mount, &path);
+            (node.settings, node.incomplete) = (file.settings, file.incomplete);
+        }
+        (None, None) => {
+            let why =
+                format!("Kafka starts with {config}, a file inside the image that kraftlint cannot read");
+            node.incomplete = Some(gap(config.span(), why));
+        }
+    }
+
+    // A file that the container uses is no second node.
+    read.extend(given.as_ref().map(Text::file));
+    read.retain(|file| {
+        reader.sources.name(*file).ends_with(".properties") && !node.mounted_files.contains(file)
+    });
+    for file in distinct(read) {
+        let has_part = node.settings.iter().any(|setting| setting.name.file() == file);
+        if has_part || owner::is_server(&reader.parse(file)) {
+            node.files.push(file);
+            node.mounted_files.push(file);
+        }
+    }
+
+    if !mount.is_some_and(|mount| mount.read_only) {
+        doubt.unread = doubt.unread.or(rest.first().and_then(unread_wrapper));
+    }
+    edited::apply_doubt(reader, node, &doubt);
+    if is_lost {
+        edited::forget(node, |_| true);
+        node.incomplete
+            .get_or_insert_with(|| gap(config.span(), format!("{config} is changed before Kafka starts")));
+    }
+}
+
+/// If a script makes a key of the name of a variable, the user knows the setting by that name.
+fn name_by_variables(node: &mut Node, variables: &[(Text, Text)]) {
+    let names: HashMap<Span, &Text> = variables.iter().map(|(name, _)| (name.span(), name)).collect();
+    let named = |setting: &Setting| match names.get(&setting.name.span()) {
+        Some(&name) => Setting { name: name.clone(), ..setting.clone() }.for_key(setting.key()),
+        None => setting.clone(),
+    };
+    node.replace_settings(node.settings.iter().map(named).collect());
+}
+
+/// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.
+fn unread_wrapper(start: &Command) -> Option<Span> {
+    let word = script::called_script(start)?;
+    let name = path::file_name(word.as_str());
+    let is_known = name.starts_with("kafka-") || name.starts_with("wait") || name == "java";
+    (!is_known).then(|| word.span())
+}
+
+/// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.
+fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> Option<VersionSet> {
+    let name = Reference::parse(container.reference()?.as_str());
+    let is_known = container.built.is_some() || container.process.build.is_none();
+    if is_known && matches!((name.space, name.name), ("apache" | "strimzi", "kafka")) {
+        return Some(node.versions);
+    }
+    let unpacked = edited::unpacked(container.built.as_ref()?.releases.iter().map(Text::as_str))?;
+    Some(reader.options_of_process(container.process).kafka_version.unwrap_or(unpacked))
+}
+
+/// If several nodes get one file that an unread program may rewrite, that program gives each its id and its addresses.
+pub(super) fn forget_shared_ids(reader: &Reader<'_>, nodes: &mut [Node]) {
+    if reader.assumed.rewritten.is_empty() {
+        return;
+    }
+    let place_of_id = |node: &Node| {
+        let id =
+            node.id_setting().filter(|id| id.origin == Origin::File && id.name.file() == id.value.file())?;
+        reader.assumed.rewritten.contains(&(node.process, node.anchor)).then(|| id.value.span())
+    };
+    let mut counts: HashMap<Span, usize> = HashMap::default();
+    nodes.iter().filter_map(place_of_id).for_each(|place| *counts.entry(place).or_default() += 1);
+
+    for node in
+        nodes.iter_mut().filter(|node| place_of_id(node).and_then(|place| counts.get(&place)) > Some(&1))
+    {
+        edited::forget(node, |setting| {
+            let is_own = matches!(setting.key(), "node.id" | "broker.id" | "advertised.listeners");
+            setting.origin == Origin::File && (is_own || setting.value.as_str().contains("localhost"))
+        });
+    }
+}

@@ -1,0 +1,219 @@
+//! The one walk through the build of an image and the start of its container, into each script that they call.
+
+use super::contents::Contents;
+use super::edited;
+use super::prelude::*;
+use knowledge::image::dockerfile::{self, Built};
+use knowledge::script::{Disk, Launch, ScriptFiles, Shell};
+use model::started::{Called, Started};
+
+/// What a container starts with.
+pub(crate) struct Start<'c> {
+    pub(crate) contents: Contents<'c>,
+    pub(crate) built: Option<&'c Built>,
+    /// Its entrypoint and its command.
+    pub(crate) words: &'c [Text],
+    /// Its working directory; empty if that is unknown.
+    pub(crate) folder: &'c str,
+    pub(crate) variables: Vec<(Text, Text)>,
+    /// The user gives it no other variables.
+    pub(crate) has_no_others: bool,
+    /// Its base image has none for Kafka, either.
+    pub(crate) has_plain_base: bool,
+    /// Kubernetes adds variables for its Services, such as `KAFKA_PORT`.
+    pub(crate) has_service_links: bool,
+    pub(crate) is_entrypoint: Box<dyn Fn(&str) -> bool + 'c>,
+    /// The releases whose sample files the image has, and the place at which to show them.
+    pub(crate) sample: Option<(VersionSet, Span)>,
+}
+
+/// A container after its build, and perhaps after some commands of its start.
+pub(crate) struct Walk<'w, 'r> {
+    reader: &'w mut Reader<'r>,
+    start: &'w Start<'w>,
+    /// The files that are there so far.
+    contents: Contents<'w>,
+    is_in_build: bool,
+    called: Vec<Called>,
+    pub(crate) disk: Disk,
+    /// The commands of each `RUN`.
+    pub(crate) build: Vec<Command>,
+    /// The user's files that commands have read.
+    pub(crate) read: Vec<FileId>,
+}
+
+impl<'w, 'r> Walk<'w, 'r> {
+    /// Builds the image, and mounts the container's files.
+    pub(crate) fn new(reader: &'w mut Reader<'r>, start: &'w Start<'w>) -> Self {
+        let contents = Contents { mounts: &[], prepared: &[], copies: &[], ..start.contents };
+        let disk = Disk::new(&[]);
+        let mut walk = Walk {
+            reader,
+            start,
+            contents,
+            is_in_build: true,
+            called: Vec::new(),
+            disk,
+            build: Vec::new(),
+            read: Vec::new(),
+        };
+        for (built, run) in
+            start.built.iter().flat_map(|built| built.runs.iter().map(move |run| (built, run)))
+        {
+            walk.add_files(start.contents.in_build(run.text.span()));
+            let earlier =
+                built.variables.iter().filter(|(name, _)| name.span().start < run.text.span().start);
+            let variables = earlier.chain(&run.variables).cloned().collect();
+            let folder = if run.folder == "/" && !start.has_plain_base { "" } else { &run.folder };
+
+            let script = walk.commands(&dockerfile::run_words(run), folder, variables);
+            script::begin_shell(&mut walk.disk, folder);
+            walk.run(&script.commands, |_, _| {});
+            walk.build.extend(script.commands);
+        }
+        walk.is_in_build = false;
+        walk.add_files(start.contents);
+        script::begin_shell(&mut walk.disk, start.folder);
+        walk
+    }
+
+    /// Finds the commands of the start.
+    pub(crate) fn started(&mut self) -> Started {
+        let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
+        Started { script, called: std::mem::take(&mut self.called) }
+    }
+
+    /// Applies what `commands` do to the files. `then` is called after each.
+    pub(crate) fn run(&mut self, commands: &[Command], mut then: impl FnMut(&mut Self, &Command)) {
+        for (at, command) in commands.iter().enumerate() {
+            self.on_disk(None, |disk, original| disk.run(commands.get(..=at).unwrap_or_default(), original));
+            then(self, command);
+        }
+    }
+
+    /// See [`script::last_known`].
+    pub(crate) fn file(&mut self, name: &str) -> (Option<script::File>, script::Uncertainty) {
+        let wanted = self.disk.path(name);
+        self.on_disk(Some(&wanted), |disk, original| script::last_known(disk, name, original))
+    }
+
+    /// Apart from the `wanted` one, only files that look like settings or scripts are read. Others may hold secrets.
+    fn on_disk<T>(
+        &mut self,
+        wanted: Option<&str>,
+        work: impl FnOnce(&mut Disk, &mut script::Original<'_>) -> T,
+    ) -> T {
+        let Walk { reader, start, contents, disk, read, .. } = self;
+        work(disk, &mut |name| {
+            let Some(mount) = contents.mount_at(&contents.whole_path(name)) else {
+                return start.sample.and_then(|(versions, place)| edited::sample(name, versions, place));
+            };
+            let is_inline = matches!(mount.source, MountSource::Content(_));
+            if !is_inline && !edited::may_be_read(name) && !name.ends_with(".sh") && wanted != Some(name) {
+                return None;
+            }
+            contents.text_at(reader, name).inspect(|text| read.push(text.file()))
+        })
+    }
+
+    /// Copies or mounts what `all` has beyond the files so far.
+    fn add_files(&mut self, all: Contents<'w>) {
+        let copies = all.copies.get(..all.copies.len().saturating_sub(self.contents.copies.len()));
+        let new = Contents { copies: copies.unwrap_or_default(), ..all };
+        self.disk.forget(|path| new.mount_at(path).is_some());
+        for mount in new.all() {
+            let path = if mount.path().contains('*') { path::parent(mount.path()) } else { mount.path() };
+            script::place(&mut self.disk, path, mount.read_only);
+        }
+        self.contents = all;
+    }
+
+    fn commands(&mut self, words: &[Text], folder: &str, mut variables: Vec<(Text, Text)>) -> Script {
+        let Some(place) = words.first().map(|word| Span { end: word.span().start, ..word.span() }) else {
+            return Script::default();
+        };
+        if !folder.is_empty() {
+            variables.push((Text::decoded("PWD", place), Text::decoded(path::normalise(folder), place)));
+        }
+        let shell = Shell {
+            variables: &variables,
+            has_no_others: self.start.has_no_others && !self.is_in_build,
+            repeats: true,
+        };
+        script::walk(words, shell, self).without_messages()
+    }
+
+    /// The script as the user has it, if it is one for a shell.
+    fn given_script(&mut self, path: &str, word: &Text, launch: Launch) -> Option<Text> {
+        let mount = self.contents.mount_at(path)?;
+        if let MountSource::Content(text) = mount.source {
+            return Some(text).filter(|text| {
+                !text.as_str().starts_with("#!") || by_name::has_shebang(text.as_str().as_bytes())
+            });
+        }
+        if self.is_in_build && launch == Launch::Direct && !by_name::is_for_shell(path) {
+            return None;
+        }
+        let file = self.reader.open(&mount.on_host(path)?).ok()?;
+        self.reader.in_containers.insert(file);
+        if !self.called.iter().any(|call| call.file == file && call.launch == launch) {
+            let is_copied = Contents { copies: &[], ..self.contents }.mount_at(path).is_none();
+            self.called.push(Called {
+                file,
+                word: word.clone(),
+                path: path.to_owned(),
+                launch,
+                is_copied,
+                is_in_build: self.is_in_build,
+            });
+        }
+
+        let bytes = self.reader.sources.file(file).bytes();
+        let is_shell = launch != Launch::Direct || path.ends_with(".sh") || by_name::has_shebang(bytes);
+        is_shell.then(|| script::text_of(file, bytes))
+    }
+}
+
+impl ScriptFiles for Walk<'_, '_> {
+    fn script(&mut self, name: &str, word: &Text, launch: Launch) -> Option<Text> {
+        let path = self.contents.whole_path(name);
+        if self.is_entrypoint(&path) {
+            return None;
+        }
+        let mut text = self.given_script(&path, word, launch);
+        if self.disk.has(&path) {
+            let (file, doubt) = self.file(&path);
+            text = file.map(|file| file.text).filter(|_| doubt.edit.is_none());
+        }
+
+        // What Kafka's own scripts and these helpers do is known.
+        let is_helper = matches!(
+            path::file_name(&path).trim_end_matches(".sh"),
+            "wait-for" | "wait-for-it" | "kafka-run-class"
+        );
+        text.filter(|text| {
+            !is_helper && !(path.contains("/bin/") && text.as_str().contains("/kafka-run-class"))
+        })
+    }
+
+    fn has_file(&self, name: &str) -> bool {
+        // What a mounted folder holds may differ from one start to the next.
+        let path = self.contents.whole_path(name);
+        let is_in_folder = self
+            .contents
+            .mounts
+            .iter()
+            .any(|mount| mount.path() != path && path::is_below(&path, mount.path()));
+        (!is_in_folder || path.ends_with(".sh"))
+            && !self.disk.has(&path)
+            && self.contents.source_of(&path).is_some()
+    }
+
+    fn shows_all_variables(&self) -> bool {
+        self.start.has_plain_base && !self.start.has_service_links
+    }
+
+    fn is_entrypoint(&self, word: &str) -> bool {
+        (self.start.is_entrypoint)(word)
+    }
+}

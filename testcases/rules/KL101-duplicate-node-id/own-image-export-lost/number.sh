@@ -1,0 +1,2 @@
+#!/bin/sh
+export KAFKA_NODE_ID=7

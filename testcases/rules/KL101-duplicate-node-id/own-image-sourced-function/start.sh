@@ -1,0 +1,5 @@
+#!/bin/bash
+source edit.sh
+put "$1" node.id "$NODE"
+bin/kafka-storage.sh format -g -t Zm9yZXN0LW9mLW5vZGVzMQ -c "$1"
+exec bin/kafka-server-start.sh "$1"

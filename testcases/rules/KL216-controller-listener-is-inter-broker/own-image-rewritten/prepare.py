@@ -1,0 +1,3 @@
+import site_settings
+
+site_settings.apply()
