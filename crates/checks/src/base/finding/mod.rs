@@ -51,7 +51,7 @@ pub(crate) struct Finding {
     pub(crate) hidden_by: Vec<Code>,
     /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
-    /// It is only a hint because of a guess. Whether the cluster forms is still open.
+    /// It rests on a guess, and would be an error or a warning without that. Whether the cluster forms is still open.
     pub(crate) is_guessed: bool,
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,

@@ -122,7 +122,9 @@ impl<'m> Fault<'m> {
             Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
             Damage::Unusable(what) => Impact::Unusable(what),
             Damage::UnusableIfOnAll(what) => {
-                is_certain = finding.severity > Severity::Info && brokers(&nodes) == brokers(&roster.nodes);
+                is_certain = finding.severity > Severity::Info
+                    && !finding.is_guessed
+                    && brokers(&nodes) == brokers(&roster.nodes);
                 Impact::Unusable(what)
             }
         };

@@ -17,7 +17,7 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
         let Some(doubt) = beneath.chain(&unset).min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
-        lower(finding, doubt);
+        lower(finding, doubt, cx);
     }
 }
 
@@ -37,18 +37,18 @@ fn is_weighed(finding: &Finding) -> bool {
     finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness
 }
 
-fn lower(finding: &mut Finding, doubt: &Doubt) {
+fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
     let Cause::Assumption(text) = &doubt.cause else { return };
     let ceiling = ceiling(finding, doubt);
+    // If the assumption is wrong, the fix breaks what works. In a pasted text, even the files are a guess.
+    if ceiling == Severity::Info || cx.is_picked(finding.primary.span.file) {
+        finding.fixes.clear();
+        finding.is_guessed = finding.severity > Severity::Info;
+    }
     if finding.severity < ceiling {
         return;
     }
 
-    // If the assumption is wrong, the fix breaks what works.
-    if ceiling == Severity::Info {
-        finding.fixes.clear();
-        finding.is_guessed = finding.severity > Severity::Info;
-    }
     if matches!(doubt.about, About::AllNodes { .. }) {
         finding.options.push(ProgramOption::OneCluster);
     }
@@ -88,6 +88,11 @@ fn rests_on(
     match &doubt.about {
         // The rules ask for these, and so does `unset`.
         About::Aspect(_) => false,
+        About::AsWritten | About::Placed
+            if doubt.subject.as_deref().is_some_and(|key| !finding.has_key(key)) =>
+        {
+            false
+        }
         About::AsWritten => true,
         About::Placed => finding.refused_by != Some(RefusedBy::Compose),
         About::OneCluster => finding.nodes.len() > 1,
