@@ -53,11 +53,21 @@ pub(crate) fn forget_missing_files(reader: &Reader<'_>, model: &mut Model) {
 
 pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
     let mut doubts = std::mem::take(&mut Inferred::of_mut(model).doubts);
+    for file in model.scripts.files() {
+        if let Some(caveat) = reader.options.caveats.files.get(reader.sources.name(file)) {
+            doubts.add_all(caveat.guesses.clone(), [Target::File(file)]);
+        }
+    }
     for node in &model.nodes {
         let Some(caveat) = reader.options.caveats.files.get(reader.sources.name(node.anchor.file)) else {
             continue;
         };
-        doubts.add_all(caveat.guesses.clone(), [Target::Node(node.at)]);
+        let service = model.process_of(node).map(|process| process.name.as_str());
+        let own = caveat
+            .guesses
+            .iter()
+            .filter(|guess| guess.workload.is_none() || guess.workload.as_deref() == service);
+        doubts.add_all(own.cloned().collect(), [Target::Node(node.at)]);
         if caveat.extent == Extent::Unsure {
             let text = format!("This assumes that all settings of {node} are shown.");
             doubts.add(Doubt::assumed(About::WholeFile(node.at), text), [Target::Node(node.at)]);

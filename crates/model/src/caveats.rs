@@ -1,6 +1,7 @@
 //! What the caller knows about its files, and their bytes do not show.
 
 use crate::doubts::Doubt;
+use crate::witness::Evidence;
 use reading::hash::HashMap;
 
 /// Those of a run. Files on a disk have none.
@@ -19,8 +20,10 @@ pub struct Caveat {
     pub extent: Extent,
     /// Its nodes only form clusters with those of the same setup.
     pub setup: String,
-    /// What the caller has assumed about it.
+    /// What the caller has assumed about it. A guess may be limited to one key, or to one service.
     pub guesses: Vec<Doubt>,
+    /// The release that the text around it names.
+    pub release: Option<Evidence>,
 }
 
 /// How much of a file is given.

@@ -157,7 +157,8 @@ impl<'t> Scanner<'t> {
         match command.written_file() {
             Some((kind, file, body)) => {
                 let host = PROMPT.group(typed.text).map(str::to_owned).or(self.host.clone());
-                let caption = Caption { host, files: vec![file], printed: Some(Printed::All) };
+                let caption =
+                    Caption { host, files: vec![file], printed: Some(Printed::All), opens_sample: false };
                 self.pieces.extend(Piece::new(kind, body, caption, true));
             }
             None if command.is_cut_off => {

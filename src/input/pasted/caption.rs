@@ -26,6 +26,10 @@ static PRINTS_ALL: Pattern =
 static PRINTS_PART: Pattern = Pattern::new(
     r#"grep (?:-[^v ]+ )*["']?\^?[\w(]|\b(?:head|tail) -(?:n ?)?\d|sed -n|findstr|Select-String"#,
 );
+/// Kafka comes with these files.
+static OPENS_SAMPLE: Pattern = Pattern::new(
+    r#"\b(?:[gn]?vim?|nano|pico|micro|emacs|(?:g|mc|sudo)edit|code|notepad(?:\.exe)?|EDITOR) +(?:[-+]\w+ +)*["']?(?:\S*[/\\])?(?:server|broker|controller)\.properties"#,
+);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Caption<'t> {
@@ -33,6 +37,8 @@ pub(super) struct Caption<'t> {
     /// The nearest first.
     pub(super) files: Vec<&'t str>,
     pub(super) printed: Option<Printed>,
+    /// An editor opens one of Kafka's samples.
+    pub(super) opens_sample: bool,
 }
 
 /// How much of a file a command prints.
@@ -86,7 +92,13 @@ impl<'t> Hosts<'t> {
             }
             _ => near.iter().map(|line| self.named_in(line)).find(|hosts| !hosts.is_empty()).and_then(only),
         };
-        Caption { host, files, printed: printed.or((!first.source.is_empty()).then_some(Printed::Part)) }
+        let opens_sample = near.iter().any(|line| OPENS_SAMPLE.is_match(line.text));
+        Caption {
+            host,
+            files,
+            opens_sample,
+            printed: printed.or((!first.source.is_empty()).then_some(Printed::Part)),
+        }
     }
 
     pub(super) fn named_in(&self, line: &Line<'_>) -> Vec<String> {

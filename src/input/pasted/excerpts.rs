@@ -2,12 +2,18 @@
 
 use super::lines::filled;
 use super::piece::{Kind, Piece, places};
+use super::services;
 use engine::cluster::caveats::Extent;
 use engine::cluster::doubts::{About, Doubt};
+
+pub(super) const RECAP: &str = "a recap";
 
 /// Nobody picks this many lines out of a file.
 const MANY_KEYS: usize = 15;
 const FEW_KEYS: usize = 7;
+
+/// Kafka's samples set it, so a piece without it is not all of one.
+const KEY_OF_SAMPLES: &str = "offsets.topic.replication.factor";
 
 /// The bytes that a piece may borrow. This keeps the files in proportion to the text.
 const MOST_BORROWED: usize = 8 << 10;
@@ -28,6 +34,11 @@ const OWN_KEYS: [&str; 8] = [
 pub(super) fn join(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
     let mut joined: Vec<Piece<'_>> = Vec::new();
     for piece in pieces {
+        let compose_file = joined.iter_mut().rfind(|file| file.kind == Kind::Compose && file.level == 0);
+        if let Some(file) = compose_file.filter(|file| services::are_for(file, &piece)) {
+            services::add(file, &piece);
+            continue;
+        }
         let Some(above) = continued(&joined, &piece).and_then(|at| joined.get_mut(at)) else {
             joined.push(piece);
             continue;
@@ -96,6 +107,7 @@ pub(super) fn measure(pieces: &mut [Piece<'_>]) {
         }
         piece.caveat.extent = match (missing_basics(piece), piece.settings.len()) {
             (_, 3..) if piece.is_client() && piece.file.is_some() => Extent::Whole,
+            _ if piece.is_for_sample && !piece.has(KEY_OF_SAMPLES) && complete <= 1 => Extent::Excerpt,
             (0..=2, MANY_KEYS..) => Extent::Whole,
             (0, _) if complete > 1 => Extent::Whole,
             (0, _) => Extent::Unsure,
@@ -107,12 +119,32 @@ pub(super) fn measure(pieces: &mut [Piece<'_>]) {
     }
 }
 
+/// Leaves out each excerpt that only repeats some lines of a longer piece, above or below it.
+pub(super) fn leave_out_recaps(pieces: &mut [Piece<'_>]) {
+    let is_recap =
+        |piece: &Piece<'_>| piece.is_picked_by_hand() && pieces.iter().any(|file| repeats(piece, file));
+    let recaps = Vec::from_iter(pieces.iter().map(is_recap));
+    for (piece, _) in pieces.iter_mut().zip(recaps).filter(|(_, is_recap)| *is_recap) {
+        piece.left_out = Some(RECAP.to_owned());
+    }
+}
+
+fn repeats(piece: &Piece<'_>, file: &Piece<'_>) -> bool {
+    let is_named_apart =
+        piece.host.is_some() && piece.host != file.host || piece.file.is_some() && piece.file != file.file;
+    let may_be_other_node = !piece.ids().is_empty() && (is_named_apart || file.is_excerpt());
+    (piece.is_server() || piece.level > 1)
+        && file.is_node()
+        && !may_be_other_node
+        && (1..file.settings.len()).contains(&piece.settings.len())
+        && piece.settings.keys().all(|key| file.agrees_on(key, piece))
+}
+
 /// Completes each piece that only shows how its node differs from the nearest one that names the controllers.
 pub(super) fn borrow(pieces: &mut [Piece<'_>]) {
-    let servers = pieces.iter_mut().filter(|piece| piece.is_server());
+    let servers = pieces.iter_mut().filter(|piece| piece.is_server() && piece.left_out.is_none());
     let (mut bases, others): (Vec<_>, Vec<_>) = servers.partition(|piece| piece.quorum().is_some());
-    for piece in others.into_iter().filter(|piece| piece.is_excerpt() && !piece.is_printed && piece.is_node())
-    {
+    for piece in others.into_iter().filter(|piece| piece.is_picked_by_hand() && piece.is_node()) {
         let above = bases.iter().rposition(|base| base.bounds() < piece.bounds());
         let Some(base) = bases.get_mut(above.unwrap_or(0)) else { return };
 

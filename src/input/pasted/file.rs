@@ -3,16 +3,12 @@
 use std::ops::Range;
 
 use super::lines::Line;
-use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
-use super::{caption, yaml};
+use super::{caption, placeholders, yaml};
 use engine::cluster::caveats::Caveat;
 
 /// It has two bytes.
 pub(super) const NO_BREAK: char = '\u{a0}';
-
-/// `<your-ip>`, but not `<<: *common` or `<in >out`.
-static PLACEHOLDER: Pattern = Pattern::new(r"<[^\s<>&/=:$\d](?:[^<>&=:$]{0,40}[^\s<>&=:$])?>");
 
 #[derive(Debug, Clone)]
 pub(super) struct File {
@@ -55,16 +51,15 @@ impl File {
         // Web pages indent with no-break spaces.
         let is_plain = line.text.chars().take(line.indent()).all(|blank| blank.is_ascii());
         let (indent, text) = if is_plain { (0, line.text) } else { (line.indent(), line.text.trim_start()) };
-        let indent = indent + 2 * piece.level;
+        let indent = indent + line.padding + 2 * piece.level;
         self.has_margins |= line.has_margin || indent > 0;
         self.text.extend(std::iter::repeat_n(' ', indent));
 
         let start = self.text.len();
+        let masked = placeholders::mask(text, piece.kind);
         match piece.kind {
-            Kind::Compose | Kind::Script => {
-                self.text += &PLACEHOLDER.replace_all(text, as_variable).replace(NO_BREAK, "  ")
-            }
-            _ => self.text += text,
+            Kind::Compose | Kind::Script => self.text += &masked.replace(NO_BREAK, "  "),
+            _ => self.text += &masked,
         }
         self.rows
             .push(Row { own: start..self.text.len(), in_text: line.start + line.text.len() - text.len() });
@@ -88,14 +83,4 @@ fn service<'t>(piece: &Piece<'t>) -> &'t str {
     let own = voters.filter(|voter| voter.split('@').next() == piece.ids().first().copied());
     let addresses = own.chain(piece.values(&["advertised.listeners", "listeners"]).iter().copied());
     addresses.flat_map(caption::hosts_in).find(|host| !host.contains('.')).unwrap_or("kafka")
-}
-
-/// A variable of the same length, whose value is unknown.
-fn as_variable(placeholder: &regex::Captures<'_>) -> String {
-    let name = placeholder.extract::<0>().0.bytes().skip(1);
-    std::iter::once('$')
-        .chain(name.map(|byte| {
-            if byte.is_ascii_alphanumeric() { char::from(byte.to_ascii_uppercase()) } else { '_' }
-        }))
-        .collect()
 }

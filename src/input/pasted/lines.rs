@@ -24,6 +24,8 @@ pub(super) struct Line<'t> {
     /// The file or host that its margin names.
     pub(super) source: &'t str,
     pub(super) has_margin: bool,
+    /// The blanks that it needs in front, to fit into the file that it was added to.
+    pub(super) padding: usize,
     /// It had backticks at its end.
     pub(super) closes_fence: bool,
 }
@@ -90,6 +92,7 @@ pub(super) fn read(text: &str) -> Vec<Line<'_>> {
             shape: Shape::Blank,
             source: "",
             has_margin: false,
+            padding: 0,
             closes_fence: false,
         };
         let line = line.after(QUOTE.find(own).map_or(0, |marks| marks.end()));

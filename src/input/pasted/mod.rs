@@ -1,20 +1,29 @@
 //! Splits a pasted text into files: a tutorial, a question in a forum, or what a terminal shows.
 //!
-//! `lines` removes the margins, and `blocks` cuts out the pieces. `excerpts` and `versions` decide what each stands for,
+//! `lines` removes the margins, and `blocks` cuts out the pieces. `excerpts`, `steps` and `versions` decide what each stands for,
 //! and `names` where it goes. `disk` shows them to the engine, and `trace` leads the findings back to the text.
 
 mod blocks;
 mod caption;
+mod changes;
 mod commands;
 mod disk;
 mod excerpts;
 mod file;
+mod formats;
 mod lines;
 mod names;
+mod node;
 mod pattern;
 mod piece;
+mod placeholders;
+mod release;
 mod restarts;
+mod root;
+mod sentences;
+mod services;
 mod shape;
+mod steps;
 mod summary;
 #[cfg(test)]
 mod tests;
@@ -73,7 +82,7 @@ pub(crate) fn is_document(name: &str) -> bool {
 fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     let content = Content::from(bytes);
     let text = readable(&content);
-    let lines = lines::read(&text);
+    let lines = read_lines(&text);
     let blocks::Found { pieces, has_too_many } = blocks::find(&text, &lines);
     let mut pieces = assemble(pieces);
     let is_cut_off = text.len() < content.bytes().len();
@@ -92,8 +101,13 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     }
 
     excerpts::measure(&mut pieces);
+    excerpts::leave_out_recaps(&mut pieces);
     excerpts::borrow(&mut pieces);
+    steps::follow(&mut pieces);
     versions::choose(&mut pieces);
+    changes::cast_doubt(&mut pieces);
+    formats::choose(&mut pieces);
+    release::assign(&lines, &mut pieces);
 
     let summary = summary::write(name, &pieces, &unread::find(&lines, &pieces));
     let kept = pieces.iter().filter(|piece| piece.left_out.is_none());
@@ -116,6 +130,14 @@ fn readable(content: &Content) -> Cow<'_, str> {
         _ => char::from(*byte),
     };
     std::str::from_utf8(bytes).map_or_else(|_| bytes.iter().map(ascii).collect(), Cow::Borrowed)
+}
+
+/// Each with the shape that it has among its neighbours.
+fn read_lines(text: &str) -> Vec<Line<'_>> {
+    let mut lines = lines::read(text);
+    sentences::mark(&mut lines);
+    root::remove_prompts(&mut lines);
+    lines
 }
 
 /// Puts the pieces in order, each file in one.

@@ -8,6 +8,7 @@ use super::pattern::Pattern;
 use super::shape::Shape;
 use super::yaml;
 use engine::cluster::caveats::{Caveat, Extent};
+use engine::cluster::doubts::{About, Doubt};
 use engine::kafka::catalog::{self, Scope};
 
 static VARIABLE: Pattern = Pattern::new(r#"\bKAFKA_(?:CFG_)?([A-Z_]+)["']?\s*[:=]\s*["']?([^\s"']+)"#);
@@ -51,6 +52,8 @@ pub(super) struct Piece<'t> {
     /// It has a fence or a command around it, or is shortened. A plain file has none of that.
     pub(super) is_framed: bool,
     pub(super) is_printed: bool,
+    /// It is typed into one of Kafka's samples.
+    pub(super) is_for_sample: bool,
     pub(super) caveat: Caveat,
     /// A first look at its values, by key. A compose file has them for each node.
     pub(super) settings: BTreeMap<String, Vec<&'t str>>,
@@ -102,6 +105,7 @@ impl<'t> Piece<'t> {
             host: caption.host,
             is_framed,
             is_printed: caption.printed.is_some(),
+            is_for_sample: caption.opens_sample,
             caveat: Caveat { extent, ..Caveat::default() },
             settings: BTreeMap::new(),
             left_out: None,
@@ -129,6 +133,20 @@ impl<'t> Piece<'t> {
         }
     }
 
+    /// Takes the lines of a later `change` in place of its own.
+    pub(super) fn apply(&mut self, change: &Piece<'t>) {
+        let settings = self.lines.chunk_by(|above, _| above.is_continued());
+        let kept = settings.filter(|lines| lines.first().is_none_or(|first| !change.has(first.key())));
+        self.lines = kept.flatten().copied().collect();
+        self.borrowed.retain(|line| !change.has(line.key()));
+        self.borrowed.extend(&change.lines);
+        self.settings.extend(change.settings.clone());
+
+        let (own, later) = (places(&[self.bounds()]), places(&[change.bounds()]));
+        let guess = format!("This assumes that the node in {own} is changed by {later}.");
+        self.caveat.guesses.push(Doubt::assumed(About::Placed, guess));
+    }
+
     fn is_about_kafka(&self) -> bool {
         static IN_YAML: Pattern = Pattern::new(
             r"^\s*(?:apiVersion|bootstrap.?[sS]ervers|listeners|kraft):|\bKAFKA_|process\.roles",
@@ -153,6 +171,11 @@ impl<'t> Piece<'t> {
 
     pub(super) fn has(&self, key: &str) -> bool {
         self.settings.contains_key(key)
+    }
+
+    /// Has it the value that the `other` gives this key?
+    pub(super) fn agrees_on(&self, key: &str, other: &Piece<'_>) -> bool {
+        other.values(&[key]).last().is_some_and(|value| self.values(&[key]).contains(value))
     }
 
     /// Those of the first of these keys that it has.
@@ -207,11 +230,16 @@ impl<'t> Piece<'t> {
         self.caveat.extent == Extent::Excerpt
     }
 
+    /// Is it an excerpt that the author has chosen? What grep prints is the state of a real file.
+    pub(super) fn is_picked_by_hand(&self) -> bool {
+        self.is_excerpt() && !self.is_printed
+    }
+
     /// Its first and its last line.
     pub(super) fn bounds(&self) -> (usize, usize) {
         let mut numbers = filled(&self.lines).map(|line| line.number);
         let first = numbers.next().unwrap_or(0);
-        (first, numbers.next_back().unwrap_or(first))
+        (first, numbers.max().unwrap_or(first))
     }
 }
 

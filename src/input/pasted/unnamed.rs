@@ -2,7 +2,7 @@
 
 use super::piece::Kind;
 use super::shape::Shape;
-use super::{assemble, blocks, is_one_file, lines, names, readable};
+use super::{assemble, blocks, is_one_file, lines, names, read_lines, readable};
 use crate::config;
 use engine::report::Report;
 use engine::rules::log::faults_in;
@@ -28,7 +28,7 @@ pub(crate) fn name_all(names: &mut [String], texts: &[&[u8]]) {
 fn usual_name(bytes: &[u8]) -> Option<&'static str> {
     let content = Content::from(bytes.to_vec());
     let text = readable(&content);
-    let lines = lines::read(&text);
+    let lines = read_lines(&text);
     let first = lines::filled(&lines).next()?.text.trim();
     let pieces = assemble(blocks::find(&text, &lines).pieces);
 

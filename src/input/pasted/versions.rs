@@ -1,97 +1,13 @@
 //! Which pieces are nodes, and which only show a node again.
 
 use super::caption::hosts_in;
-use super::lines::filled;
-use super::piece::{Kind, Piece, places};
+use super::node::{Node, nodes};
+use super::piece::Piece;
 use engine::cluster::caveats::Extent;
 use engine::cluster::doubts::{About, Doubt};
 use reading::sort::{Groups, distinct};
 
-/// Only the start of a longer list is compared.
-const MOST_ENTRIES: usize = 16;
-
-/// What tells a piece from the others.
-struct Node<'t> {
-    at: usize,
-    kind: Kind,
-    place: String,
-    ids: Vec<&'t str>,
-    voters: Vec<&'t str>,
-    advertised: Vec<&'t str>,
-    addresses: Vec<&'t str>,
-    host: Option<String>,
-    file: Option<&'t str>,
-    listeners: Option<&'t str>,
-    log_dirs: Option<&'t str>,
-    text: String,
-    is_controller: bool,
-    is_excerpt: bool,
-    is_migrating: bool,
-}
-
-impl<'t> Node<'t> {
-    fn new(at: usize, piece: &Piece<'t>) -> Node<'t> {
-        let listeners = piece.values(&["advertised.listeners", "listeners"]).iter();
-        let voters = piece.quorum().into_iter().flat_map(|list| list.split(','));
-        Node {
-            at,
-            kind: piece.kind,
-            place: places(&[piece.bounds()]),
-            ids: distinct(piece.ids().iter().copied().take(MOST_ENTRIES)),
-            voters: distinct(voters.map(str::trim).take(MOST_ENTRIES)),
-            advertised: listeners.clone().copied().collect(),
-            addresses: distinct(listeners.flat_map(|list| hosts_in(list)).take(MOST_ENTRIES)),
-            host: piece.host.clone(),
-            file: piece.file,
-            listeners: piece.values(&["listeners"]).last().copied(),
-            log_dirs: piece.values(&["log.dirs"]).last().copied(),
-            text: filled(&piece.lines).map(|line| line.text.trim()).collect(),
-            is_controller: piece.values(&["process.roles"]).iter().all(|roles| roles.contains("controller")),
-            is_excerpt: piece.is_excerpt(),
-            is_migrating: piece.values(&["zookeeper.metadata.migration.enable"]).contains(&"true"),
-        }
-    }
-
-    fn shares_voter(&self, other: &Node<'_>) -> bool {
-        self.voters.iter().any(|voter| other.voters.contains(voter))
-    }
-
-    /// Has it no voter's id in common with the other, as before and after a migration?
-    fn has_other_quorum(&self, other: &Node<'_>) -> bool {
-        let id = |voter: &&str| voter.split_once('@').map(|(id, _)| id.to_owned());
-        let theirs = Vec::from_iter(other.voters.iter().map(id));
-        !self.voters.is_empty()
-            && !theirs.is_empty()
-            && !self.voters.iter().any(|voter| theirs.contains(&id(voter)))
-    }
-
-    /// Do their captions name different hosts or files?
-    fn is_named_apart(&self, other: &Node<'_>) -> bool {
-        let is_same_path = |(one, other): (&str, &str)| one.ends_with(other) || other.ends_with(one);
-        differ(self.host.as_deref(), other.host.as_deref())
-            || !self.file.zip(other.file).is_none_or(is_same_path)
-    }
-
-    fn is_elsewhere(&self, other: &Node<'_>) -> bool {
-        if self.is_named_apart(other) {
-            return true;
-        }
-        if self.host.is_some() && self.host == other.host {
-            return false;
-        }
-
-        let has_own = |one: &Node<'_>, other: &Node<'_>| {
-            one.addresses.iter().any(|host| !other.addresses.contains(host))
-        };
-        let are_side_by_side =
-            differ(self.listeners, other.listeners) && differ(self.log_dirs, other.log_dirs);
-        are_side_by_side || has_own(self, other) && has_own(other, self)
-    }
-}
-
-fn differ(one: Option<&str>, other: Option<&str>) -> bool {
-    one.is_some() && other.is_some() && one != other
-}
+pub(super) const FOREIGN: &str = "an excerpt of another cluster";
 
 /// What a piece is to another one with the same id, the closest last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -125,22 +41,16 @@ pub(super) fn choose(pieces: &mut [Piece<'_>]) {
         by_id.add((node.kind, &node.ids), node);
     }
     for mut twins in by_id.into_values().filter(|twins| twins.len() > 1) {
-        // The version that counts is whole, fits the other nodes, and comes last.
+        // The version that counts fits the other nodes, is whole, and comes last.
         let agreement = |node: &Node<'_>| {
-            nodes.iter().filter(|peer| peer.ids != node.ids && peer.voters == node.voters).count()
+            nodes
+                .iter()
+                .filter(|peer| peer.ids != node.ids && !node.voters.is_empty() && peer.voters == node.voters)
+                .count()
         };
-        twins.sort_by_cached_key(|node| std::cmp::Reverse((!node.is_excerpt, agreement(node) > 1, node.at)));
+        twins.sort_by_cached_key(|node| std::cmp::Reverse((agreement(node) > 1, !node.is_excerpt, node.at)));
         settle(&twins, &nodes, pieces);
     }
-}
-
-fn nodes<'t>(pieces: &[Piece<'t>]) -> Vec<Node<'t>> {
-    pieces
-        .iter()
-        .enumerate()
-        .filter(|(_, piece)| piece.is_node())
-        .map(|(at, piece)| Node::new(at, piece))
-        .collect()
 }
 
 /// If a node is shown both during a migration and outside of it, the text has steps, and not what runs at one time.
@@ -251,12 +161,14 @@ fn leave_out_illustrations(pieces: &mut [Piece<'_>]) {
             None if !nodes.is_empty() && (piece.is_server() && piece.is_excerpt() || piece.level > 1) => {
                 "an excerpt without a node id"
             }
-            Some(node) if nodes.len() > 1 && node.ids.iter().any(|id| id.starts_with('<')) => "a template",
-            Some(node) if node.is_excerpt && whole.len() > 1 && is_foreign(node, &whole) => {
-                "an excerpt of another cluster"
+            Some(node) if piece.is_picked_by_hand() && !whole.is_empty() && is_nobody(node, &whole) => {
+                "an excerpt without a node id"
             }
+            Some(node) if nodes.len() > 1 && node.ids.iter().any(|id| id.starts_with('<')) => "a template",
+            Some(node) if node.is_excerpt && whole.len() > 1 && is_foreign(node, &whole) => FOREIGN,
             Some(node)
-                if piece.caveat.extent != Extent::Whole && whole.iter().any(|other| is_part(node, other)) =>
+                if piece.caveat.extent != Extent::Whole
+                    && whole.iter().any(|other| node.is_part_of(other)) =>
             {
                 "an excerpt of another file"
             }
@@ -266,15 +178,14 @@ fn leave_out_illustrations(pieces: &mut [Piece<'_>]) {
     }
 }
 
+/// Has it no id, and no host of its own?
+fn is_nobody(node: &Node<'_>, whole: &[&Node<'_>]) -> bool {
+    let mut hosts = node.addresses.iter().copied().chain(node.host.as_deref());
+    node.ids.is_empty() && hosts.all(|host| whole.iter().any(|other| other.is_on(host)))
+}
+
 fn is_foreign(node: &Node<'_>, whole: &[&Node<'_>]) -> bool {
     whole.iter().any(|other| other.ids == node.ids)
         && !node.voters.is_empty()
         && !whole.iter().any(|other| other.shares_voter(node))
-}
-
-fn is_part(node: &Node<'_>, other: &Node<'_>) -> bool {
-    node.kind == other.kind
-        && node.ids.len() < other.ids.len()
-        && other.ids.len() > 1
-        && node.ids.iter().all(|id| other.ids.contains(id))
 }

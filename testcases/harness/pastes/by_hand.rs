@@ -5,17 +5,17 @@ use libtest_mimic::Trial;
 use super::super::{Complaints, run, trial};
 use super::{ADVICE, check, pipe};
 
-const VOTERS: &str = "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\n";
-const NAMES: &str = "controller.listener.names=CONTROLLER\n";
+pub(super) const VOTERS: &str = "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\n";
+pub(super) const NAMES: &str = "controller.listener.names=CONTROLLER\n";
 
 /// Ten lines. The last one is wrong.
-const SERVICE: &str = "  mq:\n    image: apache/kafka:4.0.0\n    environment:\n      KAFKA_NODE_ID: 1\n      \
+pub(super) const SERVICE: &str = "  mq:\n    image: apache/kafka:4.0.0\n    environment:\n      KAFKA_NODE_ID: 1\n      \
     KAFKA_PROCESS_ROLES: broker,controller\n      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@mq:9093\n      \
     KAFKA_LISTENERS: PLAINTEXT://mq:9092,CONTROLLER://:9093\n      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n      \
     KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER\n      KAFKA_INTER_BROKER_LISTENER_NAME: CONTROLLER\n";
 
 /// Six lines.
-fn server(id: usize, host: usize) -> String {
+pub(super) fn server(id: usize, host: usize) -> String {
     format!(
         "node.id={id}\nprocess.roles=broker,controller\n{VOTERS}listeners=PLAINTEXT://k{host}:9092,CONTROLLER://:9093\n\
          {NAMES}log.dirs=/data\n"
@@ -23,12 +23,18 @@ fn server(id: usize, host: usize) -> String {
 }
 
 /// Each has two lines above it, and one below.
-fn fenced(files: &[&str]) -> String {
+pub(super) fn fenced(files: &[&str]) -> String {
     files.iter().flat_map(|file| ["Größe:\n```\n", file, "```\n"]).collect()
 }
 
 /// The text has this many `nodes` and these `findings`, and the output has these `words`.
-fn case(name: &str, text: String, nodes: usize, findings: &'static str, words: &'static str) -> Trial {
+pub(super) fn case(
+    name: &str,
+    text: String,
+    nodes: usize,
+    findings: &'static str,
+    words: &'static str,
+) -> Trial {
     trial(format!("pastes::{name}"), move |complaints| {
         let found = check(text.as_bytes());
         complaints.equal(
@@ -205,7 +211,7 @@ fn containers() -> Vec<Trial> {
     ]
 }
 
-fn three_nodes(last_id: usize) -> String {
+pub(super) fn three_nodes(last_id: usize) -> String {
     fenced(&[&server(1, 1), &server(2, 2), &server(last_id, 3)])
 }
 

@@ -2,6 +2,7 @@
 
 mod by_hand;
 mod shapes;
+mod tutorials;
 
 use std::collections::BTreeSet;
 
@@ -29,7 +30,7 @@ pub(super) fn trials() -> Vec<Trial> {
             }));
         }
     }
-    sample::of(generated).into_iter().chain(by_hand::trials()).collect()
+    sample::of(generated).into_iter().chain(by_hand::trials()).chain(tutorials::trials()).collect()
 }
 
 fn compare(shape: &Shape, seed: u64, complaints: &mut Complaints) {

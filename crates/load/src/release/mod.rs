@@ -33,7 +33,9 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
 
         let mut evidence = outright(reader, node, process);
         if evidence.is_none() && process.is_none() {
-            evidence = unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));
+            evidence = of_text(reader, node)
+                .or_else(|| unpacked.around(&node.folder))
+                .or_else(|| of_scripts(node, &scripts));
         }
         if let Some(evidence) = evidence {
             node.conclude(evidence);
@@ -81,6 +83,11 @@ fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Opti
         .chain(words.chain(targets).chain(programs).map(|text| (Witness::Path, text)))
         .find_map(|(witness, text)| scripts::in_text(witness, text.slice()).next())
         .or_else(|| node.files.iter().find_map(|file| of_path(reader.sources.name(*file), *file)))
+}
+
+/// The release that a pasted text names.
+fn of_text(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
+    reader.options.caveats.files.get(reader.sources.name(node.anchor.file))?.release.clone()
 }
 
 /// The release that the scripts near a node name.

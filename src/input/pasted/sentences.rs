@@ -1,0 +1,68 @@
+//! Finds the lines that start with a key, but only explain it.
+
+use super::lines::Line;
+use super::pattern::Pattern;
+use super::shape::Shape;
+use engine::kafka::catalog::{self, Scope};
+use reading::hash::HashSet;
+use reading::words::contains_any;
+
+pub(super) fn mark(lines: &mut [Line<'_>]) {
+    let assigned =
+        HashSet::from_iter(lines.iter().filter(|line| line.shape == Shape::Setting).map(Line::key));
+    for line in lines.iter_mut().filter(|line| is_definition(line, &assigned)) {
+        line.shape = Shape::Prose;
+    }
+
+    // Among real settings or their comments, words after a value are a fault of the file.
+    let set = HashSet::from_iter(lines.iter().filter(|line| !is_remark(line)).map(Line::key));
+    let is_of_file =
+        |line: &Line<'_>| line.shape == Shape::Comment || line.shape.has_key() && !line.is_sentence();
+    for paragraph in lines.split_mut(|line| !is_of_file(line)) {
+        let remarks = paragraph.iter().filter(|line| is_remark(line) && set.contains(line.key())).count();
+        if 2 * remarks > paragraph.len() {
+            paragraph.iter_mut().for_each(|line| line.shape = Shape::Prose);
+        }
+    }
+}
+
+/// `node.id: Its number`. If the text also sets the key with `=`, one word is enough.
+fn is_definition(line: &Line<'_>, assigned: &HashSet<&str>) -> bool {
+    static OPENING: Pattern = Pattern::new(r"^(?:[A-Z][a-z]+(?:[ .,]|$)|[[:^ascii:]])");
+    line.shape == Shape::Yaml
+        && may_be_explained(line.key())
+        && is_of_server(line.key())
+        && (has_words(line.value()) || assigned.contains(line.key()) && OPENING.is_match(line.value()))
+}
+
+/// `node.id=1 gives it a number`, or `KAFKA_NODE_ID: Its own number`
+fn is_remark(line: &Line<'_>) -> bool {
+    may_be_explained(line.key()) && has_words(line.value())
+}
+
+/// A password may be a sentence, and must stay hidden.
+fn may_be_explained(key: &str) -> bool {
+    (is_of_server(key) || key.starts_with("KAFKA_") || key == "CLUSTER_ID")
+        && !contains_any(&key.to_lowercase(), &["password", "jaas"])
+}
+
+fn is_of_server(key: &str) -> bool {
+    catalog::known_in(Scope::Server, key) != 0
+}
+
+/// Has it two in a row, apart from roles, and those in quotes, placeholders and comments?
+fn has_words(value: &str) -> bool {
+    static NO_PROSE: Pattern = Pattern::new(
+        r#"<[^>]*>|\{[^}]*\}|^["'].*|\s//.*|#.*|\S*=.*|\S*/\S*|^(?:broker|controller|[\s,，])+"#,
+    );
+    let value = NO_PROSE.replace_all(value, " _ ").replace(['(', ')', '\''], "");
+
+    let is_word = |word: &str| word.trim_end_matches('.').chars().all(char::is_alphabetic);
+    let has_pair = |clause: &str| {
+        let words = clause.split_whitespace().map(is_word);
+        words.clone().zip(words.skip(1)).any(|(one, next)| one && next)
+    };
+    // Chinese and Japanese have no blanks.
+    let signs = value.chars().filter(|sign| ('\u{3040}'..='\u{9fff}').contains(sign)).count();
+    signs > 2 || value.split(',').any(has_pair)
+}
