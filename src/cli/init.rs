@@ -116,7 +116,7 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
     }
     part(
         &format!(
-            "Your own images, and what they are based on: apache, confluent, bitnami, ….{found}\nWithout a tag; the \
+            "Your own images, each with the path of its Dockerfile or with its base: apache, confluent, bitnami, ….{found}\nWithout a tag; the \
              registry host is optional."
         ),
         &lines,

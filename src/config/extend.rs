@@ -36,7 +36,11 @@ pub(super) fn inherit(config: &mut Config, mut base: Config) {
 
     // The first entry that matches a rule counts.
     config.severity.append(&mut base.severity);
-    base.images.retain(|(image, _)| config.images.iter().all(|(own, _)| own != image));
+    let own =
+        || config.images.iter().map(|(name, _)| name).chain(config.dockerfiles.iter().map(|(name, _)| name));
+    base.images.retain(|(image, _)| own().all(|own| own != image));
+    base.dockerfiles.retain(|(image, _)| own().all(|own| own != image));
+    config.dockerfiles.append(&mut base.dockerfiles);
     config.images.append(&mut base.images);
     base.policies.retain(|policy| config.policies.iter().all(|own| own.name != policy.name));
     config.policies.append(&mut base.policies);

@@ -19,7 +19,8 @@ use toml::Spanned;
 use crate::failure::Failure;
 use engine::diagnostic::Severity;
 use engine::diagnostic::code::nearest;
-use engine::image::Family;
+use engine::image::reference::Reference;
+use engine::image::{Family, dockerfile};
 use engine::kafka::version::VersionSet;
 use engine::policy::Policy;
 use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
@@ -40,6 +41,7 @@ pub(crate) struct Config {
     pub(crate) clusters: Vec<ClusterGroup>,
     pub(crate) releases: Vec<Release>,
     pub(crate) images: Vec<(String, Family)>,
+    pub(crate) dockerfiles: Vec<(String, String)>,
     pub(crate) policies: Vec<Policy>,
     pub(crate) choice: Choice,
     pub(crate) severity: Vec<(Pattern, Severity)>,
@@ -110,7 +112,7 @@ struct Written {
     /// Rules to leave out for some nodes: patterns for the names in `kraftlint show`.
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Vec<schema::Rule>>"))]
     per_node_ignores: BTreeMap<Word, Vec<Word>>,
-    /// Your own images, and the known image that each is based on. Without a tag; the registry host is optional.
+    /// Your own images, each with the path of its Dockerfile or the known image that it is based on. Without a tag; the registry host is optional.
     #[cfg_attr(test, schemars(with = "BTreeMap<String, schema::Image>"))]
     images: BTreeMap<Word, Word>,
     /// The files that one `docker compose` call reads.
@@ -272,9 +274,22 @@ fn parse_extending(
         let glob = at_any_depth(without_dot(pattern.get_ref())).unwrap_or(as_written);
         config.node_ignores.push(Ignore { glob, rules: rules.iter().map(&mut rule).collect() });
     }
-    for (repository, family) in &written.images {
+    for (repository, origin) in &written.images {
+        if is_path(origin.get_ref()) {
+            let file = [path::child(&path_of(origin), "Dockerfile"), path_of(origin)]
+                .into_iter()
+                .find(|file| exists(file));
+            let file = file.ok_or_else(|| {
+                document.wrong(origin, &format!("the Dockerfile {} does not exist", path_of(origin)))
+            })?;
+            if Reference::parse(repository.get_ref()).tag.is_some() {
+                return Err(document.wrong(repository, "write the name of the image without its tag"));
+            }
+            config.dockerfiles.push((repository.get_ref().clone(), file));
+            continue;
+        }
         let families = Family::NAMED.map(|f| (f.name().unwrap_or_default(), f));
-        config.images.push((repository.get_ref().clone(), document.choice(family, &families)?));
+        config.images.push((repository.get_ref().clone(), document.choice(origin, &families)?));
     }
     for project in written.project {
         let (files, env_files) = (files(&project.files)?, files(&project.env_files)?);
@@ -295,6 +310,11 @@ fn parse_extending(
         extend::inherit(&mut config, base);
     }
     Ok(config)
+}
+
+/// For a value of `[images]`. The name of a known image has neither a slash nor a dot.
+fn is_path(value: &str) -> bool {
+    value.contains(['/', '\\', '.']) || dockerfile::variant(value).is_some()
 }
 
 /// The name of a node starts at the PATH, so a pattern may have been written for any folder, unless it begins with `/`.

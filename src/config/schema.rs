@@ -30,7 +30,10 @@ part!(Deployment, { "type": "string", "enum": ["dev", "prod"] });
 part!(FailOn, { "type": "string", "enum": ["error", "warning", "info", "never"] });
 part!(Severity, { "type": "string", "enum": ["error", "warning", "info"] });
 part!(Role, { "type": "string", "enum": ["broker", "controller"] });
-part!(Image, { "type": "string", "enum": Family::NAMED.map(|f| f.name().unwrap_or_default()) });
+part!(Image, { "anyOf": [
+    { "type": "string", "enum": Family::NAMED.map(|f| f.name().unwrap_or_default()) },
+    { "type": "string", "pattern": r"[/\\.]|^([Dd]ocker|Container)file" }
+] });
 part!(Scalar, { "type": ["string", "number", "boolean"] });
 // One of the rules, a prefix of their codes, or the name of a policy.
 part!(Rule, { "anyOf": [

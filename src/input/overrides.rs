@@ -68,6 +68,7 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
         renderer: overrides.renderer.clone(),
         releases: config.releases,
         images: config.images,
+        dockerfiles: config.dockerfiles,
         policies: config.policies,
         severity: config.severity,
         path_ignores: config.path_ignores,
@@ -96,8 +97,9 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
     let of_projects =
         settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));
     let of_releases = settings.releases.iter_mut().flat_map(|r| r.values.iter_mut().chain([&mut r.chart]));
-    for named in settings.clusters.iter_mut().flat_map(|c| &mut c.paths).chain(of_projects).chain(of_releases)
-    {
+    let of_clusters = settings.clusters.iter_mut().flat_map(|c| &mut c.paths);
+    let of_images = settings.dockerfiles.iter_mut().map(|(_, file)| file);
+    for named in of_clusters.chain(of_projects).chain(of_releases).chain(of_images) {
         if let Some(same) = roots.iter().find_map(|root| written_like(root, named)) {
             *named = same;
         }
@@ -105,10 +107,11 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
     Ok(Overridden { settings, excluded, baseline_file: config.baseline })
 }
 
-/// The paths of its projects and clusters. They may be read, wherever they are.
+/// The paths of its projects, clusters and images. They may be read, wherever they are.
 pub(super) fn named_paths(settings: &Settings) -> impl Iterator<Item = String> {
     let of_projects = settings.compose.projects.iter().flat_map(|p| p.files.iter().chain(&p.env_files));
-    of_projects.chain(settings.clusters.iter().flat_map(|c| &c.paths)).cloned()
+    let of_images = settings.dockerfiles.iter().map(|(_, file)| path::child(path::parent(file), "."));
+    of_projects.chain(settings.clusters.iter().flat_map(|c| &c.paths)).cloned().chain(of_images)
 }
 
 /// The way from `root` to a path of the settings file, if only one of the two is absolute. A file must have one name.

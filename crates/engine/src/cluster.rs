@@ -58,6 +58,7 @@ fn local(settings: &Settings) -> ::load::Local<'_> {
     ::load::Local {
         kafka_version: settings.kafka_version,
         images: &settings.images,
+        dockerfiles: &settings.dockerfiles,
         has_projects: !settings.compose.projects.is_empty(),
     }
 }

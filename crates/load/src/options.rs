@@ -47,6 +47,8 @@ pub struct Local<'s> {
     pub kafka_version: Option<VersionSet>,
     /// Repositories with images of a known family, whatever their names.
     pub images: &'s [(String, Family)],
+    /// Repositories with the paths of the Dockerfiles that build their images.
+    pub dockerfiles: &'s [(String, String)],
     /// The user has said how Compose is started here.
     pub has_projects: bool,
 }

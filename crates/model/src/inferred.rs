@@ -37,6 +37,8 @@ pub struct Inferred {
     pub numberings: HashMap<NodeRef, Numbering>,
     /// The files that tests only read: nothing starts or applies them.
     pub test_data: HashSet<FileId>,
+    /// The containers whose `build` is that of a script, of another service or of `[images]`.
+    pub built_elsewhere: HashSet<crate::ProcessRef>,
     /// How each Compose project is started.
     pub launches: HashMap<DeploymentRef, Launch>,
     /// The property files of topics, by their cluster.

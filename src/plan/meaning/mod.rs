@@ -40,7 +40,16 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
             keys.push(format!("the service {service}"));
         }
     }
+    if pair.new.is_in_kubernetes() && has_other_own_image(pair) {
+        keys.push("the tag of its image".to_owned());
+    }
     keys
+}
+
+/// Another tag may have been built from other files than those that are here.
+fn has_other_own_image(pair: &Pair<'_, '_>) -> bool {
+    let [old, new] = [pair.old, pair.new].map(|side| Some(side.process()?.image.as_ref()?.as_str()));
+    pair.new.node.built.is_some() && old != new
 }
 
 fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {

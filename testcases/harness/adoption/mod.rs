@@ -15,6 +15,7 @@ mod line_ends;
 mod nested_settings;
 mod operators;
 mod outputs;
+mod own_images;
 mod repositories;
 mod review;
 mod second_faults;
@@ -57,6 +58,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         add_ignore::TESTS,
         comments::TESTS,
         outputs::TESTS,
+        own_images::TESTS,
         settings::TESTS,
         nested_settings::TESTS,
     ];

@@ -186,4 +186,14 @@ pub(super) fn slips(c: &mut Complaints) {
     c.has(&with(b"replicas: 5\nreplicas: 3\n"), &["values-prod.yaml:2:1: warning[KL003]"]);
     c.has(&with(b"replcas: 5\n"), &["the chart has no value `replcas`; did you mean `replicas`?"]);
     c.lacks(&with(b"owner: data\nreplica: a\nreplicas: 5\n"), &["KL670"]);
+
+    let uses = "# {{ .Values.disk.size }} {{ index .Values.log \"root.level\" }}\n";
+    run::write(&folder, "queue/templates/more.yaml", uses);
+    run::write(
+        &folder,
+        "queue/values.yaml",
+        std::fs::read_to_string(folder.join("queue/values.yaml")).unwrap() + "\ndisk: {size: 1Gi}\nlog: {}\n",
+    );
+    c.has(&with(b"replicas: 3\ndisk.size: 9Gi\n"), &["the chart ignores `disk.size`"]);
+    c.lacks(&with(b"replicas: 3\nlog: {root.level: WARN}\n"), &["KL670"]);
 }

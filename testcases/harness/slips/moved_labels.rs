@@ -1,14 +1,16 @@
-//! Release 2ee1159 marked another line for these slips. Its baselines still hide them.
+//! Release 2ee1159 marked another line for these slips, or only gave a hint. Its baselines still hide them.
 
 use libtest_mimic::Trial;
 
 use crate::harness::{Complaints, case, run, trial};
 
-const CASES: [&str; 4] = [
+const CASES: [&str; 6] = [
     "KL101-duplicate-node-id/id-inherited-through-merge",
     "KL101-duplicate-node-id/inventory-with-facts",
     "KL116-voters-differ/advice-inner-port-of-container",
     "KL116-voters-differ/one-name-without-domain",
+    "KL226-advertised-port-unreachable/only-inner-listener-published",
+    "KL226-advertised-port-unreachable/published-as-another-port-for-nobody",
 ];
 
 pub(super) fn trials() -> impl Iterator<Item = Trial> {

@@ -157,6 +157,15 @@ fn of_saved_files() -> Vec<Way> {
     ]
 }
 
+fn with_dockerfile(at: &Path) -> &'static [&'static str] {
+    run::write(
+        at,
+        "image/Dockerfile",
+        "FROM apache/kafka:4.1.0\nENV KAFKA_PROCESS_ROLES=broker,controller\n",
+    );
+    configured(at, "[images]\n\"hub.example.com/bus\" = \"image/Dockerfile\"\n", &[])
+}
+
 fn of_values() -> Vec<Way> {
     vec![
         way("Set the variables with --env", || form("compose"), |_| &["--env", "id=7"]).hiding(&["id"]),
@@ -164,6 +173,12 @@ fn of_values() -> Vec<Way> {
             "under [images] in kraftlint.toml",
             || private_image("compose"),
             |at| configured(at, "[images]\n\"hub.example.com/bus\" = \"apache\"\n", &[]),
+        ),
+        way("Name its Dockerfile under [images]", || private_image("compose"), with_dockerfile),
+        way(
+            "If you have the image's Dockerfile",
+            || private_image("compose").replace("KAFKA_PROCESS_ROLES: broker,controller", "TZ: UTC"),
+            with_dockerfile,
         ),
         way(
             "a plain number there",

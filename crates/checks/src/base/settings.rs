@@ -37,6 +37,8 @@ pub struct Settings {
     pub releases: Vec<Release>,
     /// `[images]`: repositories with images of a known family, whatever their names.
     pub images: Vec<(String, Family)>,
+    /// `[images]`: repositories with the paths of the Dockerfiles that build their images.
+    pub dockerfiles: Vec<(String, String)>,
     /// Which rules are enabled.
     pub selection: Selection,
     /// `[[policy]]`: the user's own rules.

@@ -1,5 +1,7 @@
 //! The keys that any version has, in the sections of the values that matter for Kafka.
 
+use crate::kafka::catalog::{self, Scope};
+
 /// The paths of some sections, and the keys in each of them.
 const SECTIONS: &[(&[&str], &str)] = &[
     (
@@ -126,4 +128,23 @@ pub fn meant_key(path: &str) -> Option<&'static str> {
         return None;
     }
     keys_below(section).find(|known| crate::helm::is_typo(key, known))
+}
+
+/// Is this key of a `section` a path to one of the chart's values, as after `--set`? Labels and Kafka's settings have dots, too.
+pub fn is_path_as_key(section: &str, key: &str) -> bool {
+    if !key.contains('.')
+        || keys_below(section).next().is_none()
+        || !catalog::defs(Scope::Server, key).is_empty()
+    {
+        return false;
+    }
+
+    let mut path = section.to_owned();
+    for step in key.split('.').filter(|step| !step.is_empty()) {
+        if keys_below(&path).next().is_some() && !keys_below(&path).any(|known| known == step) {
+            return false;
+        }
+        path = if path.is_empty() { step.to_owned() } else { format!("{path}.{step}") };
+    }
+    true
 }

@@ -57,9 +57,35 @@ impl Scripts {
     }
 }
 
+/// Do its scripts surely edit a server.properties that is mounted over their own? Those of August 2023 leave it alone (`kafka/setup.sh`).
+pub fn edits_mounted_file(image: &Reference<'_>) -> bool {
+    if let Some(scripts) = Scripts::of(image) {
+        return scripts == Scripts::KraftByDefault;
+    }
+    match *image.numbers() {
+        // Without a revision, these tags moved on to the later scripts.
+        [3, 2..=4] | [3, 2, 3] | [3, 3, 2] | [3, 4, 1] => {
+            !image.digest && image.tag.is_some_and(|tag| tag.contains("-r"))
+        }
+        [0..=2, ..] | [3, 0..=4, ..] => true,
+        _ => false,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_early_tags_edit_a_mounted_file() {
+        let edits = |tag| edits_mounted_file(&Reference::parse(&format!("bitnami/kafka:{tag}")));
+        for tag in ["2.8.1", "3.1", "3.3.1", "3.3.2-debian-11-r5", "3.4.0", "3.4.1-debian-11-r49", "3.5.0"] {
+            assert!(edits(tag), "{tag}");
+        }
+        for tag in ["3", "3.3.2", "3.4", "3.4.1-debian-11-r50", "3.5", "3.5.1", "4.0.0", "latest"] {
+            assert!(!edits(tag), "{tag}");
+        }
+    }
 
     #[test]
     fn tells_scripts_by_tag() {

@@ -1,6 +1,6 @@
 //! Which image a reference means: its facts, and the Kafka releases that it may contain.
 
-use super::reference::Reference;
+use super::reference::{Reference, has_repository};
 use super::{Facts, Family, IMAGES, of_family};
 use crate::kafka::version::{Named, VersionSet};
 use reading::text::Text;
@@ -67,8 +67,7 @@ pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static Fact
 
 fn find(image: &Reference<'_>, aliases: &[(String, Family)]) -> &'static Facts {
     for (alias, family) in aliases {
-        let before = image.repository.strip_suffix(alias.as_str());
-        if before.is_some_and(|before| before.is_empty() || before.ends_with('/')) {
+        if has_repository(image, alias) {
             return of_family(*family);
         }
     }

@@ -87,6 +87,11 @@ impl<'r> Reference<'r> {
     }
 }
 
+/// Is the `image` from this `repository`, which may lack its registry host?
+pub fn has_repository(image: &Reference<'_>, repository: &str) -> bool {
+    image.repository.strip_suffix(repository).is_some_and(|before| before.is_empty() || before.ends_with('/'))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,6 +5,7 @@ use super::run::{Program, Run};
 use super::view::Container;
 use super::{own_cluster_ids, own_start, vendor_scripts};
 use crate::shared::prelude::*;
+use crate::shared::toolbox::is_toolbox;
 use crate::shared::{commands, edited};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::scripts::uses_entrypoint;
@@ -208,7 +209,8 @@ fn by_entrypoint(
     let is_standard = run.program == Program::Standard || serves == Some(true);
     let speaks = || environment.iter().any(|v| variable::names_server(v.name.as_str()));
     // An unknown script in an image with all of Kafka's tools: there must be more evidence for a server.
-    if !is_standard && !speaks() && server_mount(reader, container).is_none() {
+    let may_be_tool = !is_standard || is_toolbox(deployment, process, facts);
+    if may_be_tool && !speaks() && server_mount(reader, container).is_none() {
         return false;
     }
     let mut mount = config_mount(container, facts, environment)

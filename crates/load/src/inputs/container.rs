@@ -6,6 +6,7 @@ use super::service_hash;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use model::Platform;
+use model::inferred::Inferred;
 use model::inputs::{Content, Part, Parts, Takes, VOLUME};
 use reading::compose::Build;
 use reading::container::{FORM_OF, OtherOption};
@@ -52,6 +53,21 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
     }
     if let Some(build) = &process.build {
         add_build(opener, build, process.name.span(), parts);
+    }
+    if node.process.is_some_and(|at| Inferred::of(model).built_elsewhere.contains(&at)) {
+        add_link(process, parts);
+    }
+}
+
+/// Another tag may have been built from other files. The options of the build are not among those of the container.
+fn add_link(process: &Process, parts: &mut Parts) {
+    let Some(build) = &process.build else { return };
+    parts.extend(process.image.clone().map(|image| ("tag".to_owned(), Part::value(image, Takes::Restart))));
+
+    let arguments = build.args.iter().map(|(name, value)| (format!("build.args.{name}"), value));
+    for (name, value) in arguments.chain([("build.target".to_owned(), &build.target)]) {
+        let Some(value) = value.clone() else { continue };
+        parts.insert(name, Part { content: Content::Text(value), takes: Takes::Restart });
     }
 }
 

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use super::builds::{Builds, ByFolder, own_images};
 use super::docker;
 use crate::shared::commands::leaves_folder;
 use crate::shared::prelude::*;
@@ -22,46 +23,64 @@ use reading::text::HOLE;
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";
 
-pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
-    let mut deployments = Vec::new();
+pub(crate) fn deployments(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    candidates: &[(Candidate, FileId)],
+) -> Vec<Deployment> {
+    let mut found = Vec::new();
     for (candidate, file) in candidates {
         for script in scripts(reader, candidate, *file) {
-            let mut runs = script.docker_runs();
-            // A function or a loop may start one container again, or one release after the other.
-            let mut seen = HashMap::default();
-            let mut names = HashSet::default();
-            runs.retain(|run| {
-                let text = |text: Option<&Text>| text.map(|text| text.as_str().to_owned());
-                *seen.entry(run.span).or_insert_with(|| text(run.image.as_ref())) == text(run.image.as_ref())
-                    && names.insert((run.span, text(run.name.as_ref())))
-            });
-
-            let folder = pipelines::start_folder(&candidate.path);
-            for run in &mut runs {
-                if candidate.role == Role::Script
-                    && run.env_files.iter().all(|file| is_untouched(&script, file))
-                {
-                    read_env_files(reader, folder, run);
-                }
-                pass_on(&script, run);
-            }
-
-            let Some(mut project) = project(reader, *file, folder, runs) else { continue };
-            for command in &script.commands {
-                connect(&mut project, command);
-                create_bridge(&mut project, command);
-            }
-            if candidate.path.ends_with(".container") {
-                project.services.iter_mut().for_each(|service| of_quadlet(reader, &candidate.path, service));
-            }
-            if candidate.role == Role::Yaml {
-                reader.log.note(&candidate.path, true, "commands for Kafka");
-                reader.log.comments.extend(reader.yaml(*file).comments());
-            }
-            deployments.push(docker::deployment(Platform::DockerRun, project));
+            found.push((candidate, file, runs_in(reader, candidate, &script), script));
         }
     }
+    let wanted = own_images(found.iter().flat_map(|(_, _, runs, _)| images(runs)));
+    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::No);
+
+    let mut deployments = Vec::new();
+    for (candidate, file, runs, script) in found {
+        let folder = pipelines::start_folder(&candidate.path);
+        let is_built = |image: &str| builds.of_container(image, folder, reader.options_in(*file)).is_some();
+        let Some(mut project) = project_with(reader, *file, folder, runs, &is_built) else { continue };
+        for command in &script.commands {
+            connect(&mut project, command);
+            create_bridge(&mut project, command);
+        }
+        if candidate.path.ends_with(".container") {
+            project.services.iter_mut().for_each(|service| of_quadlet(reader, &candidate.path, service));
+        }
+        if candidate.role == Role::Yaml {
+            reader.log.note(&candidate.path, true, "commands for Kafka");
+            reader.log.comments.extend(reader.yaml(*file).comments());
+        }
+        deployments.push(docker::deployment(Platform::DockerRun, project));
+    }
     deployments
+}
+
+fn images(runs: &[DockerRun]) -> impl Iterator<Item = &str> {
+    runs.iter().filter_map(|run| Some(run.image.as_ref()?.as_str()))
+}
+
+fn runs_in(reader: &mut Reader<'_>, candidate: &Candidate, script: &Script) -> Vec<DockerRun> {
+    let mut runs = script.docker_runs();
+    // A function or a loop may start one container again, or one release after the other.
+    let mut seen = HashMap::default();
+    let mut names = HashSet::default();
+    runs.retain(|run| {
+        let text = |text: Option<&Text>| text.map(|text| text.as_str().to_owned());
+        *seen.entry(run.span).or_insert_with(|| text(run.image.as_ref())) == text(run.image.as_ref())
+            && names.insert((run.span, text(run.name.as_ref())))
+    });
+
+    let folder = pipelines::start_folder(&candidate.path);
+    for run in &mut runs {
+        if candidate.role == Role::Script && run.env_files.iter().all(|file| is_untouched(script, file)) {
+            read_env_files(reader, folder, run);
+        }
+        pass_on(script, run);
+    }
+    runs
 }
 
 /// The scripts in a file that may start containers: the file itself, the jobs of a pipeline, or cloud-init's `runcmd`.
@@ -240,7 +259,18 @@ pub(crate) fn project(
     reader: &Reader<'_>,
     file: FileId,
     folder: &str,
+    runs: Vec<DockerRun>,
+) -> Option<Project> {
+    project_with(reader, file, folder, runs, &|_| false)
+}
+
+/// `is_built` says whether a Dockerfile with Kafka builds an image.
+fn project_with(
+    reader: &Reader<'_>,
+    file: FileId,
+    folder: &str,
     mut runs: Vec<DockerRun>,
+    is_built: &dyn Fn(&str) -> bool,
 ) -> Option<Project> {
     // What is only known when the script runs may stand for several containers.
     runs.retain(|r| r.host.is_none() && !r.open && name(r).is_some_and(|name| name.known().is_some()));
@@ -250,6 +280,7 @@ pub(crate) fn project(
             || r.image.as_ref().is_some_and(|image| {
                 image::identify(image, reader.options_in(file).images).is_kafka()
                     || neighbour::of_image(image.as_str()).is_some()
+                    || is_built(image.as_str())
             })
     };
     if !runs.iter().any(is_ours) {

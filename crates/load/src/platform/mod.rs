@@ -1,6 +1,7 @@
 //! What runs where. Each platform turns its files into deployments.
 
 pub(crate) mod ansible;
+mod builds;
 mod copies;
 mod docker;
 mod docker_run;
@@ -68,11 +69,12 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let of_workflows = workflows::deployments(reader, files);
     let of_tasks = ansible::containers::deployments(reader, &other_files);
     for deployment in
-        docker_run::deployments(reader, &other_files).into_iter().chain(of_workflows).chain(of_tasks)
+        docker_run::deployments(reader, &model, &other_files).into_iter().chain(of_workflows).chain(of_tasks)
     {
         model.deployments.push(deployment);
     }
     let manifests = kubernetes::read(reader, &mut model, &other_files);
+    builds::link(reader, &mut model, &other_files);
     host_paths::follow(reader, &mut model);
     Platforms { model, manifests, other_files, templates, unused_inventories }
 }

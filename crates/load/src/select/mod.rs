@@ -3,7 +3,7 @@
 //! The first of these that applies decides. Names only break ties.
 //!
 //! 1. The user names the file, or a script or unit uses it (`uses`): it runs.
-//! 2. It is one of Kafka's `samples`, and does not fit the edited files beside it: it is set aside.
+//! 2. It was saved from the `logs`, or is one of Kafka's `samples` and does not fit the edited files beside it: it is set aside.
 //! 3. It is named like a copy: it runs if the cluster needs it, and is set aside otherwise (`copies`).
 //! 4. It sets up the node of another file in another way: it is checked by itself (`variants`).
 //! 5. It is a spare among mounted files, or repeats a container: it is not a further node (`beside_containers`).
@@ -12,6 +12,7 @@
 mod beside_containers;
 mod copies;
 mod drafts;
+mod logs;
 mod projects;
 mod references;
 mod samples;
@@ -44,16 +45,18 @@ pub(crate) struct Selected {
 pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     let mut servers = Servers::read(reader, found);
     uses::mark(reader, found, &mut servers);
+    let logs = logs::take(reader, &mut servers);
     samples::decide(&mut servers);
     copies::decide(&mut servers);
     variants::decide(&mut servers);
 
     let mut removed = copies::without_nodes(reader, found, &servers);
     removed.extend(samples::of_clients(reader, found, &servers));
+    removed.extend(logs::of_clients(reader, found));
     reader.log.left_out.append(&mut servers.left_out);
 
     let mut selected = Selected::default();
-    for server in servers.all {
+    for server in servers.all.into_iter().chain(logs) {
         selected.record(&mut reader.log, &server, &server.verdict);
         if server.runs() && !server.is_compose {
             selected.on_hosts.push(server);

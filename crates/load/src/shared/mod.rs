@@ -34,6 +34,7 @@ pub(crate) mod standalone;
 pub(crate) mod starts;
 pub(crate) mod template;
 pub(crate) mod tool_settings;
+pub(crate) mod toolbox;
 pub(crate) mod value;
 pub(crate) mod walk;
 pub(crate) mod yaml_fields;

@@ -28,7 +28,7 @@ pub struct BitnamiRelease {
 /// A key of the values.
 #[derive(Debug)]
 pub struct ChartValue {
-    /// `controller.replicaCount`
+    /// `controller.replicaCount`. If such a path was written as one key, its dots have backslashes, as for `--set`.
     pub path: String,
     /// The last part of that.
     pub key: Span,

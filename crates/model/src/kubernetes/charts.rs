@@ -18,6 +18,6 @@ pub struct MisspeltValue {
     pub path: String,
     /// The last part of that.
     pub key: Text,
-    /// `size`
+    /// `size`. It equals the key if that is a path with dots, which should be nested.
     pub meant: String,
 }

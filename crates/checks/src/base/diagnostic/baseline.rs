@@ -45,6 +45,14 @@ struct Known {
 }
 
 impl Known {
+    /// The hints of KL226 have become warnings, although the user's files are no worse.
+    fn with_todays_severity(mut self) -> Known {
+        if self.code == Code::KL226.meta().id && self.severity.as_deref() == Some(Severity::Info.name()) {
+            self.severity = Some(Severity::Warning.name().to_owned());
+        }
+        self
+    }
+
     /// False if the finding is more severe than it was, or is about one more key or node.
     fn covers(&self, finding: &Diagnostic) -> bool {
         let Some(name) = &self.severity else { return true };
@@ -112,7 +120,7 @@ impl Baseline {
         let written: Written = serde_json::from_str(text).map_err(broken)?;
         let known =
             written.findings.into_iter().map(|known| match u64::from_str_radix(&known.fingerprint, 16) {
-                Ok(fingerprint) => Ok((fingerprint, known)),
+                Ok(fingerprint) => Ok((fingerprint, known.with_todays_severity())),
                 Err(_) => Err(format!("`{}` is not a fingerprint", known.fingerprint)),
             });
         Ok(Baseline { known: known.collect::<Result<_, _>>()?, former: BTreeMap::new() })

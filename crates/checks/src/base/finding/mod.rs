@@ -49,6 +49,8 @@ pub(crate) struct Finding {
     pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
     /// The rules of the findings that it only follows from. It is not reported if one of them is selected.
     pub(crate) hidden_by: Vec<Code>,
+    /// No other finding follows from it, whatever `hidden-by` says about its rule.
+    pub(crate) hides_nothing: bool,
     /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
     /// It rests on a guess, and would be an error or a warning without that. Whether the cluster forms is still open.
@@ -146,6 +148,7 @@ impl Finding {
             own_harm: None,
             own_breaks: None,
             hidden_by: Vec::new(),
+            hides_nothing: false,
             is_tolerated: false,
             is_guessed: false,
             counts_brokers: false,
@@ -320,6 +323,10 @@ impl Finding {
 
     pub(crate) fn is_typo(&self) -> bool {
         self.garbles == Some(Garbled::Values)
+    }
+
+    pub(crate) fn hiding_nothing(self) -> Finding {
+        Finding { hides_nothing: true, ..self }
     }
 
     /// Does it only follow from another finding? The user's selection of rules does not matter for that.

@@ -48,7 +48,11 @@ pub(crate) const TEMPLATE: &str = finished_files!(
 );
 
 const IMAGE: &str = finished_files!(
-    "If it is the Apache, Confluent or Bitnami image plus some files, name that base under [images] in kraftlint.toml, as in `\"my/kafka\" = \"apache\"`. Otherwise, copy",
+    "Name its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can write `\"apache\"`, `\"confluent\"` or `\"bitnami\"` there. Otherwise, copy",
+    "."
+);
+const DOCKERFILE: &str = finished_files!(
+    "If you have the image's Dockerfile, name it under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. Otherwise, copy",
     "."
 );
 const WITH_OVERRIDES: &str =
@@ -113,8 +117,15 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> &'static str {
     match only_unknown_image(cx, node).and_then(Text::known) {
         None if lacks_only_image_variables(cx, node) => VARIABLES,
         Some(_) if node.settings.get("process.roles").is_some() => IMAGE,
+        _ if lacks_dockerfile(cx, node) => DOCKERFILE,
         _ => at(cx, node.anchor, finished_file(cx, node)),
     }
+}
+
+fn lacks_dockerfile(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(process) = cx.process_of(node) else { return false };
+    let is_only_named = process.build.is_none() && process.image.as_ref().and_then(Text::known).is_some();
+    is_only_named && node.unknown_image.is_some() && !cx.is_picked(node.anchor.file)
 }
 
 pub(crate) fn lacks_only_image_variables(cx: &Context<'_>, node: &Node) -> bool {

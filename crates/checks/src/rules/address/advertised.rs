@@ -3,7 +3,7 @@
 //! Each advertised broker listener is checked once and gets at most one of these findings.
 
 use super::sent_astray::Callers;
-use super::{for_others, mixed_up, moved_port, only_exposed, publish_fix};
+use super::{for_others, mixed_up, moved_port, only_exposed, only_inner_published, publish_fix};
 use crate::base::english::own_address;
 use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{Projects, in_one_project};
@@ -325,7 +325,7 @@ impl<'m> Look<'_, 'm> {
                         (format!("port {own} is published as a random port, which changes"), published)
                     }
                     None if to_machine && port == own && !self.is_missed_on_host(node, port) => {
-                        return self.only_inner_published(node, advertised, port);
+                        return only_inner_published::judge(self.cx, node, advertised, port);
                     }
                     None if is_machine => (format!("no port {port} is published"), None),
                     None => return None,
@@ -450,41 +450,6 @@ impl<'m> Look<'_, 'm> {
         !self.cx.has_application()
             && self.cx.model.alone_in_stack(node)
             && self.callers.on_host(port).is_some()
-    }
-
-    /// KL226: the port of the listener for containers is published in place of this one. No program on the host is known to need it.
-    fn only_inner_published(
-        &self,
-        node: &'m Node,
-        outer: &AdvertisedListener<'m>,
-        port: u16,
-    ) -> Option<Finding> {
-        let process =
-            self.cx.model.process(node.process?).filter(|process| !process.instance.ports_incomplete)?;
-
-        let listeners = node.advertised_listeners();
-        let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
-        let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
-        let (inner, entry) = published.next()?;
-        if published.next().is_some() || !process.is_called(inner.host()?) {
-            return None;
-        }
-
-        let message = format!(
-            "{} advertises {}, but only the port of {} is published",
-            node.title(),
-            outer.listener.entry,
-            inner.name
-        );
-        let finding = Finding::at(Code::KL226, outer.listener.entry, message)
-            .label("not published")
-            .related_text(&entry.text, "leads to the listener for containers")
-            .help(
-                "Programs on the host can use neither listener, unless /etc/hosts has the name of the \
-             container.",
-            )
-            .advise(format!("If they need Kafka, publish \"{port}:{port}\"."));
-        Some(finding.severity(Severity::Info))
     }
 
     /// Where a host port leads that does not lead to the advertised listener.

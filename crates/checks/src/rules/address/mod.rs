@@ -15,6 +15,7 @@ mod missing_client_listener;
 mod mixed_up;
 mod moved_port;
 mod only_exposed;
+mod only_inner_published;
 mod ports_on_host_network;
 mod publish_fix;
 mod published_ports;

@@ -3,6 +3,7 @@
 
 use super::sent_astray::Callers;
 use crate::base::prelude::*;
+use model::links::is_forwarded;
 use model::port_variables::to_broker;
 
 pub(super) fn judge<'m>(
@@ -41,6 +42,8 @@ pub(super) fn judge<'m>(
         Some(caller) => {
             finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))
         }
-        None => finding.severity(Severity::Info),
+        // The host may get there through a proxy.
+        None if is_forwarded(cx.model, node, listener.port()?) => finding.severity(Severity::Info),
+        None => finding.hiding_nothing(),
     })
 }

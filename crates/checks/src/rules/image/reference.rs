@@ -9,13 +9,12 @@ use model::storage::keeper;
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.
     let mut told: HashMap<(Code, &str), usize> = HashMap::default();
-    let pulled = cx.deployment.processes.iter().filter(|process| process.build.is_none());
-    out.extend(pulled.filter_map(|process| withdrawn(process.image.as_ref()?)));
+    out.extend(pulled(cx).filter_map(|(_, image)| withdrawn(image)));
     for node in cx.model.nodes_of(cx.at) {
         if let Some(built) = &node.built {
             let base = Reference::parse(built.base.as_str());
             let family = image::recognise(&built.base, &cx.settings_of(node).images).family;
-            if let Some(finding) = unavailable(cx, node, family, &built.base, &base) {
+            if let Some(finding) = unavailable(cx, Some(node), family, &built.base, &base) {
                 out.push(cx.about(node, finding));
                 continue;
             }
@@ -28,8 +27,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         }
 
         // An image that cannot be pulled needs another name anyway, so its missing version does not matter.
-        let pulled =
-            unavailable(cx, node, node.image.family, text, &reference).or_else(|| unpinned(text, &reference));
+        let pulled = unavailable(cx, Some(node), node.image.family, text, &reference)
+            .or_else(|| unpinned(text, &reference));
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
         let is_kept = || cx.process_of(node).is_some_and(|process| keeper::may_keep_data(node, process));
         let broken = match broken(text, &reference) {
@@ -60,20 +59,50 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             }
         }
     }
+    if !told.keys().any(|(code, _)| *code == Code::KL606) {
+        out.extend(beside_nodes(cx));
+    }
+}
+
+/// The images that are not built here, each with its process. An init container counts for the one that it prepares.
+fn pulled<'m>(cx: &OneDeployment<'m>) -> impl Iterator<Item = (&'m Process, &'m Text)> + use<'m> {
+    let mut seen = HashSet::default();
+    let all = cx.deployment.processes.iter().flat_map(|main| {
+        let own = main.preparations.iter().chain([main]).filter(|process| process.build.is_none());
+        own.filter_map(move |process| Some((main, process.image.as_ref()?)))
+    });
+    all.filter(move |(_, image)| seen.insert(image.span()))
+}
+
+/// The same without the images of nodes.
+fn pulled_by_others<'m>(cx: &OneDeployment<'m>) -> impl Iterator<Item = (&'m Process, &'m Text)> + use<'m> {
+    let of_nodes =
+        HashSet::from_iter(cx.model.nodes_of(cx.at).filter_map(|node| Some(cx.image_of(node)?.span())));
+    pulled(cx).filter(move |(_, image)| !of_nodes.contains(&image.span()))
+}
+
+/// Kafka's images in init containers, sidecars and jobs.
+fn beside_nodes(cx: &OneDeployment<'_>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for (process, image) in pulled_by_others(cx).filter(|(process, _)| !process.workload().is_template) {
+        let (family, reference) = (image::identify(image, &[]).family, Reference::parse(image.as_str()));
+        let Some(mut finding) = unavailable(cx, None, family, image, &reference) else { continue };
+
+        let is_in_same_pod = |node: &&Node| {
+            cx.process_of(node).is_some_and(|own| std::ptr::eq(own.workload(), process.workload()))
+        };
+        cx.model.nodes_of(cx.at).filter(is_in_same_pod).for_each(|node| cx.blame(node, &mut finding));
+        found.push(finding.key(process.name.as_str()));
+    }
+    found
 }
 
 /// A pod only starts if the images of all of its containers can be pulled, and so does a Compose project.
 fn with_other_containers(cx: &OneDeployment<'_>, mut finding: Finding) -> Finding {
     let Some(mut fix) = finding.fixes.pop() else { return finding };
-    let of_nodes =
-        HashSet::from_iter(cx.model.nodes_of(cx.at).filter_map(|node| Some(cx.image_of(node)?.span())));
-    let all = cx.deployment.processes.iter().flat_map(|process| process.preparations.iter().chain([process]));
-
-    for image in all.filter(|process| process.build.is_none()).filter_map(|process| process.image.as_ref()) {
+    for (_, image) in pulled_by_others(cx) {
         // Without data, it can take the last release that there is.
-        if !of_nodes.contains(&image.span())
-            && let Some(other) = rename_to_legacy(image, Some(LAST_OF_BITNAMI))
-        {
+        if let Some(other) = rename_to_legacy(image, Some(LAST_OF_BITNAMI)) {
             fix.edits.extend(other.edits);
             finding = finding.related(image.span(), "and here");
         }
@@ -126,9 +155,12 @@ const LAST_OF_BITNAMI: &str = "4.0.0";
 /// The last one there that has a ZooKeeper mode.
 const LAST_WITH_ZOOKEEPER: &str = "3.9.0";
 
+const MOVE_NODE: &str = "rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
+                         data, read `kraftlint explain KL606` before you move it.";
+
 fn unavailable(
     cx: &Context<'_>,
-    node: &Node,
+    node: Option<&Node>,
     family: Family,
     text: &Text,
     reference: &Reference<'_>,
@@ -160,21 +192,18 @@ fn unavailable(
         }
         (Family::Bitnami, "bitnami", "kafka") if !numbers.is_empty() || matches!(reference.tag, None | Some("latest")) => {
             let is_newer = is_newer_than_legacy(&numbers);
-            let last = tag.filter(|t| *t != "latest" && !is_newer).unwrap_or(match node.settings.get("zookeeper.connect") {
+            let last = tag.filter(|t| *t != "latest" && !is_newer).unwrap_or(match node.and_then(|node| node.settings.get("zookeeper.connect")) {
                 Some(_) => LAST_WITH_ZOOKEEPER,
                 None => LAST_OF_BITNAMI,
             });
-            for_chart = legacy_image(cx, node, (tag != Some(last)).then_some(last));
+            for_chart = node.and_then(|node| legacy_image(cx, node, (tag != Some(last)).then_some(last)));
             // A different release may not be able to read the node's data.
-            fix = rename_to_legacy(text, None);
+            fix = rename_to_legacy(text, node.is_none().then_some(last));
             let registry = reference.repository.strip_suffix("bitnami/kafka").unwrap_or_default();
+            let how = if node.is_some() { MOVE_NODE } else { "its tools are in /opt/kafka/bin." };
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
-                format!(
-                    "As a quick fix, use {registry}bitnamilegacy/kafka:{last} (it gets no more fixes). Or move to apache/kafka: \
-                     rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
-                     data, read `kraftlint explain KL606` before you move it."
-                ),
+                format!("As a quick fix, use {registry}bitnamilegacy/kafka:{last} (it gets no more fixes). Or move to apache/kafka: {how}"),
             )
         }
         _ => return None,

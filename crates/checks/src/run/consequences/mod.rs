@@ -22,7 +22,9 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
 
     // Each place of a rule, with the slips that its findings there are blamed on.
     let mut known: HashMap<(Code, Place), HashSet<Option<Span>>> = HashMap::default();
-    for finding in found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity) {
+    for finding in
+        found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity && !d.hides_nothing)
+    {
         for near in [Near::Line, Near::Cluster, Near::Key, Near::Node] {
             for place in places(finding, near, sources) {
                 known.entry((finding.code, place)).or_default().insert(finding.causes().first().copied());

@@ -1,13 +1,15 @@
 //! The tasks that set variables, or make them unknown.
 
 use super::marks::leaves;
+use super::repository::has_variables;
 use super::run::{Context, Hosts, Run, Step};
 use super::task::{self, Chance};
 use super::variables::{self, BYTES_OF_VARIABLE, Layer};
 use super::{data, rehearsal};
 use crate::shared::prelude::*;
-use reading::jinja::Value;
+use reading::jinja::{self, Value};
 use reading::text::HOLE;
+use reading::words::ends_with_any;
 
 /// How deep `include_vars` is taken to look into a folder.
 const LEVELS: usize = 4;
@@ -143,7 +145,7 @@ impl Run<'_, '_, '_> {
         let (owners, chance) = self.owners(step, all);
         let mut layers = match (step.task.option(&["", "file"]), self.option(step, &["dir"])) {
             (Some(file), _) => self.variables_in(step.host, step.context, file, chance),
-            (None, Some(folder)) => self.variables_below(step.context, folder.as_str()),
+            (None, Some(folder)) => self.variables_below(step, folder.as_str()),
             (None, None) => Vec::new(),
         };
         if layers.is_empty() {
@@ -176,16 +178,32 @@ impl Run<'_, '_, '_> {
             let patterns = [format!("{name}/{HOLE}"), name];
             let mut files = patterns.map(|pattern| self.find(step.context, "vars", &pattern)).concat();
             files.retain(|file| !file.contains("/vars/main."));
-            layers.extend(self.doubted(&files));
+            layers.extend(self.guessed(files));
         }
         layers
     }
 
     /// Those of all files in a folder, all unknown.
-    fn variables_below(&mut self, context: &Context, folder: &str) -> Vec<Layer> {
+    fn variables_below(&mut self, step: Step<'_>, folder: &str) -> Vec<Layer> {
         let patterns = (1..=LEVELS).map(|level| [folder, &format!("/{HOLE}").repeat(level)].concat());
-        let files = Vec::from_iter(patterns.flat_map(|pattern| self.find(context, "vars", &pattern)));
-        self.doubted(&files)
+        let mut files =
+            Vec::from_iter(patterns.flat_map(|pattern| self.find(step.context, "vars", &pattern)));
+        if step.task.option(&["extensions"]).is_none() {
+            files.retain(|file| ends_with_any(file, &[".yml", ".yaml", ".json"]));
+        }
+
+        let has_filter =
+            step.task.option(&["depth", "extensions", "files_matching", "ignore_files"]).is_some();
+        self.guess_if(has_filter || folder.contains(HOLE), |run| run.doubted(&files))
+    }
+
+    /// Those of the files that fit a name with holes, all unknown. It may also fit a README.
+    fn guessed(&mut self, mut files: Vec<String>) -> Vec<Layer> {
+        let is_usual = |file: &String| has_variables(path::file_name(file));
+        if files.iter().any(is_usual) {
+            files.retain(is_usual);
+        }
+        self.guess_if(true, |run| run.doubted(&files))
     }
 
     fn doubted(&mut self, files: &[String]) -> Vec<Layer> {
@@ -201,7 +219,7 @@ impl Run<'_, '_, '_> {
         written: &Value,
         chance: Chance,
     ) -> Vec<Layer> {
-        let Some(name) = self.text(host, context, written) else { return vec![Layer::Unreadable] };
+        let Some(name) = self.file_name(host, context, written) else { return vec![Layer::Unreadable] };
         let mut files = self.find(context, "vars", name.as_str());
         let has_name = !path::file_name(name.as_str()).contains(HOLE);
         files.retain(|file| has_name || !file.contains("/vars/main."));
@@ -212,8 +230,18 @@ impl Run<'_, '_, '_> {
             [] if is_certain => vec![Layer::Unreadable],
             [] => vec![self.missing(context, "vars", name.as_str())],
             [only] if is_certain => vec![self.repository.layer(only)],
-            _ => self.doubted(&files),
+            [_] if has_name => self.doubted(&files),
+            _ => self.guessed(files),
         }
+    }
+
+    /// An undefined variable may come from the command line, so the text around it still counts.
+    fn file_name(&self, host: usize, context: &Context, written: &Value) -> Option<String> {
+        let name = self.text(host, context, written)?;
+        if name.as_str().chars().ne([HOLE]) || !written.source().contains("{{") {
+            return Some(name.as_str().to_owned());
+        }
+        Some(jinja::with_holes(&Text::decoded(written.source(), written.place()?)).as_str().to_owned())
     }
 
     /// What stands for a file that is not here. One that git ignores is probably there when Ansible runs.

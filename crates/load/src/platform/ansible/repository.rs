@@ -413,7 +413,7 @@ fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
     found
 }
 
-fn has_variables(name: &str) -> bool {
+pub(super) fn has_variables(name: &str) -> bool {
     !name.starts_with('.')
         && !name.ends_with('~')
         && ENDINGS.contains(&name.rfind('.').and_then(|at| name.get(at..)).unwrap_or(""))

@@ -45,6 +45,8 @@ pub(super) struct Run<'u, 'r, 'a> {
     pub(super) home: String,
     /// What templates have met since somebody took this.
     pub(super) failures: RefCell<Failures>,
+    /// The positions in `repository.used` of the files that Ansible may never open.
+    guesses: HashSet<usize>,
 }
 
 /// The hosts that come to a task.
@@ -194,6 +196,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             budget,
             home,
             failures: RefCell::default(),
+            guesses: HashSet::default(),
         };
         run.read_written_variables();
         Some(run)
@@ -276,6 +279,22 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         self.repository.find(&self.folders(context, kind), &rehearsal::with_plain_holes(written))
     }
 
+    /// Runs `read`. If `is_guess`, the files that it opens only fit a name that is not known.
+    pub(super) fn guess_if<T>(&mut self, is_guess: bool, read: impl FnOnce(&mut Self) -> T) -> T {
+        let first = self.repository.used.len();
+        let result = read(self);
+        if is_guess {
+            self.guesses.extend(first..self.repository.used.len());
+        }
+        result
+    }
+
+    /// The files that were read without a guess.
+    pub(super) fn loaded_files(&self) -> impl Iterator<Item = FileId> {
+        let all = self.repository.used.iter().enumerate();
+        all.filter(|(at, _)| !self.guesses.contains(at)).map(|(_, file)| *file)
+    }
+
     /// The folders in which Ansible looks for files of this `kind`, in order.
     pub(super) fn folders(&self, context: &Context, kind: &str) -> Vec<String> {
         let of_files = || context.files.iter().rev().map(|file| path::parent(file));
@@ -310,7 +329,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let tasks = path::child(folder, "tasks");
         if first.contains(HOLE) {
             for file in self.repository.find(&[tasks], &format!("{first}{HOLE}")) {
-                self.file(&file, &at_most(Chance::Unfollowed, &hosts), inner.clone());
+                self.guess_if(true, |run| {
+                    run.file(&file, &at_most(Chance::Unfollowed, &hosts), inner.clone())
+                });
             }
         } else if let Some(file) = self.repository.with_ending(&path::join(&tasks, first)) {
             self.file(&file, &hosts, inner);
@@ -516,7 +537,10 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 let missing = [self.missing(&context, "tasks", &name)];
                 hosts.iter().for_each(|(host, _)| self.add_layers(*host, &missing));
             }
-            files.iter().for_each(|file| self.file(file, &hosts, context.clone()));
+            let is_guess = path::file_name(&name).contains(HOLE) || files.len() > 1;
+            self.guess_if(is_guess, |run| {
+                files.iter().for_each(|file| run.file(file, &hosts, context.clone()))
+            });
         }
     }
 

@@ -46,7 +46,7 @@ impl<'c> Call<'c> {
         Call::with(command, programs, |option| WITH_VALUE.contains(&option))
     }
 
-    pub(super) fn with(
+    pub(crate) fn with(
         command: &'c Command,
         programs: &[&str],
         takes_value: fn(&str) -> bool,
@@ -69,7 +69,7 @@ impl<'c> Call<'c> {
     }
 
     /// The values of these options.
-    pub(super) fn all(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
+    pub(crate) fn all(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
         self.options.iter().filter(move |(option, _)| names.contains(option)).map(|(_, value)| *value)
     }
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::builds::Builds;
 use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
 use super::nearby_services::NearbyServices;
 use super::objects::{Made, Object, Objects};
 use super::operators::{kinds, release::Installed};
 use super::substitution::is_plain;
+use crate::platform::builds::Builds;
 use crate::shared::prelude::*;
 use reading::budget::Budget;
 

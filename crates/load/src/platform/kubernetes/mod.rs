@@ -6,7 +6,6 @@ mod applied;
 mod argo;
 mod bad_values;
 mod bitnami;
-mod builds;
 pub(crate) mod charts;
 pub(crate) mod commands;
 mod dependencies;
@@ -40,9 +39,9 @@ mod workload;
 
 use std::cell::LazyCell;
 
+use super::builds::{Builds, ByFolder, own_images};
 use crate::shared::prelude::*;
 use applied::releases::Releases;
-use builds::Builds;
 use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
@@ -119,7 +118,9 @@ pub(crate) fn read(
     }
 
     let strimzi = Installed::find(&STRIMZI, reader, candidates, &objects);
-    let builds = Builds::find(reader, model, candidates, &objects);
+    let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod());
+    let wanted = own_images(pods.flat_map(|pod| pod.items("spec.containers")).map(|one| one.str("image")));
+    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::Yes);
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);
     let groups = groups::of(&all, &objects);
     let (mut unread, mut left_out) = (Vec::new(), Vec::new());

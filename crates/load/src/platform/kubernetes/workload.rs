@@ -62,7 +62,7 @@ fn image_of(group: &Group<'_>, container: &Value) -> Option<&'static Facts> {
 
 /// How its image is built, if that has Kafka and its Dockerfile is here.
 pub(super) fn build<'m>(group: &Group<'m>, container: &Value) -> Option<&'m Build> {
-    group.all.builds.of(container.str("image"), group.folder)
+    group.all.builds.of_pod(container.str("image"), group.folder, group.all.reader.options.at([group.folder]))
 }
 
 fn looks_like_server(group: &Group<'_>, container: &Value) -> bool {

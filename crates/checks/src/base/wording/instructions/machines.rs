@@ -11,6 +11,7 @@ use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::has_format_step;
 use crate::base::wording::target::{AS_STARTED, compose_options};
 use model::change::NodeChange;
+use model::inferred::Inferred;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -38,6 +39,19 @@ impl Instructions<'_> {
                  variables. Otherwise a node may start on an empty disk."
             )
         })
+    }
+
+    /// Starting a container does not build an image that it only names.
+    pub(super) fn about_images(&self, steps: &[Step<'_>]) -> Option<String> {
+        let mut nodes = steps.iter().flat_map(|step| &step.nodes).filter_map(|node| node.after);
+        nodes.any(|node| self.is_built_elsewhere(node)).then(|| {
+            "If the image's tag, its build or a file in it has changed, first build it and bring it to each machine."
+                .to_owned()
+        })
+    }
+
+    fn is_built_elsewhere(&self, new: &Node) -> bool {
+        new.process.is_some_and(|at| Inferred::of(&self.after.model).built_elsewhere.contains(&at))
     }
 
     /// A command that waits for one new controller would never end.
@@ -132,7 +146,7 @@ impl Instructions<'_> {
         let (model, new) = (&self.after.model, first.after?);
         let mut words = compose_command(self.after, new)?;
         words.push("up -d --no-deps".to_owned());
-        if nodes.iter().any(|node| node.built.is_some()) {
+        if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
         }
         if self.ignores(new, Because::Unnoticed) {

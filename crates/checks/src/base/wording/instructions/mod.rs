@@ -33,6 +33,7 @@ impl Instructions<'_> {
         let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
 
         let mut lines = kafka.at_start();
+        lines.extend(self.about_images(steps));
         for step in steps {
             lines.extend(kafka.before(step));
             if first_pod.is_none() {

@@ -1,12 +1,13 @@
 //! KL620: a mounted configuration file that the image's entrypoint does not read.
 //!
 //! Sources: apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`, confluentinc/kafka-images `configure`: both write the file that
-//! Kafka reads at each start. So does `kafka_initialize` in bitnami/containers, `bitnami/kafka`, unless there is a file in
+//! Kafka reads at each start. Until August 2023, so did `kafka_initialize` in bitnami/containers, `bitnami/kafka`, unless there was a file in
 //! `/bitnami/kafka/config`.
 
 pub(crate) mod program;
 
 use crate::base::prelude::*;
+use knowledge::image::bitnami_scripts::edits_mounted_file;
 use model::container_files::stock_image;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -42,26 +43,16 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
 }
 
 fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
-    const HELP: &str = "The image writes its own file there at each start, from its KAFKA_CFG_ variables; if it cannot, it ends with `Read-only \
+    const HELP: &str = "This tag of the image writes its KAFKA_CFG_ variables into that file at each start; if it cannot, it ends with `Read-only \
                         file system`. Mount yours at /bitnami/kafka/config/server.properties, where the image looks for one.";
     let node = cx.node;
     let process = cx.process_of(node)?;
-    stock_image(cx.model, node)?;
+    stock_image(cx.model, node).filter(|image| edits_mounted_file(&Reference::parse(image.as_str())))?;
     let entry = node.entry.as_ref().filter(|e| e.pristine)?;
-    let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN)?;
+    let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN && m.read_only)?;
     // If the image reads another mounted file, this one may have another purpose.
     if entry.file.is_some_and(|file| file != mount.target.span()) {
         return None;
-    }
-    // An init container writes it, as in Bitnami's chart.
-    if process.is_prepared && !mount.read_only {
-        return None;
-    }
-    if !mount.read_only {
-        return node
-            .versions
-            .within(VersionSet::since((3, 6, 0)))
-            .then(|| without_effect(node, mount, "mounted at").help(HELP));
     }
     Some(read_only(node, mount).help(HELP))
 }

@@ -1,15 +1,21 @@
-//! KL670 for a misspelt key in the values of a chart, and KL903 for dependencies that were left out.
+//! KL670 for a misspelt or dotted key in the values of a chart, and KL903 for dependencies that were left out.
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
+use reading::words::ends_with_any;
+
+/// No chart has deeper values.
+const MAX_NESTING: usize = 16;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let notes = &cx.model.chart_notes;
     for one in &notes.misspelt {
         let is_costly = cost::matters_in_chart(&one.path) && cost::matters_in_chart(&one.meant);
-        out.push(
-            typo(one.key.span(), &one.path, &one.meant).severity(cost::severity(is_costly)).key(&one.path),
-        );
+        let finding = match one.meant == one.key.as_str() {
+            true => dotted(one.key.span(), &one.path, &one.meant),
+            false => typo(one.key.span(), &one.path, &one.meant),
+        };
+        out.push(finding.severity(cost::severity(is_costly)).key(&one.path));
     }
     out.extend(notes.left_out.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
 }
@@ -21,6 +27,27 @@ pub(super) fn typo(place: Span, path: &str, meant: &str) -> Finding {
             "Helm silently ignores values that the chart does not use. Rename it to {meant}; `helm show values` lists the chart's keys. If the \
              cluster has data, first check what the value would change."
         ))
+}
+
+/// The `key` at the end of `path` is written as after `--set`.
+pub(super) fn dotted(place: Span, path: &str, key: &str) -> Finding {
+    Finding::new(Code::KL670, place, format!("the chart ignores `{path}`, because it is written with dots"))
+        .label("Helm takes this as one key")
+        .help(format!(
+            "Helm only splits a key at its dots after --set. Nest the keys, as in `{}`. If the cluster has data, \
+             first check what the value would change.",
+            nested(key)
+        ))
+}
+
+fn nested(key: &str) -> String {
+    const WITH_DOTS_BELOW: [&str; 5] = ["annotations", "labels", "selector", "configuration", "configyaml"];
+    let Some((first, rest)) = key.split_once('.') else { return format!("{key}: …") };
+    if ends_with_any(&first.to_ascii_lowercase(), &WITH_DOTS_BELOW) || rest.matches('.').count() > MAX_NESTING
+    {
+        return format!("{first}: {{{rest}: …}}");
+    }
+    format!("{first}: {{{}}}", nested(rest))
 }
 
 fn left_out(dependencies: &[Text]) -> Option<Finding> {

@@ -16,7 +16,7 @@ pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {
     let owners = owners(run, &hosts);
     let setups = hosts.iter().filter_map(|host| run.setups.get(*host));
     let mut templates = BTreeSet::from_iter(setups.flat_map(|setup| &setup.files).map(|file| file.template));
-    let mut feeding = BTreeSet::from_iter(run.repository.used.iter().copied());
+    let mut feeding = BTreeSet::from_iter(run.loaded_files());
     for files in [&mut templates, &mut feeding] {
         files.retain(|file| feeds_node(run, *file, &owners));
     }

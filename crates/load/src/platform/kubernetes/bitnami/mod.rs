@@ -158,7 +158,10 @@ fn unknown_section(values: &Value) -> Option<Span> {
 
 fn flatten(values: &Value, above: &str, depth: usize, out: &mut Vec<ChartValue>) {
     for (key, value) in values.entries().iter().filter(|(_, value)| depth > 0 && !is_empty(value)) {
-        let path = format!("{above}{key}");
+        let path = match bitnami_chart::is_path_as_key(above.trim_end_matches('.'), key.as_str()) {
+            true => format!("{above}{}", key.as_str().replace('.', "\\.")),
+            false => format!("{above}{key}"),
+        };
         let items = value.list().iter().filter_map(Value::scalar).cloned().collect();
         out.push(ChartValue { path: path.clone(), key: key.span(), value: value.scalar().cloned(), items });
         flatten(value, &(path + "."), depth - 1, out);

@@ -4,6 +4,7 @@ use super::super::dependencies::{is_bitnami_kafka, is_enabled, key};
 use super::super::installs::{Chart, Install, tree};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
+use knowledge::bitnami_chart::is_path_as_key;
 
 pub(super) struct Umbrella {
     pub(super) folder: String,
@@ -43,7 +44,9 @@ impl Umbrella {
 
     /// Do these values say something about Kafka?
     pub(super) fn is_changed_by(&self, values: &Value) -> bool {
-        self.dependencies.iter().any(|dependency| values.get(key(dependency)).place().is_some())
+        self.dependencies.iter().any(|dependency| {
+            values.get(key(dependency)).place().is_some() || !dotted_below(values, key(dependency)).is_empty()
+        })
     }
 
     /// What an installation of this chart installs of Bitnami's.
@@ -61,6 +64,7 @@ impl Umbrella {
             let own = all.values.entries().iter().find(|(own, _)| own.as_str() == key);
             let mut values = own.map_or(Value::Missing, |(_, values)| values.clone());
             tree::merge(&mut values, tree::map(place, [("global", all.values.get("global").clone())]));
+            tree::merge(&mut values, Value::Map(dotted_below(&all.values, key), place));
             Some(Install {
                 chart: Chart::Bitnami,
                 place,
@@ -77,4 +81,14 @@ impl Umbrella {
             .filter_map(part)
             .collect()
     }
+}
+
+/// The entries such as `kafka.replicaCount` that were meant for the `dependency`. Their keys keep the first dot, so the chart reads none.
+fn dotted_below(values: &Value, dependency: &str) -> Vec<(Text, Value)> {
+    let entry = |(key, value): &(Text, Value)| {
+        let rest = key.as_str().strip_prefix(dependency)?;
+        (rest.starts_with('.') && is_path_as_key("", rest))
+            .then(|| (Text::decoded(rest, key.span()), value.clone()))
+    };
+    values.entries().iter().filter_map(entry).collect()
 }

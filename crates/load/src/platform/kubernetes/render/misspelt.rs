@@ -43,6 +43,8 @@ impl Uses {
             for part in parts.filter(|part| part.is_action || place.ends_with("/Chart.yaml")) {
                 let words = part.text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c));
                 uses.words.extend(words.map(str::to_owned));
+                // `index .Values "log.level"`
+                uses.words.extend(part.text.split(['"', '`']).skip(1).step_by(2).map(str::to_owned));
             }
         }
         uses
@@ -69,6 +71,16 @@ impl Uses {
                 self.find(value, &format!("{path}{key}."), out);
                 continue;
             }
+            let own = format!("{path}{key}.");
+            if key.as_str().contains('.') && (self.whole.contains(&own) || self.below.contains_key(&own)) {
+                out.push(MisspeltValue {
+                    path: format!("{path}{key}"),
+                    key: key.clone(),
+                    meant: key.to_string(),
+                });
+                continue;
+            }
+
             let meant = known.iter().take(MOST_COMPARED).find(|known| is_typo(key.as_str(), known));
             let Some(meant) = meant else { continue };
             // Whoever writes both means two things.

@@ -5,7 +5,7 @@ use super::words::chart;
 use crate::base::lookups::cost;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use crate::rules::platform::kubernetes::charts::typo;
+use crate::rules::platform::kubernetes::charts::{dotted, typo};
 use knowledge::bitnami_chart::{self, Instead, Version};
 use model::{ChartValue, Lack};
 
@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let (tree, beside) =
                 rest.split_at(1 + later.iter().take_while(|one| is_below(one, value)).count());
             let lost = Lost { release, value, tree, broker };
-            let causes = [of_other_version, without_effect, misspelt, split_password];
+            let causes = [with_dots, of_other_version, without_effect, misspelt, split_password];
             let Some(finding) = causes.iter().find_map(|cause| cause(&lost)) else {
                 rest = later;
                 continue;
@@ -45,6 +45,22 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.extend(seen.insert(value.key).then(|| finding.key(&value.path)));
         }
     }
+}
+
+fn with_dots(lost: &Lost<'_>) -> Option<Finding> {
+    let Lost { release, value, .. } = *lost;
+    let (start, _) = value.path.split_once("\\.")?;
+    let plain = value.path.replace("\\.", ".");
+    let right = plain.trim_start_matches('.');
+    let whole = key(release, right);
+
+    let written = match start.rfind('.') {
+        Some(end_of_section) => right.get(end_of_section + 1..)?,
+        // It starts with the key of the umbrella chart.
+        None if start.is_empty() => &whole,
+        None => right,
+    };
+    Some(dotted(value.key, &whole, written).severity(cost::severity(lost.is_costly_as(right))))
 }
 
 fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {

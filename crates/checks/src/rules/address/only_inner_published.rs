@@ -1,0 +1,43 @@
+//! KL226: the port of the listener for containers is published in place of the one for the host.
+
+use super::publish_fix;
+use crate::base::prelude::*;
+
+pub(super) fn judge<'m>(
+    cx: &Context<'m>,
+    node: &'m Node,
+    outer: &AdvertisedListener<'m>,
+    port: u16,
+) -> Option<Finding> {
+    let process = cx.process_of(node).filter(|process| !process.instance.ports_incomplete)?;
+
+    let listeners = node.advertised_listeners();
+    let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
+    let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
+    let (inner, entry) = published.next()?;
+    let name = inner.host()?;
+    if published.next().is_some() || !process.is_called(name) {
+        return None;
+    }
+
+    let may_know_name =
+        name.contains('.') || address::is_loopback(name) || cx.model.is_in_doubt(node, Aspect::Names, name);
+    let may_serve_host = may_know_name && inner.port().is_none_or(|port| entry.publishes(port));
+
+    let message = format!(
+        "{} advertises {}, but only the port of {} is published",
+        node.title(),
+        outer.listener.entry,
+        inner.name
+    );
+    let finding = Finding::at(Code::KL226, outer.listener.entry, message)
+        .label("not published")
+        .hiding_nothing()
+        .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
+        .related_text(&entry.text, "leads to the listener for containers")
+        .help(
+            "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",
+        )
+        .advise(format!("If they need Kafka, publish \"{port}:{port}\"."));
+    Some(publish_fix::publish(cx, node, process, (port, port), finding))
+}

@@ -1,0 +1,222 @@
+//! The images with Kafka whose Dockerfiles are here. If a container only names its image, something else has to say
+//! where that comes from: `docker build -t`, Compose, Skaffold, a workflow, `[images]` or, for a pod, the name of a folder.
+
+mod recipes;
+
+use crate::options::Local;
+use crate::shared::dockerfiles;
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
+use knowledge::image::reference::{Reference, has_repository};
+use knowledge::image::{self, dockerfile};
+use knowledge::kafka::mention;
+use model::inferred::Inferred;
+use reading::compose::Build;
+use reading::source::Content;
+use reading::text::HOLE;
+use recipes::Recipe;
+
+/// Gives the containers of Docker the builds of the images that they only name. Pods have theirs already.
+pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+    let is_of_docker = |at| model.deployment_of(Some(at)).is_some_and(|own| !own.is_kubernetes());
+    let unbuilt = model.processes().filter(|(at, process)| process.build.is_none() && is_of_docker(*at));
+    let unbuilt = Vec::from_iter(
+        unbuilt.filter_map(|(at, process)| Some((at, process, process.image.as_ref()?.as_str()))),
+    );
+    let wanted = own_images(unbuilt.iter().map(|(.., image)| *image));
+    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::No);
+
+    let mut links = Vec::new();
+    for (at, process, image) in unbuilt {
+        let folder = path::parent(reader.sources.name(process.file));
+        let build = builds.of_container(image, folder, reader.options_of_process(process));
+        links.extend(build.map(|build| (at, Box::new(build.clone()))));
+    }
+    let pods = model.processes().filter(|(at, process)| process.build.is_some() && !is_of_docker(*at));
+    Inferred::of_mut(model).built_elsewhere = pods.map(|(at, _)| at).collect();
+    for (at, build) in links {
+        let Some(process) = model.process_mut(at) else { continue };
+        process.build = Some(build);
+        Inferred::of_mut(model).built_elsewhere.insert(at);
+    }
+}
+
+/// The last parts of the names of those `images` that are not a vendor's Kafka.
+pub(super) fn own_images<'i>(images: impl Iterator<Item = &'i str>) -> HashSet<String> {
+    images
+        .map(Reference::parse)
+        .filter(|image| !image.is_official())
+        .map(|image| image.name.to_owned())
+        .collect()
+}
+
+/// Is a Dockerfile that nothing builds for the image with the name of its folder?
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ByFolder {
+    Yes,
+    No,
+}
+
+#[derive(Default)]
+pub(super) struct Builds {
+    /// By the last part of the image's name.
+    named: HashMap<String, Vec<Recipe>>,
+    /// The images without Kafka, in the same way.
+    others: HashMap<String, Vec<Recipe>>,
+    /// Those under `[images]`, by their Dockerfile.
+    declared: HashMap<String, Build>,
+}
+
+impl Builds {
+    pub(super) fn find(
+        reader: &mut Reader<'_>,
+        model: &Model,
+        candidates: &[(Candidate, FileId)],
+        wanted: &HashSet<String>,
+        by_folder: ByFolder,
+    ) -> Builds {
+        let mut builds = Builds::default();
+        if wanted.is_empty() {
+            return builds;
+        }
+        let options = reader.options;
+        for (image, file) in
+            options.nested.values().iter().chain([&options.top]).flat_map(|local| local.dockerfiles)
+        {
+            if wanted.contains(path::file_name(image)) {
+                builds
+                    .declared
+                    .extend(recipes::of_dockerfile(reader, file).map(|build| (file.clone(), build)));
+            }
+        }
+
+        let mut recipes =
+            Vec::from_iter(model.processes().filter_map(|(_, process)| recipes::of_service(process)));
+        let dockerfiles = dockerfiles_about_kafka(reader);
+        if !dockerfiles.is_empty() {
+            recipes
+                .extend(candidates.iter().flat_map(|(one, file)| recipes::in_file(reader, one.role, *file)));
+        }
+        if by_folder == ByFolder::Yes {
+            let built: HashSet<String> = recipes.iter().filter_map(|recipe| recipe.build.file()).collect();
+            let others = dockerfiles.iter().filter(|file| !built.contains(*file));
+            recipes.extend(others.filter_map(|file| recipes::of_folder(reader, file)));
+        }
+
+        for recipe in recipes {
+            let name = Reference::parse(&recipe.image).name;
+            if wanted.contains(name) {
+                let all =
+                    if has_kafka(reader, &recipe.build) { &mut builds.named } else { &mut builds.others };
+                all.entry(name.to_owned()).or_default().push(recipe);
+            }
+        }
+        builds
+    }
+
+    fn declared(&self, image: &Reference<'_>, options: Local<'_>) -> Option<&Build> {
+        let (_, file) = options.dockerfiles.iter().find(|(name, _)| has_repository(image, name))?;
+        self.declared.get(file)
+    }
+
+    /// The build of an image that Docker runs in `folder`. It must have the same repository and tag.
+    pub(super) fn of_container(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
+        let wanted = Reference::parse(image);
+        if let Some(build) = self.declared(&wanted, options) {
+            return Some(build);
+        }
+        let recipes = self.named.get(wanted.name)?;
+        let has_family = options.images.iter().any(|(name, _)| has_repository(&wanted, name));
+        if has_family || wanted.is_official() || wanted.digest || wanted.name.contains(HOLE) {
+            return None;
+        }
+
+        let rank = |recipe: &Recipe| {
+            let own = Reference::parse(&recipe.image);
+            let [built, used] = [own.tag, wanted.tag].map(|tag| tag.unwrap_or("latest"));
+            let has_tag = built == used || script::fits(built, used) || script::fits(used, built);
+            let fits = has_tag && local_name(&own) == local_name(&wanted);
+            fits.then_some((nearness(recipe, folder)?, built == used))
+        };
+        let others = self.others.get(wanted.name).into_iter().flatten();
+        let best_other = others.filter_map(rank).max();
+        only_best(recipes, &|recipe| rank(recipe).filter(|own| Some(*own) > best_other))
+    }
+
+    /// The build of an image that a pod in `folder` runs: the nearest one, if there is no choice.
+    pub(super) fn of_pod(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
+        let wanted = Reference::parse(image);
+        if let Some(build) = self.declared(&wanted, options) {
+            return Some(build);
+        }
+        let recipes = self.named.get(wanted.name)?;
+        if wanted.is_official() || self.is_other_program(&wanted, recipes) {
+            return None;
+        }
+
+        let rank = |recipe: &Recipe| {
+            let own = Reference::parse(&recipe.image);
+            // An image often gets its registry later, from `docker tag` or a variable.
+            let fits = own.space == wanted.space || own.space.is_empty() || own.space.contains([HOLE, '$']);
+            fits.then_some((nearness(recipe, folder)?, own.tag == wanted.tag))
+        };
+        only_best(recipes, &rank)
+    }
+
+    /// Some keep all of their programs in one repository, and tell them apart by the tag: `shop:1.0-web`.
+    fn is_other_program(&self, wanted: &Reference<'_>, recipes: &[Recipe]) -> bool {
+        let tag = wanted.tag.unwrap_or("latest");
+        let likeness = |recipe: &Recipe| {
+            let own = Reference::parse(&recipe.image).tag.unwrap_or("latest");
+            let words = tag.split(['-', '_', '.']).filter(|word| word.chars().all(char::is_alphabetic));
+            (own == tag, words.filter(|word| own.split(['-', '_', '.']).any(|own| own == *word)).count())
+        };
+        let others = self.others.get(wanted.name).into_iter().flatten();
+        if others.map(likeness).max() > recipes.iter().map(likeness).max() {
+            return true;
+        }
+
+        let is_named_by_tag =
+            |recipe: &Recipe| Reference::parse(&recipe.image).tag.is_some_and(mention::says_kafka);
+        let may_be_kafka =
+            mention::says_kafka(wanted.name) || mention::says_kafka(tag) || tag.contains([HOLE, '$', '{']);
+        !may_be_kafka && recipes.iter().all(is_named_by_tag)
+    }
+}
+
+/// How near a recipe is, and whether it has the very tag.
+type Rank = (usize, bool);
+
+/// `None` if the best recipes differ.
+fn only_best<'r>(recipes: &'r [Recipe], rank: &dyn Fn(&Recipe) -> Option<Rank>) -> Option<&'r Build> {
+    let best = recipes.iter().filter_map(rank).max()?;
+    let mut builds = recipes.iter().filter(|recipe| rank(recipe) == Some(best)).map(|recipe| &recipe.build);
+    let first = builds.next()?;
+    builds.all(|other| other.file() == first.file()).then_some(first)
+}
+
+fn nearness(recipe: &Recipe, folder: &str) -> Option<usize> {
+    Some(path::common(recipe.build.folder.as_deref()?, folder).len())
+}
+
+/// Without the host that Docker or Podman adds by itself.
+fn local_name<'r>(image: &Reference<'r>) -> &'r str {
+    let hosts = ["docker.io/library/", "docker.io/", "localhost/"];
+    hosts.iter().find_map(|host| image.repository.strip_prefix(host)).unwrap_or(image.repository)
+}
+
+fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
+    let mut files = reader.files.listed(&|name| dockerfile::variant(name).is_some());
+    files.retain(|name| {
+        let Ok(bytes) = reader.files.read(name) else { return false };
+        has_any(Content::from(bytes).bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)
+    });
+    files
+}
+
+fn has_kafka(reader: &mut Reader<'_>, build: &Build) -> bool {
+    let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
+    image::identify(&built.base, reader.options.at(build.folder.as_deref()).images).is_kafka()
+        || built.releases.iter().any(|text| !mention::releases(text.as_str()).is_empty())
+        || file.is_some_and(|file| reader.says(file, &["kafka-server-start", "kafka_2.", "kafka_$"]))
+}

@@ -1,0 +1,182 @@
+//! What the files say about how an image is built.
+
+use crate::platform::kubernetes::commands::Call;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::image::dockerfile;
+use reading::compose::Build;
+use reading::source::Kind;
+use reading::text::HOLE;
+
+/// The options of `docker build` that take no value.
+const SWITCHES: [&str; 8] =
+    ["--force-rm", "--load", "--no-cache", "--pull", "--push", "--quiet", "--rm", "-q"];
+
+/// One image. Until it is placed, the paths in `build` are as written.
+#[derive(Clone)]
+pub(super) struct Recipe {
+    pub(super) image: String,
+    pub(super) build: Build,
+}
+
+pub(super) fn of_service(process: &Process) -> Option<Recipe> {
+    let build = process.build.as_deref()?.clone();
+    Some(Recipe { image: process.image.as_ref()?.as_str().to_owned(), build })
+}
+
+/// `images/broker/Dockerfile` is for an image called `broker`.
+pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe> {
+    let image = path::file_name(reader.names.below_root(dockerfile).strip_suffix("/Dockerfile")?).to_owned();
+    let build = Build { folder: Some(path::parent(dockerfile).to_owned()), ..Build::default() };
+    Some(Recipe { image, build })
+}
+
+/// The build for a Dockerfile under `[images]`. Its context is the nearest folder that has something that it copies.
+pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build> {
+    let file = reader.open(name).ok()?;
+    let text = script::text_of(file, reader.sources.file(file).bytes());
+    let copied = dockerfile::copied_patterns(text.slice());
+    let is_context = |folder: &&str| {
+        copied.iter().any(|one| reader.files.kind(&path::join(folder, one.as_str())) != Kind::Missing)
+    };
+
+    let folder = path::upwards(path::parent(name)).chain([""]).find(is_context).unwrap_or(path::parent(name));
+    let dockerfile = Text::decoded(seen_from(folder, name)?, Span::new(file, 0..0));
+    Some(Build { folder: Some(folder.to_owned()), dockerfile: Some(dockerfile), ..Build::default() })
+}
+
+pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
+    let name = reader.sources.name(file);
+    let scripts = reader.scripts_with(role, file, &["build"]);
+    let mut recipes = Vec::from_iter(scripts.iter().flat_map(|script| in_script(reader, name, script)));
+    if role != Role::Yaml || !reader.mentions(file, &["build"]) {
+        return recipes;
+    }
+
+    let documents = Value::documents(&reader.yaml(file));
+    let artifacts = documents.iter().flat_map(|root| root.items("build.artifacts"));
+    let jobs = documents.iter().flat_map(|root| root.get("jobs").entries());
+
+    let of_steps = jobs.flat_map(|(_, job)| job.items("steps")).filter_map(of_step).flatten();
+    let written = artifacts.map(of_artifact).chain(of_steps);
+    recipes.extend(written.filter_map(|recipe| placed(reader, name, "", recipe)));
+    recipes
+}
+
+fn in_script(reader: &Reader<'_>, file: &str, script: &Script) -> Vec<Recipe> {
+    let mut recipes = Vec::new();
+    // A `cd` ends with its subshell or its line of a makefile, so a command may be in several folders.
+    let mut ways = vec![String::new()];
+    for command in &script.commands {
+        if let ("cd" | "pushd", Some(folder)) = (command.program(), command.texts().last()) {
+            let folder = without_root(folder);
+            ways = vec![path::join(ways.first().map_or("", String::as_str), folder), folder.to_owned()];
+            continue;
+        }
+
+        for recipe in of_command(command).into_iter().flatten() {
+            let mut possible = ways.iter().filter_map(|way| placed(reader, file, way, recipe.clone()));
+            let Some(first) = possible.next() else { continue };
+            if possible.all(|other| other.build.file() == first.build.file()) {
+                recipes.push(first);
+            }
+        }
+        if !ways.iter().any(String::is_empty) {
+            ways.push(String::new());
+        }
+    }
+    recipes
+}
+
+/// `$(dirname "$0")/image` or `$ROOT/image`
+fn without_root(written: &str) -> &str {
+    written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(written)
+}
+
+fn for_each_name<'n>(names: impl Iterator<Item = &'n str>, build: &Build) -> Vec<Recipe> {
+    names.map(|name| Recipe { image: name.trim().to_owned(), build: build.clone() }).collect()
+}
+
+/// `docker build -t IMAGE CONTEXT`
+fn of_command(command: &Command) -> Option<Vec<Recipe>> {
+    const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
+    if !PROGRAMS.contains(&command.program()) || !command.texts().take(3).any(|word| word == "build") {
+        return None;
+    }
+    let call = Call::with(command, &PROGRAMS, |option| !SWITCHES.contains(&option))?;
+    let build = Build {
+        folder: call.arguments.last().map(|folder| without_root(folder.as_str()).to_owned()),
+        dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),
+        target: call.all(&["--target"]).last().map(Slice::to_text),
+        args: call.all(&["--build-arg"]).map(argument).collect(),
+        ..Build::default()
+    };
+    Some(for_each_name(call.all(&["-t", "--tag"]).map(|name| name.as_str()), &build))
+}
+
+/// `NAME=value`. The caller's shell or a template may fill in the value.
+fn argument(written: Slice<'_>) -> (Text, Option<Text>) {
+    match written.trim().split_once(b'=') {
+        Some((name, value)) => (name.to_text(), Some(literal(value))),
+        None => (written.to_text(), Some(Text::hole(written.span()))),
+    }
+}
+
+fn literal(value: Slice<'_>) -> Text {
+    if value.as_str().contains("{{") { Text::hole(value.span()) } else { value.to_text() }
+}
+
+/// An artifact of Skaffold. The path of its Dockerfile begins at the context.
+fn of_artifact(artifact: &Value) -> Recipe {
+    let context = artifact.str("context");
+    let in_context = |file: Text| Text::decoded(path::join(context, file.as_str()), file.span());
+    let arguments = artifact.pairs("docker.buildArgs").into_iter();
+    let build = Build {
+        folder: Some(context.to_owned()),
+        dockerfile: artifact.text("docker.dockerfile").map(in_context),
+        args: arguments.map(|(name, value)| (name, Some(literal(value.slice())))).collect(),
+        target: artifact.text("docker.target"),
+        inline: None,
+    };
+    Recipe { image: artifact.str("image").to_owned(), build }
+}
+
+/// A step of a GitHub workflow.
+fn of_step(step: &Value) -> Option<Vec<Recipe>> {
+    step.str("uses").strip_prefix("docker/build-push-action")?;
+    let arguments = step.at("with.build-args").scalar().into_iter();
+    let build = Build {
+        folder: Some(step.str("with.context").to_owned()),
+        dockerfile: step.text("with.file"),
+        args: arguments.flat_map(|lines| lines.slice().trim().split(b'\n')).map(argument).collect(),
+        target: step.text("with.target"),
+        inline: None,
+    };
+    Some(for_each_name(step.str("with.tags").trim().split([',', '\n']), &build))
+}
+
+/// Resolves the paths of a recipe in `file`. It starts in the folder of that file or in one above, and goes this `way`.
+fn placed(reader: &Reader<'_>, file: &str, way: &str, mut recipe: Recipe) -> Option<Recipe> {
+    let build = &mut recipe.build;
+    let context = build.folder.take()?;
+    let written = match &build.dockerfile {
+        Some(name) => without_root(name.as_str()).to_owned(),
+        None => path::join(&context, "Dockerfile"),
+    };
+    let mut folders = path::upwards(path::parent(file)).chain([""]).map(|folder| path::join(folder, way));
+    let start = folders.find(|folder| reader.files.kind(&path::join(folder, &written)) == Kind::File)?;
+
+    let folder = path::join(&start, &context);
+    if let Some(name) = &mut build.dockerfile {
+        *name = Text::decoded(seen_from(&folder, &path::join(&start, &written))?, name.span());
+    }
+    build.folder = Some(folder);
+    Some(recipe)
+}
+
+/// The relative path from `folder` to `file`.
+fn seen_from(folder: &str, file: &str) -> Option<String> {
+    let shared = path::common(folder, path::parent(file)).len();
+    let steps_up = folder.get(shared..)?.split('/').filter(|name| !matches!(*name, "" | ".")).count();
+    Some("../".repeat(steps_up) + file.get(shared..)?.trim_start_matches('/'))
+}

@@ -1,0 +1,3 @@
+kind: one
+---
+kind: two

@@ -1,0 +1,2 @@
+#!/bin/sh
+kafka-server-start.sh server.properties

@@ -1,0 +1,2 @@
+FROM apache/kafka:3.9.1
+ENV KAFKA_NUM_PARTITIONS=many

@@ -1,0 +1,2 @@
+#!/bin/sh
+docker build -t acme/mq:2 broker

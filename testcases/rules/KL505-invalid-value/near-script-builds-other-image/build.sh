@@ -1,0 +1,2 @@
+#!/bin/sh
+docker build -t trial/mq:2 broker
