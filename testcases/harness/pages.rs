@@ -185,26 +185,39 @@ fn coverage(pages: &[Page], cases: &[Case], complaints: &mut Complaints) {
     }
 }
 
-/// Runs the command in a copy of what it needs.
+/// Runs the guide's command in a copy of what it needs.
 fn new_rule(complaints: &mut Complaints) {
+    const ARGUMENTS: [&str; 2] = ["KL399", "one-network-thread"];
     let (from, to) = (case::root(), empty("new-rule"));
-    let mut files = case::files_below(&from.join("crates/checks/src/rules/neighbours"));
+    complaints.has(&fs::read_to_string(from.join("CONTRIBUTING.md")).unwrap(), &[&ARGUMENTS.join(" ")]);
+
+    // Whoever follows the guide has that rule already. Another rule with its code makes the command fail.
+    let mut files = ["crates/checks/src/rules/storage", "rules"]
+        .map(|folder| case::files_below(&from.join(folder)))
+        .concat();
+    files.retain(|file| {
+        !file.ends_with("KL399-one-network-thread.md") && !file.ends_with("one_network_thread.rs")
+    });
     files.extend([from.join("Cargo.toml"), from.join("crates/checks/new-rule")]);
     for file in files {
         let copy = to.join(file.strip_prefix(&from).unwrap());
         fs::create_dir_all(copy.parent().unwrap()).unwrap();
         fs::copy(&file, copy).unwrap();
     }
-    fs::create_dir_all(to.join("rules")).unwrap();
-    let ran = Command::new(to.join("crates/checks/new-rule")).args(["KL899", "some-name"]).output().unwrap();
+    let ran = Command::new(to.join("crates/checks/new-rule"))
+        .args(ARGUMENTS)
+        .env("CARGO", "echo")
+        .output()
+        .unwrap();
     complaints.check(ran.status.success(), || String::from_utf8_lossy(&ran.stderr).into_owned());
+    complaints.has(&String::from_utf8_lossy(&ran.stdout), &["run --quiet -p codegen"]);
     for (file, part) in [
-        ("rules/KL899-some-name.md", "# some-name (KL899)"),
-        ("crates/checks/src/rules/neighbours/some_name.rs", "Code::KL899"),
-        ("crates/checks/src/rules/neighbours/mod.rs", "    node(some_name::check, &[KL899]),\n"),
-        ("crates/checks/src/rules/neighbours/mod.rs", "\nmod some_name;\n"),
-        ("testcases/rules/KL899-some-name/found/case.toml", "KL899"),
-        ("testcases/rules/KL899-some-name/near-miss/case.toml", "clean = true"),
+        ("rules/KL399-one-network-thread.md", "# one-network-thread (KL399)"),
+        ("crates/checks/src/rules/storage/one_network_thread.rs", "Code::KL399"),
+        ("crates/checks/src/rules/storage/mod.rs", "    node(one_network_thread::check, &[KL399]),\n"),
+        ("crates/checks/src/rules/storage/mod.rs", "\nmod one_network_thread;\n"),
+        ("testcases/rules/KL399-one-network-thread/found/case.toml", "KL399"),
+        ("testcases/rules/KL399-one-network-thread/near-miss/case.toml", "clean = true"),
     ] {
         let text = fs::read_to_string(to.join(file)).unwrap_or_default();
         complaints.check(text.contains(part), || format!("{file} has no {part:?}: {text}"));

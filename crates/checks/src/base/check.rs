@@ -109,6 +109,7 @@ pub(crate) const fn state(check: fn(&OneState<'_>, &mut Sink), rules: &'static [
     Check { sees: Sees::State(check), rules }
 }
 
+/// Sees the findings of all other checks, and may reword, raise or hide them. It adds none.
 pub(crate) const fn review(check: fn(&Context<'_>, &mut [Finding])) -> Check {
     Check { sees: Sees::Findings(check), rules: &[] }
 }
