@@ -115,7 +115,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
-    trials.extend(recoveries::trials());
+    trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
     trials.extend(unfollowed::trials());
     trials.extend(names::trials());
@@ -154,7 +154,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(remarks::trials()));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
-    trials.extend(last_node::trials());
+    trials.extend(sample::of(last_node::trials()));
     trials.extend(layouts::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));

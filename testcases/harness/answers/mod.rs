@@ -61,11 +61,12 @@ const RENDERED: [(&str, &str); 2] = [
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut all = output::trials();
-    all.extend(guard::trials());
-    all.extend(known::trials());
-    all.extend(origins::trials());
-    all.extend(sizes::trials());
+    let tables = [guard::trials(), origins::trials(), sizes::trials(), forms()];
+    tables.into_iter().flat_map(super::sample::of).chain(output::trials()).chain(known::trials()).collect()
+}
+
+fn forms() -> Vec<Trial> {
+    let mut all = Vec::new();
     for name in FORMS {
         all.push(trial(format!("answers::{name}"), move |c| try_faults(name, &form(name), c)));
     }

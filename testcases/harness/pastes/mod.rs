@@ -30,7 +30,11 @@ pub(super) fn trials() -> Vec<Trial> {
             }));
         }
     }
-    sample::of(generated).into_iter().chain(by_hand::trials()).chain(tutorials::trials()).collect()
+    sample::of(generated)
+        .into_iter()
+        .chain(by_hand::trials())
+        .chain(sample::of(tutorials::trials()))
+        .collect()
 }
 
 fn compare(shape: &Shape, seed: u64, complaints: &mut Complaints) {

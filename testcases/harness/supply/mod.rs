@@ -38,7 +38,10 @@ resource \"aws_instance\" \"bus\" {
 ";
 
 pub(super) fn trials() -> Vec<Trial> {
-    [advice::trials(), saved_nodes::trials(), accepted::trials()].into_iter().flatten().collect()
+    [advice::trials(), saved_nodes::trials(), accepted::trials()]
+        .into_iter()
+        .flat_map(super::sample::of)
+        .collect()
 }
 
 /// Writes files in the notation of the forms, with these slots hidden.
