@@ -158,11 +158,7 @@ fn of_saved_files() -> Vec<Way> {
 }
 
 fn with_dockerfile(at: &Path) -> &'static [&'static str] {
-    run::write(
-        at,
-        "image/Dockerfile",
-        "FROM apache/kafka:4.1.0\nENV KAFKA_PROCESS_ROLES=broker,controller\n",
-    );
+    run::write(at, "image/Dockerfile", "FROM apache/kafka:4.1.0\nENV KAFKA_PROCESS_ROLES=controller\n");
     configured(at, "[images]\n\"hub.example.com/bus\" = \"image/Dockerfile\"\n", &[])
 }
 
@@ -177,7 +173,7 @@ fn of_values() -> Vec<Way> {
         way("Name its Dockerfile under [images]", || private_image("compose"), with_dockerfile),
         way(
             "If you have the image's Dockerfile",
-            || private_image("compose").replace("KAFKA_PROCESS_ROLES: broker,controller", "TZ: UTC"),
+            || private_image("compose").replace("KAFKA_PROCESS_ROLES: \"controller\"", "TZ: UTC"),
             with_dockerfile,
         ),
         way(

@@ -78,7 +78,8 @@ pub fn has_start_scripts(target: &str) -> bool {
         && is_script(path::file_name(target))
 }
 
-fn is_read_at_start(file: &str) -> bool {
+/// May the start of a vendor's image read or run this file?
+pub fn is_read_at_start(file: &str) -> bool {
     let name = path::file_name(file);
     if file.starts_with("/tmp/")
         || contains_any(file, &["://", "log4j", "lost+found"])

@@ -121,6 +121,9 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         (_, []) if matches!(*options, ["--version" | "-version" | "-V" | "--help"]) => Vec::new(),
         ("node" | "perl" | "ruby", []) if options == ["-v"] => Vec::new(),
         ("python" | "python3", _) if has(&["-m"]) && has(&["http.server", "pip", "venv"]) => Vec::new(),
+        ("java", _) if has(&["-jar"]) && !starts_server(command) => {
+            names.iter().flat_map(|name| named_in(name)).collect()
+        }
         ("tar", _) if packs(command) => Vec::new(),
         ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
         _ if super::is_shell(name)

@@ -43,7 +43,7 @@ mod writes;
 
 pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
-pub use disk::{Disk, File, Original, Uncertainty, begin_shell, last_known, overgrown, place};
+pub use disk::{Disk, File, Original, Uncertainty, begin_shell, is_template, last_known, overgrown, place};
 pub use docker_run::late_option;
 pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::Edit;

@@ -11,7 +11,7 @@ type Names = LazyLock<HashSet<&'static str>>;
 static JOBS: Names = Names::new(|| {
     names(
         ": add-apt-repository addgroup adduser alternatives amazon-linux-extras apk apt apt-get apt-key brew \
-    cat cd chgrp chmod chown declare dnf dos2unix echo envsubst export groupadd local microdnf mkdir pip \
+    cat cd chgrp chmod chown declare dnf dos2unix echo envsubst export groupadd install_packages local microdnf mkdir pip \
     pip3 popd printf pushd readonly rmdir set sleep sync touch true typeset ulimit umask unset \
     update-alternatives update-ca-certificates useradd usermod yum zypper",
     )
@@ -100,6 +100,7 @@ pub fn installs(name: &str) -> bool {
             | "apt-get"
             | "dnf"
             | "dpkg"
+            | "install_packages"
             | "microdnf"
             | "pip"
             | "pip3"

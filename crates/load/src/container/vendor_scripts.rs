@@ -5,8 +5,8 @@ use super::view::Container;
 use crate::shared::prelude::*;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{
-    has_start_scripts, keeps_start, never_runs, only_leads_to_entrypoint, prepares_for_kraft,
-    replaces_scripts,
+    has_start_scripts, is_read_at_start, keeps_start, never_runs, only_leads_to_entrypoint,
+    prepares_for_kraft, replaces_scripts,
 };
 use knowledge::image::{Environment, Family};
 
@@ -38,7 +38,9 @@ fn may_run_unseen(container: &Container<'_>, run: &Run, target: &str) -> bool {
     let is_followed = || run.started.called.iter().any(|call| call.path == target);
     let is_unused =
         || (container.words.is_empty() || run.is_harmless) && never_runs(container.image(&[]).facts, target);
-    replaces_scripts(target) && !is_followed() && !is_unused()
+    let is_added_tool =
+        || container.built.is_some() && container.words.is_empty() && !is_read_at_start(target);
+    replaces_scripts(target) && !is_followed() && !is_unused() && !is_added_tool()
 }
 
 /// Where the user replaces or edits one of the scripts that turn variables into settings.

@@ -6,7 +6,7 @@ use knowledge::image;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{mention, placeholder};
-use knowledge::script::{File, Uncertainty};
+use knowledge::script::{File, Uncertainty, is_template};
 use model::Node;
 use reading::container::Gap;
 use reading::properties::{self, Properties, Property};
@@ -32,7 +32,7 @@ pub(crate) fn only_release<'t>(commands: impl Iterator<Item = &'t str>) -> Optio
 
 /// Is this a file that may become a part of `server.properties`?
 pub(crate) fn may_be_read(path: &str) -> bool {
-    path.contains(".properties") || [".tmpl", ".template", ".tpl"].iter().any(|end| path.ends_with(end))
+    path.contains(".properties") || is_template(path)
 }
 
 /// The properties in `text`, if all keys are known. A variable on a line of its own may stand for any settings.

@@ -58,7 +58,13 @@ fn unused<'m>(cx: &OneNode<'_>, process: &'m Process) -> Option<&'m Mount> {
     let dirs = dirs(cx.node)?;
     let used: Vec<&str> = dirs.iter().filter_map(|dir| process.mount_at(dir.path)).map(Mount::path).collect();
     let mut named = process.mounts.iter().filter(|mount| is_named(mount) && !used.contains(&mount.path()));
-    named.find(|mount| holds_data(mount) && !is_exchange(cx, mount))
+    named.find(|mount| holds_data(mount) && !is_exchange(cx, mount) && !has_plugins(cx.node, mount))
+}
+
+/// As in `remote.log.storage.manager.class.path=/kafka-tiered/*`.
+fn has_plugins(node: &Node, mount: &Mount) -> bool {
+    let lists = node.settings.iter().filter(|setting| setting.key().ends_with(".class.path"));
+    lists.flat_map(|list| list.value.as_str().split(':')).any(|path| is_at_or_below(path, mount.path()))
 }
 
 /// `k:/var/lib/kafka/data`: Compose takes a single letter for a drive of Windows (compose-go `format/volume.go`).

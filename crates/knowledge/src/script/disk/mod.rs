@@ -16,6 +16,7 @@ use reading::container::Gap;
 use reading::hash::HashMap;
 use reading::source::{Span, path};
 use reading::text::{HOLE, Holes as _, Slice, Text};
+use reading::words::ends_with_any;
 pub use uncertainty::Uncertainty;
 use uncertainty::{Change, Reach, Suspect};
 
@@ -237,7 +238,7 @@ impl Disk {
                 }
                 Effect::Sed(name) => self.write(command, name, Write::Sed, original),
                 Effect::Copy { source, file } => self.copy(command, source, &file, original),
-                Effect::Spoil(name) if self.matters(name.as_str()) => {
+                Effect::Spoil(name) if self.matters(name.as_str()) || downloads_script(command, &name) => {
                     self.write(command, &name, Write::Spoil, original)
                 }
                 Effect::Spoil(_) => {}
@@ -252,11 +253,7 @@ impl Disk {
 
     /// May this be a property file, or become a part of one?
     fn matters(&self, name: &str) -> bool {
-        name.contains(".prop")
-            || name.ends_with(".tmpl")
-            || name.ends_with(".template")
-            || name.ends_with(".tpl")
-            || self.has(name)
+        name.contains(".prop") || is_template(name) || self.has(name)
     }
 
     /// Does `grep -q PATTERN FILE` find a line?
@@ -544,6 +541,17 @@ enum Write {
     Sed,
     /// It names the file, and may do anything to it.
     Spoil,
+}
+
+/// Does this name suggest a file from which a script makes its settings?
+pub fn is_template(name: &str) -> bool {
+    ends_with_any(name, &[".tmpl", ".template", ".tpl"])
+}
+
+fn downloads_script(command: &Command, file: &Text) -> bool {
+    matches!(command.program(), "curl" | "wget")
+        && file.as_str().ends_with(".sh")
+        && !file.as_str().contains("://")
 }
 
 fn sed_of(command: &Command) -> Change {

@@ -72,6 +72,15 @@ fn agrees_with_bash_and_sed() {
         "if [ -z \"$HOST\" ]; then cat >> $F <<EOF\na=1\nEOF\nfi",
         "bash -c 'echo a=1 >> server.properties; f() { echo b=$1 >> server.properties; }; f 2'",
         "f() { local i=5; }\nfor i in 1 2; do f; echo p$i=1 >> $F; done",
+        "if [[ -z $PORT && -z $OTHER ]]; then echo a=1 >> $F; fi",
+        "if [[ $HOST == kafka-* ]]; then echo a=1 >> $F; fi",
+        "if ! [ -n \"$HOST\" ]; then echo a=1 >> $F; fi",
+        "grep -q a $F || echo a=1 >> $F",
+        "f() { [ -z \"$1\" ] && return; echo a=$1 >> $F; }\nf",
+        "f() { echo a=1; }\nf >> $F",
+        "f() { P=2; }\nP=1; f; echo a=$P >> $F",
+        "for i in 1 2; do [ $i = 1 ] && continue; echo a=1 >> $F; done",
+        "A=(a=1); [ -n \"$B\" ] && A+=(b=2); printf '%s\\n' \"${A[@]}\" >> $F",
     ] {
         let script = format!("F={NAME}\n{script}\n");
         assert_eq!(after(&script), Some(after_bash(&script)), "{script}");
@@ -91,14 +100,10 @@ fn what_is_not_followed_is_unknown() {
     for script in [
         "if [ -f x ]; then echo a=1 >> $F; fi",
         "if [ -f x ]; then :; elif [ -n \"$HOST\" ]; then echo a=1 >> $F; fi",
-        "if [[ -z $PORT && -z $OTHER ]]; then echo a=1 >> $F; fi",
-        "if [[ $HOST == kafka-* ]]; then echo a=1 >> $F; fi",
-        "if ! [ -n \"$HOST\" ]; then echo a=1 >> $F; fi",
         "read -r PORT; if [ -n \"$PORT\" ]; then echo a=1 >> $F; fi",
         "grep -q a $F || if [ -n \"$HOST\" ]; then echo a=1 >> $F; fi",
         "printf -v PORT 1; if [ -n \"$PORT\" ]; then echo a=1 >> $F; fi",
         "if [ \"$EUID\" = 0 ]; then echo a=1 >> $F; fi",
-        "grep -q a $F || echo a=1 >> $F",
         "sed -i '2d' $F",
         "sed $(cat options) s/1/2/ $F",
         "sed -ni '/node/p' $F",
@@ -114,12 +119,7 @@ fn what_is_not_followed_is_unknown() {
         "read -p 'Edit the file, then press Enter'",
         "sed -i s/1/2/ /opt/kafka/server.properties",
         "sed -i s/1/2/ {server,broker}.properties",
-        "f() { [ -z \"$1\" ] && return; echo a=$1 >> $F; }\nf",
-        "f() { echo a=1; }\nf >> $F",
-        "f() { P=2; }\nP=1; f; echo a=$P >> $F",
         "P=1; : $((P += 1)); echo a=$P >> $F",
-        "for i in 1 2; do [ $i = 1 ] && continue; echo a=1 >> $F; done",
-        "A=(a=1); [ -n \"$B\" ] && A+=(b=2); printf '%s\\n' \"${A[@]}\" >> $F",
     ] {
         assert_eq!(after(&format!("F={NAME}\n{script}\n")), None, "{script}");
     }

@@ -30,7 +30,10 @@ impl Parser<'_, '_, '_> {
         };
 
         let commands = &mut self.state.script.commands;
-        if commands.iter().skip(first).all(|command| command.printed.is_some() && command.writes.is_empty()) {
+        let only_prints = |command: &Command| {
+            command.printed.is_some() && command.writes.is_empty() && command.program() != "mktemp"
+        };
+        if commands.iter().skip(first).all(only_prints) {
             commands.truncate(first);
         }
         let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
@@ -106,6 +109,10 @@ impl State<'_> {
             ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
             ["cat", file] if file.starts_with('/') => variable(file)?,
+            // Any name will do that no other file has.
+            ["mktemp"] if self.files.is_some() => {
+                Text::decoded(format!("/tmp/tmp.{}", self.script.commands.len()), place)
+            }
             ["pwd"] | ["pwd", "-P"] => variable("PWD")?,
             ["readlink", "-f", file] | ["realpath", file] if self.has_file(file) => {
                 Text::decoded(self.path_of(file), place)

@@ -1,0 +1,7 @@
+services:
+  mq1:
+    build: .
+  mq2:
+    build: .
+  mq3:
+    build: .
