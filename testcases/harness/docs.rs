@@ -5,7 +5,7 @@
 //! that the block names (`in=examples/overrides`), or in an empty one (`in=empty`); with the word `next`, where
 //! the previous block ended. `$ cd` changes the folder. The lines after a `$ ` line are its output, with errors
 //! after findings; `...` on its own stands for any lines. A `toml` block must be valid as a kraftlint.toml in
-//! such a copy. Other blocks are not run.
+//! such a copy. Other blocks are not run. A block with the word `tools` is skipped if the tests of `--render` are.
 //!
 //! `UPDATE_DOCS=1` rewrites `console` blocks without `...`, and the generated parts of pages.
 
@@ -417,6 +417,9 @@ fn shown(c: &mut Complaints) {
         let mut results = Vec::new();
         let mut folder = None;
         for block in page.blocks.iter().filter(|b| b.is("console")) {
+            if block.has("tools") && super::render::is_skipped() {
+                continue;
+            }
             if !block.has("next") {
                 folder = None;
             }
