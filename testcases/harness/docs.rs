@@ -268,7 +268,7 @@ fn readme_figures(c: &mut Complaints) {
     let (count, first, last) = (releases.len(), releases[0], releases[releases.len() - 1]);
     let figures = format!(
         "- **Rules:** {rules}, of which {with_fix} can offer a fix (`kraftlint rules`).\n\
-         - **Kafka:** all {count} releases from {first} to {last}. The tests [compare its verdicts](docs/src/parity.md) with those of each release.\n"
+         - **Kafka:** {count} releases from {first} to {last}. The tests [compare its verdicts](docs/src/parity.md) with those of each release.\n"
     );
     generated("README.md", "figures", &figures, c);
 }
