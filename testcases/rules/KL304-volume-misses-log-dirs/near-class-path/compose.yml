@@ -3,6 +3,7 @@ services:
     image: apache/kafka:4.1.0
     volumes:
       - ./build:/kafka-tiers/core
+      - ./s3:/kafka-tiers/s3
     environment:
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_NODE_ID: 1

@@ -8,6 +8,7 @@ use model::storage::dirs::dirs;
 use model::storage::keeper::{image_volume, lost_dirs};
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 use reading::container::MountKind;
+use reading::words::contains_any;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -61,10 +62,12 @@ fn unused<'m>(cx: &OneNode<'_>, process: &'m Process) -> Option<&'m Mount> {
     named.find(|mount| holds_data(mount) && !is_exchange(cx, mount) && !has_plugins(cx.node, mount))
 }
 
-/// As in `remote.log.storage.manager.class.path=/kafka-tiered/*`.
+/// With the class path `/kafka-tiers/core/*`, that goes for `/kafka-tiers/s3`, too.
 fn has_plugins(node: &Node, mount: &Mount) -> bool {
+    let may_be_data = contains_any(path::file_name(mount.path()), &["data", "kafka", "kraft", "log"]);
+    let folder = if may_be_data { mount.path() } else { path::parent(mount.path()) };
     let lists = node.settings.iter().filter(|setting| setting.key().ends_with(".class.path"));
-    lists.flat_map(|list| list.value.as_str().split(':')).any(|path| is_at_or_below(path, mount.path()))
+    lists.flat_map(|list| list.value.as_str().split(':')).any(|path| is_at_or_below(path, folder))
 }
 
 /// `k:/var/lib/kafka/data`: Compose takes a single letter for a drive of Windows (compose-go `format/volume.go`).
