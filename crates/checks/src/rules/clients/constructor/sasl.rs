@@ -118,7 +118,9 @@ fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
         let validates = handler == "OAuthBearerValidatorCallbackHandler";
         // In these releases it checks nothing until it gets a token, and a client never gets one.
         let asked = ["sasl.oauthbearer.jwks.endpoint.url", "sasl.oauthbearer.jwt.validator.class"];
-        let careless = validates && at.since((4, 1, 0)) && !at.since((4, 3, 1));
+        let unchecked =
+            VersionSet::between((4, 1, 0), (4, 2, 2)).or(VersionSet::between((4, 3, 0), (4, 3, 1)));
+        let careless = validates && at.is_in(unchecked);
         if careless && asked.iter().all(|key| at.setting(key).is_none()) {
             continue;
         }
