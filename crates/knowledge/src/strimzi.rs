@@ -83,6 +83,12 @@ impl Release {
         numbers(kafka).is_some_and(|kafka| self.kafka().all(|own| Some(kafka) < numbers(own)))
     }
 
+    /// Is this release of Kafka a later patch or a later series than those that it runs?
+    pub fn is_too_old_for(self, kafka: &str) -> bool {
+        let is_plain = !kafka.contains('-') && kafka.split('.').count() == 3 && numbers(kafka).is_some();
+        is_plain && !self.runs(kafka) && !self.has_dropped(kafka)
+    }
+
     /// The releases of Kafka that it runs, oldest first. The last one is its default.
     pub fn kafka(self) -> impl Iterator<Item = &'static str> {
         self.kafka.split(' ')

@@ -38,6 +38,13 @@ impl<'m> Wanted<'m> {
         }
     }
 
+    fn is_too_new_for(&self, release: Release) -> bool {
+        match self.target {
+            Some(target) => target.iter().all(|kafka| release.is_too_old_for(kafka.name())),
+            None => release.is_too_old_for(self.place.as_str()),
+        }
+    }
+
     fn runs_on(&self, release: Release) -> bool {
         match self.target {
             Some(target) => target.iter().any(|kafka| release.runs(kafka.name())),
@@ -57,7 +64,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         clusters(cx).filter(|cluster| !cluster.is_patched || settled.contains(&cluster.name.span()))
     {
         let wanted = Wanted::of(cluster, cx.settings_in(cluster.name.file()).kafka_version);
-        let found = by_kafka(cluster, wanted.as_ref()).or_else(|| by_operator(cluster, wanted.as_ref()));
+        let found = by_kafka(cluster, wanted.as_ref())
+            .or_else(|| by_operator(cluster, wanted.as_ref()))
+            .or_else(|| by_newer_kafka(cluster, wanted.as_ref()?));
         out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.harm(Harm::Rejected))));
     }
 }
@@ -81,6 +90,15 @@ fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<
     let finding = refusal(cluster, [release].into_iter(), &who)
         .or_else(|| lacks_kafka(named.as_str(), release, wanted?))?;
     Some(finding.related_text(named, "the release that is installed").severity(Severity::Warning))
+}
+
+/// Only a Strimzi that is newer than the known ones can run its Kafka, so this is a warning.
+fn by_newer_kafka(cluster: &StrimziCluster, wanted: &Wanted<'_>) -> Option<Finding> {
+    let newest = Release::all().last().filter(|newest| wanted.is_too_new_for(*newest))?;
+    let finding =
+        refusal(cluster, [newest].into_iter(), &format!("a Strimzi that runs Kafka {}", wanted.name))?;
+    let label = format!("Kafka {} needs a Strimzi newer than {}", wanted.name, newest.name);
+    Some(finding.related_text(wanted.place, label).severity(Severity::Warning))
 }
 
 /// The `installed` Strimzi may be newer than the known `release`. Then it may also run a newer Kafka.
