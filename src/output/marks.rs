@@ -6,15 +6,19 @@ use std::fmt;
 
 use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::kafka::catalog::{self, Scope};
-use engine::report::{Client, Report};
+use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::HashMap;
 use reading::hash::HashSet;
 use reading::source::{FileId, Sources, Span};
+
+const BROKER_LIMIT: &str = "message.max.bytes";
 
 /// The errors and warnings of a report, by node and by place.
 pub(super) struct Marks<'r> {
     sources: &'r Sources,
     nodes: HashMap<&'r str, Vec<&'r Diagnostic>>,
+    /// By broker, the findings that compare a client with a size limit that it has.
+    limits: HashMap<&'r str, Vec<&'r Diagnostic>>,
     places: HashMap<FileId, Vec<(Span, &'r Diagnostic)>>,
     /// How many nodes and clients each file configures.
     readers: HashMap<&'r str, usize>,
@@ -29,6 +33,7 @@ impl<'r> Marks<'r> {
         let mut marks = Marks {
             sources: &report.sources,
             nodes: HashMap::default(),
+            limits: HashMap::default(),
             places: HashMap::default(),
             readers: HashMap::default(),
         };
@@ -46,12 +51,34 @@ impl<'r> Marks<'r> {
                 marks.places.entry(label.span.file).or_default().push((label.span, finding));
             }
         }
+        for cluster in &report.clusters {
+            marks.share_limits(cluster);
+        }
         marks
+    }
+
+    /// A finding about a client's message size names one broker, which stands for all with the same limits.
+    fn share_limits(&mut self, cluster: &'r Cluster) {
+        for named in &cluster.nodes {
+            let own = self.nodes.get(named.name.as_str()).into_iter().flatten().copied();
+            let findings = Vec::from_iter(own.filter(|finding| is_about_size_of_client(finding)));
+            // A report without settings does not show which brokers are alike.
+            if findings.is_empty() || named.settings.is_empty() {
+                continue;
+            }
+
+            let limits = size_limits(named);
+            for broker in
+                cluster.nodes.iter().filter(|node| may_be_broker(node) && size_limits(node) == limits)
+            {
+                self.limits.entry(&broker.name).or_default().extend(&findings);
+            }
+        }
     }
 
     /// The findings for which this node is at fault.
     pub(super) fn of_node(&self, name: &str) -> Option<Mark> {
-        Mark::of(self.nodes.get(name)?.iter().copied())
+        Mark::of(self.nodes.get(name).into_iter().chain(self.limits.get(name)).flatten().copied())
     }
 
     /// The findings that call a value of this node wrong. Without a `place`, the value is missing or in no file.
@@ -95,6 +122,22 @@ impl<'r> Marks<'r> {
 fn is_about_client(finding: &Diagnostic) -> bool {
     let Some(key) = finding.keys.first() else { return false };
     [Scope::Producer, Scope::Consumer].into_iter().any(|scope| !catalog::defs(scope, key).is_empty())
+}
+
+fn is_about_size_of_client(finding: &Diagnostic) -> bool {
+    finding.keys.iter().any(|key| key == BROKER_LIMIT) && is_about_client(finding)
+}
+
+/// With the keys of topics and producers, which people set on a broker by mistake.
+fn size_limits(node: &Node) -> [Option<&str>; 3] {
+    [BROKER_LIMIT, "max.message.bytes", "max.request.size"].map(|key| {
+        let setting = node.settings.iter().find(|setting| setting.key == key)?;
+        Some(setting.value.as_str())
+    })
+}
+
+fn may_be_broker(node: &Node) -> bool {
+    !matches!(node.roles.as_deref(), Some([only]) if only == "controller")
 }
 
 impl Mark {

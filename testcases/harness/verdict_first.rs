@@ -11,12 +11,13 @@ use reading::source::MemoryFiles;
 use super::{Complaints, Test, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
-    let tests: [(&str, Test); 7] = [
+    let tests: [(&str, Test); 8] = [
         ("whether it forms", whether_it_forms),
         ("a broken cluster survives nothing", broken),
         ("an ignored finding still counts", ignored),
         ("a replaced value leaves it open", replaced),
         ("only the odd node is marked", odd_node),
+        ("brokers with one size limit are marked alike", equal_limits),
         ("equal connections are drawn alike", equal_connections),
         ("the page counts in one way", one_count),
     ];
@@ -130,6 +131,23 @@ fn odd_node(c: &mut Complaints) {
         let marked: Vec<&str> =
             diagram.lines().filter(|line| line.contains("<b>") && line.contains(":::")).collect();
         c.check(matches!(marked.as_slice(), [only] if only.contains("<b>b7</b>")), || diagram.clone());
+    }
+}
+
+fn equal_limits(c: &mut Complaints) {
+    const LIMIT: &str = "KAFKA_MESSAGE_MAX_BYTES";
+    let client = "  shop:\n    image: shop\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: b1:9092\n      \
+                  SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE: 5000000\n";
+    for (changes, marked) in [
+        (vec![], "all brokers"),
+        (vec![("b*", LIMIT, "2000000")], "all brokers"),
+        (vec![("b*", LIMIT, "6000000"), ("b7", LIMIT, "2000000")], "<b>b7</b>"),
+    ] {
+        let report = lint(&(compose(&changes) + client));
+        let diagram = written(|out| output::picture::mermaid(&report, out));
+        let lines =
+            Vec::from_iter(diagram.lines().filter(|line| line.contains("KL401") && !line.contains("shop")));
+        c.check(matches!(lines.as_slice(), [only] if only.contains(marked)), || diagram.clone());
     }
 }
 
