@@ -9,6 +9,13 @@ import { check, editor, input, jump, namedFiles, openFirstFinding, showFix, work
 import { button, field, menu, part, showDialog, tell } from "./view";
 import { EMPTY } from "./workspace";
 
+/** The start of a comment, an item of a list, `key=value` or `KAFKA_KEY: value`. */
+const SETTING = /^(#|- |[\w.-]+ ?=|(KAFKA_\w+|[a-z_]+):)/;
+/** As in `TimeoutException` or `INCONSISTENT_CLUSTER_ID`. */
+const ERROR_NAME = /Exception|Error\b|^(?!KAFKA_)[A-Z]+(_[A-Z]+){2,}$/;
+/** Three words that are not a list: a log line, a command or a question. */
+const SEVERAL_WORDS = /[^,\s]\s+\S*[^,\s]\s+\S/;
+
 /** Handles an event before the editor sees it, and tells the user if that fails. */
 function on<Type extends keyof HTMLElementEventMap>(
   target: HTMLElement,
@@ -29,6 +36,16 @@ async function addFromDisk(listed: Listed[]): Promise<void> {
   else if (listed.some(([name]) => name.includes("/")))
     tell("Browsers may skip symbolic links. If the folder has any, add those files yourself.");
   await openFirstFinding();
+}
+
+/** People click into the editor before they paste their own files. Only a value or a setting is meant as an edit. */
+function replacesExample(pasted: DataTransfer): boolean {
+  if (!workspace.now.example) return false;
+  if (editor.isAllSelected || pasted.files.length > 0) return true;
+
+  const text = pasted.getData("text/plain").trim();
+  if (/[\r\n]/.test(text)) return true;
+  return !SETTING.test(text) && (ERROR_NAME.test(text) || SEVERAL_WORDS.test(text));
 }
 
 function showExample({ title, files }: Example): void {
@@ -106,9 +123,8 @@ on(page, "drop", async (event) => {
 
 on(page, "paste", async (event) => {
   const data = event.clipboardData;
-  const { example } = workspace.now;
-  const isEdit = isIn(event, "#editor") && !(example && editor.isAllSelected);
-  if (!data || isEdit || isIn(event, "#name, dialog")) return;
+  if (!data || isIn(event, "#name, dialog")) return;
+  if (isIn(event, "#editor") && !replacesExample(data)) return;
   event.preventDefault();
   event.stopPropagation();
   const text = data.getData("text/plain");

@@ -1,5 +1,6 @@
 import { unzipSync } from "fflate";
 import { deepEqual, doesNotMatch, equal, match, ok, rejects } from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -179,8 +180,75 @@ scenario("a paste over a whole file replaces the example, and can be undone", as
   match(await answer(page), /Found 2 errors/);
 });
 
+scenario("after a click into the editor, a file or a log line replaces the example", async () => {
+  for (const pasted of [
+    server(1, "k1"),
+    "[2025-01-01 00:00:00,000] ERROR DUPLICATE_BROKER_REGISTRATION\n",
+    "No readable meta.properties files found.",
+    "kafka.common.InconsistentClusterIdException",
+    "INCONSISTENT_CLUSTER_ID",
+  ]) {
+    await page.click("#editor");
+    await paste(page, pasted);
+    doesNotMatch(await answer(page), /host2/, pasted);
+    equal((await tabs()).length, 1, pasted);
+    await click("Undo");
+    match(await answer(page), /Found 3 errors/);
+  }
+});
+
+scenario("a pasted setting edits the example, and so does any paste after that", async () => {
+  for (const pasted of ["  KAFKA_HEAP_OPTS: -Xms1g -Xmx1g\n", "log.level = ERROR", "1@a:9093, 2@b:9093, 3@c:9093"]) {
+    await page.selectOption("#example", "Three hosts");
+    await page.click("#editor");
+    await paste(page, pasted);
+    await paste(page, "# one\n# two\n");
+    await answer(page);
+    ok((await text("#editor")).includes(pasted.trim()), pasted);
+    equal((await tabs()).length, 3, pasted);
+  }
+});
+
+const PHONE = { width: 390, height: 800 };
+
+async function expectVerdictOnPhone(picture: string): Promise<void> {
+  await answer(page);
+  await page.evaluate("scrollTo(0, 0)");
+  await page.screenshot({ path: join(TOP, `target/playground/${picture}.png`) });
+  const box = await page.locator(".verdict").first().boundingBox();
+  ok(box && box.y + box.height <= PHONE.height, picture);
+  equal(await page.evaluate("document.documentElement.scrollWidth"), PHONE.width);
+}
+
+scenario("on a phone, the verdict needs no scrolling", async () => {
+  await page.setViewportSize(PHONE);
+  await expectVerdictOnPhone("phone-example");
+  await page.click("#editor");
+  await paste(page, terminal([1, 2, 2]));
+  await expectVerdictOnPhone("phone-pasted");
+});
+
+void test("on a phone, the HTML report does not break the names of checks and keys", async (t) => {
+  const program = process.env.KRAFTLINT ?? "kraftlint";
+  const report = spawnSync(program, ["examples/three-hosts", "--format=html"], { cwd: TOP, encoding: "utf8" });
+  page = await browser.newPage({ viewport: PHONE });
+  t.after(() => page.close());
+  await page.setContent(report.stdout.replaceAll("<details", "<details open"));
+
+  for (const name of ["controller port", "controller.quorum.voters"]) {
+    const cell = page.locator("tr > :first-child", { hasText: name }).first();
+    const lines = await cell.evaluate((element) => {
+      const range = new Range();
+      range.selectNode(element.lastChild ?? element);
+      return range.getClientRects().length;
+    });
+    equal(lines, 1, name);
+  }
+});
+
 scenario("a terminal session is split, and the answer needs no scrolling", async () => {
   await expectAnswerInSight("example");
+  await page.click("#editor");
   await paste(page, terminal([1, 2, 2]));
   match(await answer(page), /3 property files \(lines 2-7, 9-14, 16-21\) and a log.*In your files.*node id 2/s);
   await expectAnswerInSight("pasted");
