@@ -149,6 +149,10 @@ fn equal_limits(c: &mut Complaints) {
             Vec::from_iter(diagram.lines().filter(|line| line.contains("KL401") && !line.contains("shop")));
         c.check(matches!(lines.as_slice(), [only] if only.contains(marked)), || diagram.clone());
     }
+
+    let combined =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL401-message-size-mismatch/tasks-producer");
+    c.has(&run::run(combined.as_ref(), &["graph"]).out, &["all nodes<br>warning: KL401"]);
 }
 
 fn equal_connections(c: &mut Complaints) {

@@ -31,9 +31,14 @@ pub(super) fn write(picture: &Picture, out: &mut dyn io::Write) -> io::Result<()
         }
         writeln!(out, "  end")?;
     }
+    let has_separate_brokers = picture.cards.iter().any(|card| card.kind == Kind::Broker);
     for (i, (kind, mark)) in picture.shared.iter().enumerate() {
-        let (who, severity) =
-            (if *kind == Kind::Broker { "brokers" } else { "controllers" }, mark.severity().name());
+        let who = match kind {
+            Kind::Broker => "brokers",
+            _ if has_separate_brokers => "controllers",
+            _ => "nodes",
+        };
+        let severity = mark.severity().name();
         writeln!(out, "  s{i}>\"all {who}<br>{severity}: {mark}\"]:::{severity}")?;
     }
     let mut broken = Vec::new();
