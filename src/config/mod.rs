@@ -4,6 +4,7 @@
 mod extend;
 pub(crate) mod find;
 pub(crate) mod notes;
+mod parse_error;
 mod policy;
 pub(crate) mod releases;
 #[cfg(test)]
@@ -202,7 +203,8 @@ fn parse_extending(
     chain: &[PathBuf],
 ) -> Result<Config, Failure> {
     let document = Document { name, text };
-    let written: Written = toml::from_str(text).map_err(|e| document.failure(e.span(), &say(e.message())))?;
+    let written: Written =
+        toml::from_str(text).map_err(|e| document.failure(e.span(), &parse_error::reworded(&e, text)))?;
     let base = written.extend.as_ref().map(|word| extend::read(word, &document, chain)).transpose()?;
 
     let path_of = |word: &Word| path::join(path::parent(name), &native::with_slashes(word.get_ref()));
@@ -251,11 +253,12 @@ fn parse_extending(
         config.production = Some(document.choice(deployment, &[("dev", false), ("prod", true)])?);
     }
     if let Some(least) = &written.fail_on {
+        let least = &hint_as_info(least);
         let never = SEVERITIES.map(|(name, s)| (name, Some(s))).into_iter().chain([("never", None)]);
         config.fail_on = Some(document.choice(least, &never.collect::<Vec<_>>())?);
     }
     for (pattern, severity) in &written.severity {
-        config.severity.push((rule(pattern), document.choice(severity, &SEVERITIES)?));
+        config.severity.push((rule(pattern), document.choice(&hint_as_info(severity), &SEVERITIES)?));
     }
     // The most specific first: the first match counts.
     config.severity.order_by_key(|(pattern, _)| std::cmp::Reverse(pattern.weight()));
@@ -337,6 +340,11 @@ pub(crate) fn is_top_level(key: &str) -> bool {
 const SEVERITIES: [(&str, Severity); 3] =
     [("error", Severity::Error), ("warning", Severity::Warning), ("info", Severity::Info)];
 
+/// The output calls that severity a hint.
+fn hint_as_info(word: &Word) -> Word {
+    if word.get_ref() == "hint" { Word::new(word.span(), "info".to_owned()) } else { word.clone() }
+}
+
 /// The text of the file, for errors that name a line of it.
 struct Document<'t> {
     name: &'t str,
@@ -394,18 +402,6 @@ impl Document<'_> {
             self.wrong(word, &format!("`{}` must be one of {}{hint}", word.get_ref(), names.join(", ")))
         })
     }
-}
-
-/// The parser's message, reworded if it is about a key.
-fn say(message: &str) -> String {
-    let mut quoted = message.split('`').skip(1).step_by(2);
-    if !message.starts_with("unknown field") {
-        return message.lines().collect::<Vec<_>>().join(" ").replace("missing field", "missing key");
-    }
-    let key = quoted.next().unwrap_or("");
-    let known: Vec<&str> = quoted.collect();
-    let hint = nearest(key, known.iter().copied()).map(|near| format!(", did you mean `{near}`?"));
-    format!("unknown key `{key}`{}", hint.unwrap_or_else(|| format!(", expected {}", known.join(", "))))
 }
 
 #[cfg(test)]

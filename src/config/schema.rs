@@ -27,8 +27,8 @@ macro_rules! part {
 }
 
 part!(Deployment, { "type": "string", "enum": ["dev", "prod"] });
-part!(FailOn, { "type": "string", "enum": ["error", "warning", "info", "never"] });
-part!(Severity, { "type": "string", "enum": ["error", "warning", "info"] });
+part!(FailOn, { "type": "string", "enum": ["error", "warning", "info", "hint", "never"] });
+part!(Severity, { "type": "string", "enum": ["error", "warning", "info", "hint"] });
 part!(Role, { "type": "string", "enum": ["broker", "controller"] });
 part!(Image, { "anyOf": [
     { "type": "string", "enum": Family::NAMED.map(|f| f.name().unwrap_or_default()) },
