@@ -12,6 +12,7 @@ use crate::config::{NAME, find};
 use crate::output;
 use crate::paths::folder_of;
 use engine::diagnostic::Code;
+use engine::kafka::version::Release;
 use engine::report::{Cluster, Report, may_lack_nodes};
 use reading::sort::{Groups, Order as _};
 use reading::source::path;
@@ -65,7 +66,7 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
         }
     };
     let releases = releases(report);
-    let example = releases.first().and_then(|r| r.split(' ').next()).unwrap_or("4.1");
+    let example = release_to_offer(report).unwrap_or("4.1");
     let found =
         if releases.is_empty() { String::new() } else { format!("\nFound here: {}.", releases.join("; ")) };
     part(
@@ -180,6 +181,23 @@ fn releases(report: &Report) -> Vec<String> {
         format!("{version} ({}{more})", names.join(", "))
     };
     all.into_iter().take(5).map(shown).collect()
+}
+
+/// The release that the files name for most nodes. If they name none, the newest one that most nodes may run.
+fn release_to_offer(report: &Report) -> Option<&'static str> {
+    let series = |release: Release| release.name().rsplit_once('.').map(|(series, _)| series);
+    let (mut named, mut possible) = (Groups::default(), Groups::default());
+    for node in report.nodes() {
+        let (Some(oldest), Some(newest)) = (node.versions.oldest(), node.versions.newest()) else { continue };
+        let offer = if node.versions.is_single() { newest.name() } else { series(newest)? };
+        let offers = if series(oldest) == series(newest) { &mut named } else { &mut possible };
+        offers.add(offer, node.name.as_str());
+    }
+
+    let most_frequent = [named, possible]
+        .into_iter()
+        .find_map(|offers| offers.into_iter().max_by_key(|(_, nodes)| nodes.len()));
+    most_frequent.map(|(offer, _)| offer)
 }
 
 /// `host1/kafka` of `deploy/host1/kafka`.
