@@ -34,6 +34,7 @@ mod failure;
 pub mod fix;
 mod ignore;
 mod input;
+mod invocation;
 mod key_names;
 mod library;
 #[cfg(not(target_family = "wasm"))]

@@ -5,7 +5,8 @@ use std::path::Path;
 use super::args::{BaselineArgs, BaselineCommand};
 use super::write::{self, Change};
 use super::{Failure, Outcome, check, note, read, saved_state};
-use crate::input::{Input, open};
+use crate::input::{Input, baseline};
+use crate::invocation::{Purpose, typed_path};
 use crate::output::plain;
 use crate::output::text::{Audience, tame};
 use engine::diagnostic::{self, Baseline};
@@ -21,13 +22,15 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
         command;
     let mut input = read::input(&args.reading, &args.rules)?;
     saved_state::read(&mut input, &args.state)?;
+    input.invocation.add(Purpose::Rules, "--baseline", &args.baseline);
     let path = path(args, &input);
     let before = match command {
         BaselineCommand::Create(_) if Path::new(path).exists() => {
-            return Err(Failure(format!("{path} exists already; `kraftlint baseline update` rewrites it")));
+            let update = input.invocation.command(&["baseline", "update"]);
+            return Err(Failure(format!("{path} exists already; {update} rewrites it")));
         }
         BaselineCommand::Create(_) => Baseline::default(),
-        _ => open::baseline(path)?,
+        _ => baseline::read(path, &input.invocation)?,
     };
     let (mut report, model) = input.lint();
     saved_state::require_use(&input, &model, &report)?;
@@ -60,7 +63,8 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     }
     if input.baseline_file.is_none() && outer.is_none() {
         note(&format!(
-            "To use it, add `--baseline {path}`, or set it at the top of kraftlint.toml: baseline = \"{path}\""
+            "To use it, add `--baseline {}`, or set it at the top of kraftlint.toml: baseline = \"{path}\"",
+            typed_path(path)
         ));
     }
     Ok(Outcome::Clean)

@@ -3,8 +3,8 @@
 use super::args::{Changes, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
-use super::{Failure, Outcome, print, read, saved_state};
-use crate::input::open;
+use super::{Failure, Outcome, print, read, saved_state, unmerged};
+use crate::input::baseline;
 use crate::output::plan;
 use crate::plan::{Cluster, Plan};
 use engine::diagnostic::Severity;
@@ -18,7 +18,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    open::use_baseline(&mut input, args.baseline.as_deref())?;
+    baseline::apply(&mut input, args.baseline.as_deref())?;
     input.settings.detail = Detail::Names;
     input.settings.is_for_plan = true;
     let progress = Progress::start(&input.reads, false);
@@ -41,7 +41,9 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         || !plan.unknown.is_empty()
         || !plan.clusters.iter().all(Cluster::is_quiet);
     plan.is_brief = args.brief;
+    plan.invocation = input.invocation.clone();
     plan.notes.extend(remarks.notes);
+    plan.notes.extend(unmerged::note(&input, &after.report));
     plan.notes.extend(input.notes.iter().cloned());
     plan.unknown.extend(remarks.unknown);
 

@@ -7,10 +7,10 @@ use terminal_size::{Height, Width, terminal_size_of};
 use super::args::{Check, Color, FormatName};
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, note, read, review, saved_state};
+use super::{Failure, Outcome, add_ignore, file_ending, note, read, review, saved_state, unmerged};
 use crate::config;
 use crate::fix::{self, mend::mend};
-use crate::input::{Input, open};
+use crate::input::{Input, baseline};
 use crate::output::{self, Format, Options};
 use engine::cluster::Model;
 use engine::diagnostic::{Diagnostic, Severity};
@@ -36,7 +36,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    open::use_baseline(&mut input, args.baseline.as_deref())?;
+    baseline::apply(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
 
@@ -86,7 +86,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if !args.quiet {
         explain_logs(&input, &report);
         notes.iter().for_each(|line| note(line));
-        for remark in input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown) {
+        let unmerged = unmerged::note(&input, &report);
+        for remark in input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown).chain(&unmerged) {
             note(&output::plain(&format!("note: {remark}")));
         }
     }
@@ -111,7 +112,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                 has_tried_fixes,
                 fails: matches!(outcome, Outcome::Findings),
             };
-            note(&output::closing_after(run, &report, &options));
+            note(&output::closing_after(run, &input.invocation, &report, &options));
         } else {
             if args.fix {
                 let skipped = fix::plan(&report, true).applied;
@@ -183,7 +184,7 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
                 let repository = if format == Format::Gitlab { read::repository(input) } else { None };
                 let hints = with_hints(args, input);
                 let options = Options { repository, hints, ..options(color, to_file) };
-                output::write(report, format, &options, &mut text)
+                output::write_for(&input.invocation, report, format, &options, &mut text)
             }
             None => output::statistics(report, color, &mut text),
         }
@@ -200,7 +201,13 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
     let all = texts.iter().map(|(path, text)| (*path, text)).chain(main_file);
     let files: Vec<_> = all.map(|(path, new)| Change { path, old: None, new }).collect();
     write::files(&files)?;
-    if args.output_file.is_some() {
+    if let Some(file) = &args.output_file {
+        if format == Some(Format::Full)
+            && !args.quiet
+            && let Some(line) = file_ending::note_for_text(file)
+        {
+            note(&output::plain(&line));
+        }
         return Ok(());
     }
     // With --fix, the fixed text went to standard output.
@@ -228,10 +235,12 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
     }
     let is_yaml = |root: &String| root.ends_with(".yml") || root.ends_with(".yaml");
     let why = match report.files.as_slice() {
-        _ if place == "changes" => "that is a PATH here; for the command, write `kraftlint changes --since HEAD`".to_owned(),
-        _ if place == "state" => "that is a PATH here; for the command, write `kraftlint state .`".to_owned(),
+        _ if place == "changes" || place == "state" => {
+            let command = input.invocation.with_paths(&[]).command(&[&place]);
+            format!("that is a PATH here; for the command, write {command}")
+        }
         [] if !input.texts.all().is_empty() => "add the settings of the nodes to the text".to_owned(),
-        [] if !input.known.deleted_roots.is_empty() => "it was deleted; `kraftlint changes` shows what was there".to_owned(),
+        [] if !input.known.deleted_roots.is_empty() => format!("it was deleted; {} shows what was there", input.invocation.command(&["changes"])),
         [] => "no file there has the name of a compose file, a property file or a script (files that an ignore file or \
                `exclude` leaves out are not read); `kraftlint example` writes an example to try"
             .to_owned(),

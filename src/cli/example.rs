@@ -2,12 +2,11 @@
 
 use std::fs;
 
-use clap::CommandFactory as _;
-
-use super::args::{Args, Example};
+use super::args::Example;
 use super::write::{self, Change};
 use super::{Failure, Outcome, note};
 use crate::example::THREE_HOSTS;
+use crate::invocation::Invocation;
 use reading::source::path;
 
 pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
@@ -26,33 +25,7 @@ pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     let changes = paths.each_ref().map(|(path, text)| Change { path, old: None, new: text.as_bytes() });
     write::files(&changes)?;
     note(&format!("Wrote a cluster of three hosts to {shown}. It has mistakes; to see them, run:"));
-    note(&format!("  kraftlint {}", typed(shown)));
+    let check = Invocation::default().with_paths(&[shown.to_owned()]).command(&[]);
+    note(&format!("  {}", check.line));
     Ok(Outcome::Clean)
-}
-
-/// `folder` as it is typed in a shell, so that it is neither an option, a command nor several words.
-fn typed(folder: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || matches!(c, '/' | '.' | '-' | '_' | ':');
-    let is_path = !folder.starts_with('-') && Args::command().find_subcommand(folder).is_none();
-    let folder = if is_path { folder.to_owned() } else { format!("./{folder}") };
-    if folder.chars().all(is_plain) { folder } else { format!("'{}'", folder.replace('\'', r"'\''")) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn folders_are_typed_as_paths() {
-        for (folder, expected) in [
-            ("three-hosts", "three-hosts"),
-            (".", "."),
-            ("show", "./show"),
-            ("-x", "./-x"),
-            ("/tmp/a b", "'/tmp/a b'"),
-            ("it's", r"'it'\''s'"),
-        ] {
-            assert_eq!(typed(folder), expected);
-        }
-    }
 }

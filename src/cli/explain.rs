@@ -23,14 +23,14 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
         return print(|out| rules::explain(code, &options(args.color.wanted(), false), out));
     }
     if args.what == stdin::PATH {
-        return logs::explain(Log::of_stdin()?, args);
+        return logs::explain(Log::of_stdin(args)?, args);
     }
     let Some(key) = one_key(&args.what) else {
         if is_policy(args) {
             return print(|out| rules::explain(Code::KL904, &options(args.color.wanted(), false), out));
         }
         if is_file(&args.what) {
-            return logs::explain(Log::of_file(&args.what)?, args);
+            return logs::explain(Log::of_file(&args.what, args)?, args);
         }
         if is_log(&args.what) {
             return logs::explain(Log::of_line(&args.what), args);

@@ -3,8 +3,8 @@
 use super::args::{Graph, GraphFormat, RuleArgs};
 use super::check::nothing_found;
 use super::write::{self, Change};
-use super::{Failure, Outcome, print, read};
-use crate::output::picture;
+use super::{Failure, Outcome, file_ending, note, print, read};
+use crate::output::{picture, plain};
 use engine::settings::Detail;
 
 pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
@@ -23,5 +23,8 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     let mut new = Vec::new();
     draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the picture: {e}")))?;
     write::files(&[Change { path, old: None, new: &new }])?;
+    if let Some(line) = file_ending::note_for_graph(path) {
+        note(&plain(&line));
+    }
     Ok(Outcome::Clean)
 }

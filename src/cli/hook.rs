@@ -20,3 +20,11 @@ pub(super) fn merged_revisions() -> Vec<String> {
         Vec::from_iter(variables.filter_map(|name| Some(name.strip_prefix("GITHEAD_")?.to_owned())));
     if commits.is_empty() { vec!["MERGE_HEAD".to_owned()] } else { commits }
 }
+
+/// How to commit without the hook for changes. pre-commit can keep the other hooks running.
+pub(super) fn how_to_skip() -> &'static str {
+    match std::env::var_os("PRE_COMMIT") {
+        Some(_) => "commit with SKIP=kraftlint-changes,kraftlint-changes-system",
+        None => "commit with --no-verify",
+    }
+}

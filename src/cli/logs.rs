@@ -6,7 +6,8 @@ use std::path::Path;
 
 use super::args::{Explain, Reading, RuleArgs};
 use super::check::options;
-use super::{Failure, Outcome, note, print, quick_check, read};
+use super::{Failure, Outcome, invocation, note, print, quick_check, read};
+use crate::invocation::{Invocation, Purpose, typed_path};
 use crate::key_names::one_key;
 use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, count, plain};
@@ -36,23 +37,23 @@ impl Log {
         Log { name: "the given line".to_owned(), text: line.to_owned() }
     }
 
-    pub(super) fn of_stdin() -> Result<Log, Failure> {
+    pub(super) fn of_stdin(args: &Explain) -> Result<Log, Failure> {
         let name = "standard input".to_owned();
-        Ok(Log { text: read_log(io::stdin().lock(), &name)?, name })
+        Ok(Log { text: read_log(io::stdin().lock(), &name, args)?, name })
     }
 
-    pub(super) fn of_file(name: &str) -> Result<Log, Failure> {
+    pub(super) fn of_file(name: &str, args: &Explain) -> Result<Log, Failure> {
         let file = File::open(name).map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
-        Ok(Log { name: name.to_owned(), text: read_log(file, name)? })
+        Ok(Log { name: name.to_owned(), text: read_log(file, name, args)? })
     }
 }
 
-fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
+fn read_log(source: impl Read, name: &str, args: &Explain) -> Result<String, Failure> {
     let mut bytes = Vec::new();
     let read = source.take(LONGEST_LOG).read_to_end(&mut bytes);
     let length = read.map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
     if bytes.starts_with(GZIP) {
-        return Err(Failure(format!("{name} is compressed: use `zcat FILE | kraftlint explain -`")));
+        return Err(compressed(name, args));
     }
     if length as u64 == LONGEST_LOG {
         note(&plain(&format!(
@@ -61,6 +62,18 @@ fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
         )));
     }
     Ok(output::log::decode(bytes))
+}
+
+fn compressed(name: &str, args: &Explain) -> Failure {
+    let file = if Path::new(name).exists() { typed_path(name) } else { "FILE".to_owned() };
+    let paths = args.reading.paths.iter().filter(|path| !is_another_log(path, &args.what));
+    let mut run = invocation::of_reading(&args.reading).with_paths(&Vec::from_iter(paths.cloned()));
+    run.add(Purpose::Reading, "--since", &args.since);
+    run.add(Purpose::Reading, "--before", &args.before);
+
+    let mut command = run.command(&["explain", "-"]);
+    command.line.insert_str(0, &format!("gzip -dc {file} | "));
+    Failure(format!("{name} is compressed: use {command}"))
 }
 
 /// Explains `first`, and the logs among the paths of `args`.
@@ -74,6 +87,8 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
         input => input,
     }?;
 
+    // A check that compares would leave out the old findings.
+    let run = &input.invocation.clone();
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     // An old finding may be the cause as well as the change.
     input.known.old = Baseline::default();
@@ -82,14 +97,14 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
     input.remarks(&input.disk(), &model, &report.sources)?;
     let options = options(args.color.wanted(), false);
     if others.is_empty() {
-        return explain_one(&first.text, &report, &options);
+        return explain_one(&first.text, &report, run, &options);
     }
 
     let mut sections = vec![Section::of(&first, &report, &options)];
     for name in others {
-        sections.push(Section::of(&Log::of_file(&name)?, &report, &options));
+        sections.push(Section::of(&Log::of_file(&name, args)?, &report, &options));
     }
-    explain_several(sections, &report)
+    explain_several(sections, &report, run)
 }
 
 /// Is this path named like a log, as `server.log.1` is, or like the `first` one?
@@ -104,16 +119,16 @@ fn is_another_log(name: &str, first: &str) -> bool {
     is_like_first || is_named_like_log(name)
 }
 
-fn explain_one(log: &str, report: &Report, options: &Options) -> Result<Outcome, Failure> {
+fn explain_one(log: &str, report: &Report, run: &Invocation, options: &Options) -> Result<Outcome, Failure> {
     let is_one_line = log.trim().lines().nth(1).is_none();
     let Some(faults) = faults_in(log, report) else {
-        return Err(unknown_log(log, is_one_line, report));
+        return Err(unknown_log(log, is_one_line, report, run));
     };
     if faults.is_empty() {
         let what =
             if is_one_line { "this line".to_owned() } else { format!("these {} lines", log.lines().count()) };
         note(&format!("No errors and no known faults in {what}"));
-        mention_errors(report);
+        mention_errors(report, run);
         return Ok(Outcome::Clean);
     }
 
@@ -122,7 +137,11 @@ fn explain_one(log: &str, report: &Report, options: &Options) -> Result<Outcome,
         print(|out| output::log::write(log, &faults, report, options, out))?;
     }
     let first = faults.first().and_then(|fault| log.lines().nth(fault.number));
-    if is_known { Ok(Outcome::Clean) } else { Err(unknown_log(first.unwrap_or(log), is_one_line, report)) }
+    if is_known {
+        Ok(Outcome::Clean)
+    } else {
+        Err(unknown_log(first.unwrap_or(log), is_one_line, report, run))
+    }
 }
 
 /// What a log says about the cause of its faults, the most useful first.
@@ -162,15 +181,19 @@ impl Section {
     }
 }
 
-fn explain_several(mut sections: Vec<Section>, report: &Report) -> Result<Outcome, Failure> {
+fn explain_several(
+    mut sections: Vec<Section>,
+    report: &Report,
+    run: &Invocation,
+) -> Result<Outcome, Failure> {
     sections.order_by_key(|section| section.cause);
     let text = Vec::from_iter(sections.iter().map(|section| section.text.as_slice())).join(&b'\n');
     print(|out| out.write_all(&text))?;
 
     match sections.first() {
-        Some(Section { cause: Cause::Unknown, .. }) => Err(unknown_log("", false, report)),
+        Some(Section { cause: Cause::Unknown, .. }) => Err(unknown_log("", false, report, run)),
         Some(Section { cause: Cause::NoFault, .. }) => {
-            mention_errors(report);
+            mention_errors(report, run);
             Ok(Outcome::Clean)
         }
         _ => Ok(Outcome::Clean),
@@ -178,7 +201,7 @@ fn explain_several(mut sections: Vec<Section>, report: &Report) -> Result<Outcom
 }
 
 /// A clean log proves little: a cluster that has split in two logs nothing wrong.
-fn mention_errors(report: &Report) {
+fn mention_errors(report: &Report, run: &Invocation) {
     // Without proof that they were meant as one cluster, separate nodes are only a warning.
     let splits = |finding: &Diagnostic| finding.code == Code::KL140 && finding.severity == Severity::Warning;
     let faults = Vec::from_iter(
@@ -192,21 +215,25 @@ fn mention_errors(report: &Report) {
     for fault in faults.iter().take(MOST_ERRORS) {
         note(&plain(&format!("  {} {}", fault.severity.name(), output::in_one_line(fault, &report.sources))));
     }
-    note("Run `kraftlint` on the files to see what to change.");
+    note(&format!("Run {} to see what to change.", run.command(&[])));
 }
 
 /// One line, with the next step.
-fn unknown_log(log: &str, is_one_line: bool, report: &Report) -> Failure {
+fn unknown_log(log: &str, is_one_line: bool, report: &Report, run: &Invocation) -> Failure {
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let mut words = log.split(|c| !is_part(c)).map(|word| word.trim_end_matches('.'));
     let key = words.find(|word| word.contains(['.', '_']) && one_key(word).is_some());
     let next = match (key, report.count(Severity::Error)) {
-        (Some(key), _) => format!("it names a setting: `kraftlint explain {key}`"),
+        (Some(key), _) => format!("it names a setting: {}", run.command(&["explain", key])),
         (None, 0) if !is_one_line => "no rule is about this log".to_owned(),
-        (None, 0) => "an earlier error in the log may be the cause: `kraftlint explain FILE` reads all of it"
-            .to_owned(),
-        (None, 1) => "but there is an error in your files: `kraftlint` shows it".to_owned(),
-        (None, errors) => format!("but there are {errors} errors in your files: `kraftlint` shows them"),
+        (None, 0) => format!(
+            "an earlier error in the log may be the cause: {} reads all of it",
+            run.command(&["explain", "FILE"])
+        ),
+        (None, 1) => format!("but there is an error in your files: {} shows it", run.command(&[])),
+        (None, errors) => {
+            format!("but there are {errors} errors in your files: {} shows them", run.command(&[]))
+        }
     };
     Failure(format!("the cause is not known; {next}"))
 }

@@ -11,9 +11,11 @@ mod check;
 mod completions;
 mod example;
 pub(crate) mod explain;
+mod file_ending;
 mod graph;
 mod hook;
 mod init;
+mod invocation;
 mod logs;
 mod lsp;
 mod progress;
@@ -27,12 +29,13 @@ mod signals;
 mod state;
 mod stdin;
 mod tools;
+mod unmerged;
 mod upgrade;
 mod words;
 mod write;
 
 use std::ffi::OsString;
-use std::io::{self, Write as _};
+use std::io::{self, IsTerminal as _, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -113,6 +116,11 @@ fn note(line: &str) {
 
 /// clap's paragraph as one line.
 fn argument_error(text: &str) -> String {
+    // clap would suggest `--ignore`, which switches a rule off.
+    if text.contains("unexpected argument '--add-ignore") {
+        return "only `check` has --add-ignore; to accept a change, use it with --since or --before, and with --select RULE".to_owned();
+    }
+
     let mut lines = text.lines().map(str::trim).filter(|l| !l.is_empty());
     let mut out = lines.next().unwrap_or("").trim_start_matches("error: ").to_owned();
     for line in lines.take_while(|l| !l.starts_with("Usage:") && !l.starts_with("For more")) {
@@ -125,7 +133,7 @@ fn argument_error(text: &str) -> String {
 fn run(args: Args) -> Result<Outcome, Failure> {
     match args.command {
         None => {
-            words::check_paths(&args.check.reading.paths)?;
+            words::check_paths(&args.check)?;
             check::run(&args.check)
         }
         Some(Command::Check(check)) => check::run(&check),
@@ -139,6 +147,9 @@ fn run(args: Args) -> Result<Outcome, Failure> {
         Some(Command::Upgrade(args)) => upgrade::run(&args),
         Some(Command::Lsp(args)) => lsp::run(args.render),
         Some(Command::Rules(list)) => print(|out| match list.format {
+            TextOrJson::Text if io::stdout().is_terminal() => {
+                rules::fitted_table(&check::options(list.color.wanted(), false), out)
+            }
             TextOrJson::Text => rules::table(list.color.wanted(), out),
             TextOrJson::Json => rules::json(out),
         }),

@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use super::args::{Deployment, FailOn, Reading, RuleArgs};
 use super::tools::{self, Tools};
-use super::{Failure, hook, nearest_rule, stdin};
+use super::{Failure, hook, invocation, nearest_rule, stdin};
 use crate::input::{Input, Overrides, nested, open, pasted};
+use crate::invocation::Purpose;
 use crate::paths;
 use engine::path_base::PathBase;
 use engine::settings::{Choice, Pattern, Settings};
@@ -48,6 +49,7 @@ pub(super) fn top(args: &Reading, rules: &RuleArgs, git: Git) -> Result<Input, F
 
     let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
     let mut input = open::top(roots, &overrides(args, rules), stdin, untracked)?;
+    input.invocation = invocation::with_rules(args, rules, git.only_tracked);
     split_texts(&mut input, args)?;
     Ok(input)
 }
@@ -118,8 +120,12 @@ pub(super) fn complete(
 /// Reads the files that the run compares with, if there are any.
 pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&str>) -> Result<(), Failure> {
     match (since, before) {
-        (_, Some(folder)) => input.before(folder).map_err(|why| Failure(format!("--before: {why}"))),
+        (_, Some(folder)) => {
+            input.invocation.add(Purpose::Comparison, "--before", before);
+            input.before(folder).map_err(|why| Failure(format!("--before: {why}")))
+        }
         (Some(revision), None) => {
+            input.invocation.add(Purpose::Comparison, "--since", since);
             input.since(revision).map_err(Failure)?;
             if revision == "HEAD" && input.untracked.is_some() {
                 input.merging(&hook::merged_revisions());

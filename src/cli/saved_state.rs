@@ -5,12 +5,14 @@ use std::path::Path;
 use super::Failure;
 use super::args::StateArgs;
 use crate::input::Input;
+use crate::invocation::{Invocation, Purpose, helps};
 use engine::cluster::Model;
 use engine::cluster::state::{Owner, SavedState};
 use engine::report::Report;
 use reading::source::{StateFolder, native};
 
 pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
+    input.invocation.add(Purpose::State, "--state", &args.folders);
     for argument in &args.folders {
         let folder = match argument.split_once('=') {
             Some((cluster, place)) if !Path::new(argument).exists() => {
@@ -18,7 +20,7 @@ pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
             }
             _ => StateFolder::read(&native::from_user(argument), None),
         };
-        input.settings.states.push(folder.map_err(|why| Failure(format!("--state: {why}")))?);
+        input.settings.states.push(folder.map_err(|why| failure(&why, &input.invocation))?);
     }
     Ok(())
 }
@@ -27,10 +29,14 @@ pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
 pub(super) fn require_use(input: &Input, model: &Model, report: &Report) -> Result<(), Failure> {
     for (saved, folder) in model.states.iter().zip(&input.settings.states) {
         if let Some(why) = why_unused(saved, folder.cluster.as_deref(), report) {
-            return Err(Failure(format!("--state: {why}")));
+            return Err(failure(&why, &input.invocation));
         }
     }
     Ok(())
+}
+
+fn failure(why: &str, invocation: &Invocation) -> Failure {
+    Failure(format!("--state: {}", helps::completed(why, invocation)))
 }
 
 fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Option<String> {

@@ -6,8 +6,8 @@ use std::path::Path;
 
 use clap::{Arg, Command, CommandFactory as _};
 
-use super::args::Args;
-use super::{Failure, explain, stdin};
+use super::args::{Args, Check};
+use super::{Failure, explain, invocation, stdin};
 use crate::output::plain;
 use engine::diagnostic::code::nearest;
 
@@ -105,18 +105,16 @@ pub(super) fn takes_value(arg: &Arg) -> bool {
     arg.get_action().takes_values() && !arg.is_require_equals_set()
 }
 
-/// An error if the first of `paths` does not exist and was probably meant as a command.
-pub(super) fn check_paths(paths: &[String]) -> Result<(), Failure> {
-    let Some(word) = paths.first().filter(|word| !word.contains(['/', '\\']) && *word != stdin::PATH) else {
-        return Ok(());
-    };
-    if Path::new(word).exists() {
+/// An error if the first path does not exist and was probably meant as a command.
+pub(super) fn check_paths(args: &Check) -> Result<(), Failure> {
+    let Some((word, rest)) = args.reading.paths.split_first() else { return Ok(()) };
+    if word.contains(['/', '\\']) || word == stdin::PATH || Path::new(word).exists() {
         return Ok(());
     }
-    match meant(&Args::command(), word) {
-        Some(meant) => Err(Failure(format!("{word}: it does not exist; did you mean `kraftlint {meant}`?"))),
-        None => Ok(()),
-    }
+    let Some(meant) = meant(&Args::command(), word) else { return Ok(()) };
+
+    let command = invocation::of_check(args).with_paths(rest).command(&Vec::from_iter(meant.split(' ')));
+    Err(Failure(format!("{word}: it does not exist; did you mean {command}?")))
 }
 
 /// The command that `word` was probably meant to be, as it is to be typed.

@@ -1,5 +1,6 @@
 //! What a run reads, and with which settings. The command line, the language server and the playground all check through it.
 
+pub(crate) mod baseline;
 mod earlier;
 mod merge;
 mod moved;
@@ -19,6 +20,7 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::failure::Failure;
+use crate::invocation::{Invocation, helps};
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
 use engine::nested::Owners;
@@ -41,6 +43,8 @@ pub(crate) struct Input {
     /// What may be read: the roots, and every other file that was named.
     pub(crate) allowed: Vec<String>,
     pub(crate) settings: Settings,
+    /// What the commands in the output are made of.
+    pub(crate) invocation: Invocation,
     /// The baseline that the settings file names.
     pub(crate) baseline_file: Option<String>,
     /// Findings that are not reported.
@@ -134,8 +138,15 @@ impl Input {
         files: &dyn Files,
         settings: &Settings,
     ) -> Revision {
-        self.texts
-            .lint(files, settings, |files, settings| engine::lint_since(before, files, &self.roots, settings))
+        let mut revision = self.texts.lint(files, settings, |files, settings| {
+            engine::lint_since(before, files, &self.roots, settings)
+        });
+        for findings in
+            [&mut revision.report.diagnostics, &mut revision.report.unread, &mut revision.accepted]
+        {
+            helps::complete(findings, &self.invocation);
+        }
+        revision
     }
 
     /// From now on, reads each of these files as several, if it needs that.

@@ -4,11 +4,11 @@ use std::sync::{Arc, Mutex};
 
 use super::overrides::{self, Overridden, Overrides};
 use super::pasted::Texts;
-use super::{Input, Known, Stdin, nested};
+use super::{Input, Known, Stdin, baseline, nested};
 use crate::config::{self, Config};
 use crate::failure::Failure;
+use crate::invocation::Invocation;
 use crate::paths;
-use engine::diagnostic::Baseline;
 use engine::settings::Detail;
 use reading::source::{Nearest, ReadError, Untracked, fs, native, path};
 
@@ -17,7 +17,7 @@ pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Fai
     openable(root)?;
     let mut input = top(vec![root.to_owned()], overrides, None, None)?;
     nested::add(&mut input, overrides, None)?;
-    use_baseline(&mut input, None)?;
+    baseline::apply(&mut input, None)?;
     input.settings.detail = Detail::Settings;
     Ok(input)
 }
@@ -64,6 +64,7 @@ pub(crate) fn top(
         roots,
         allowed,
         settings,
+        invocation: Invocation::default(),
         baseline_file,
         known: Known::default(),
         reads: Arc::default(),
@@ -74,36 +75,6 @@ pub(crate) fn top(
         notes: Vec::new(),
         walked: Mutex::default(),
     })
-}
-
-/// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
-pub(crate) fn use_baseline(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
-    input.known.baseline = named.or(input.baseline_file.as_deref()).map(baseline).transpose()?;
-    for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
-        let own = folder.baseline_file.as_deref();
-        folder.baseline = match (named, folder.is_outer) {
-            // It may have been written further up.
-            (Some(_), true) => input.known.baseline.clone(),
-            (Some(_), false) => None,
-            (None, true) => own.map(baseline).transpose().unwrap_or_else(|Failure(why)| {
-                input.notes.push(why);
-                None
-            }),
-            (None, false) => own.map(baseline).transpose()?,
-        };
-    }
-    Ok(())
-}
-
-/// Reads a baseline.
-pub(crate) fn baseline(path: &str) -> Result<Baseline, Failure> {
-    let text = fs::read_to_string(path).map_err(|e| match e.kind() {
-        std::io::ErrorKind::NotFound => {
-            Failure(format!("{path}: it does not exist; `kraftlint baseline create` writes it"))
-        }
-        _ => Failure(format!("{path}: {e}")),
-    })?;
-    Baseline::parse(&text).map_err(|why| Failure(format!("{path}: {why}")))
 }
 
 /// An error unless `path` is a file or a folder that can be opened.

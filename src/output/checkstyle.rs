@@ -20,7 +20,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     writeln!(out, "<checkstyle version=\"{VERSION}\">")?;
     for findings in report.diagnostics.chunk_by(|a, b| a.primary.span.file == b.primary.span.file) {
         let Some(first) = findings.first() else { continue };
-        writeln!(out, "  <file name=\"{}\">", escape(&views.name(first.primary.span)))?;
+        writeln!(out, "  <file name=\"{}\">", escape(&views.path(first.primary.span)))?;
         for d in findings {
             error(d, &views, out)?;
         }

@@ -10,7 +10,7 @@ use std::io;
 use serde::Serialize;
 
 use super::{Options, Views, plain, text};
-use engine::diagnostic::{Diagnostic, Severity};
+use engine::diagnostic::{Diagnostic, Severity, real_name};
 use engine::report::Report;
 
 #[derive(Serialize)]
@@ -41,7 +41,7 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
 }
 
 fn issue<'a>(d: &'a Diagnostic, report: &'a Report, options: &Options, views: &Views<'_>) -> Issue<'a> {
-    let path = report.sources.name(d.primary.span.file);
+    let path = real_name(report.sources.file(d.primary.span.file));
     Issue {
         description: format!("{}: {}{}", d.rule(), plain(&d.message), views.also(d)),
         check_name: d.rule_name(),

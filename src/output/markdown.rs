@@ -8,6 +8,7 @@ use std::io;
 use super::steps::{as_html, help_parts, how_to_accept};
 use super::summary::{Depth, NOT_CHECKED, Summary};
 use super::{Views, count, noun, plain};
+use crate::invocation::Invocation;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 
@@ -19,13 +20,13 @@ pub(super) const LONGEST: usize = 65_536 - 200;
 const LONGEST_SUMMARY: usize = 16_000;
 const LONGEST_LINE: usize = 600;
 
-pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
+pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, report.count(s)));
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
-    let accept = how_to_accept(&report.diagnostics).map(|how| inline(&how));
+    let accept = how_to_accept(&report.diagnostics, invocation).map(|how| inline(&how));
     let tail = [
         Some(summary.totals.scope()),
         summary.totals.not_shown(),

@@ -47,8 +47,9 @@ use std::io;
 use std::ops::Range;
 use std::rc::Rc;
 
+use crate::invocation::Invocation;
 use crate::output::text::{Audience, tamed};
-use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity};
+use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, real_name};
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
@@ -117,10 +118,21 @@ impl Default for Options {
 /// # Errors
 /// When `out` cannot be written.
 pub fn write(report: &Report, format: Format, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    write_for(&Invocation::default(), report, format, options, out)
+}
+
+/// The same for the command line.
+pub(crate) fn write_for(
+    invocation: &Invocation,
+    report: &Report,
+    format: Format,
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     match format {
         Format::Full => tamed(Audience::People, out, |out| full::write(report, options, out)),
         Format::Concise => tamed(Audience::People, out, |out| concise::write(report, options, out)),
-        Format::Markdown => tamed(Audience::People, out, |out| markdown::write(report, out)),
+        Format::Markdown => tamed(Audience::People, out, |out| markdown::write(report, invocation, out)),
         Format::Html => html::write(report, out),
         Format::Github => github::write(report, out),
         Format::Json => json::write(report, out),
@@ -227,6 +239,11 @@ impl<'r> Views<'r> {
 
     fn name(&self, span: Span) -> Cow<'r, str> {
         plain(self.sources.name(self.sources.origin(span).file))
+    }
+
+    /// The name of the file for a program that looks it up: without the mark of an earlier revision.
+    fn path(&self, span: Span) -> Cow<'r, str> {
+        plain(real_name(self.sources.file(self.sources.origin(span).file)))
     }
 
     fn position(&self, span: Span) -> (usize, usize) {

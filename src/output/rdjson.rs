@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::markdown::inline;
 use super::{Views, concise, lines, plain, text};
-use engine::diagnostic::{Diagnostic, Edit, Label, Safety, Severity};
+use engine::diagnostic::{Diagnostic, Edit, Label, Safety, Severity, real_name};
 use engine::report::Report;
 use reading::source::Span;
 
@@ -127,7 +127,7 @@ fn related<'a>(label: &'a Label, report: &'a Report, views: &Views<'_>) -> Relat
 }
 
 fn location<'a>(span: Span, report: &'a Report, views: &Views<'_>) -> Location<'a> {
-    Location { path: report.sources.name(span.file), range: range(span, views) }
+    Location { path: real_name(report.sources.file(span.file)), range: range(span, views) }
 }
 
 fn range(span: Span, views: &Views<'_>) -> Range {

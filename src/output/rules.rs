@@ -5,34 +5,47 @@
 use std::io;
 
 use super::noun;
-use super::wrap::wrap;
-use super::{BOLD, DIM, RESET, page, paint};
+use super::screen::{Screen, padded};
+use super::wrap::{fold_rows, wrap};
+use super::{BOLD, DIM, Options, RESET, page, paint};
 use crate::library::former::output::IntoOptions;
 use crate::pages;
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Code, Safety};
+use engine::diagnostic::{Code, Meta, Safety};
 
 /// Writes one line per rule.
 ///
 /// # Errors
 /// If writing to `out` fails.
 pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
-    let width = META.iter().map(|m| m.name.len()).max().unwrap_or(0);
+    META.iter().try_for_each(|meta| writeln!(out, "{}  {}", columns(meta, color), meta.summary))
+}
+
+/// The same for a terminal, with each summary below its rule.
+pub(crate) fn fitted_table(options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    let mut screen = Screen::new(options);
     for meta in META {
-        let (on, dim, off) = if color { (paint(meta.severity), DIM, RESET) } else { ("", "", "") };
-        let (severity, effect) = (noun(meta.severity), meta.effect.name());
-        let fix = match meta.fix {
-            Some(Safety::Safe) => "fix",
-            Some(Safety::Unsafe) => "unsafe fix",
-            None => "",
-        };
-        writeln!(
-            out,
-            "{}  {:width$}  {on}{severity:7}{off}  {dim}{effect:13}  {fix:10}{off}  {}",
-            meta.id, meta.name, meta.summary
-        )?;
+        screen.verbatim(&fold_rows(columns(meta, options.color).trim_end(), screen.width));
+        screen.beside(&" ".repeat(meta.id.len() + 2), meta.summary);
     }
-    Ok(())
+    writeln!(out, "{}", screen.finish())
+}
+
+/// The code, name, severity, effect and fix of a rule.
+fn columns(meta: &Meta, color: bool) -> String {
+    let width = META.iter().map(|other| other.name.len()).max().unwrap_or(0);
+    let (on, dim, off) = if color { (paint(meta.severity), DIM, RESET) } else { ("", "", "") };
+    let cell = |style: &str, text: &str, width| match text {
+        "" => padded("", width),
+        text => padded(&format!("{style}{text}{off}"), width),
+    };
+    let fix = match meta.fix {
+        Some(Safety::Safe) => "fix",
+        Some(Safety::Unsafe) => "unsafe fix",
+        None => "",
+    };
+    let grades = [cell(on, noun(meta.severity), 7), cell(dim, meta.effect.name(), 13), cell(dim, fix, 10)];
+    format!("{}  {:width$}  {}", meta.id, meta.name, grades.join("  "))
 }
 
 /// Writes the same list for machines.
@@ -90,6 +103,17 @@ mod tests {
     fn a_page_is_shown_without_its_head() {
         for meta in META {
             assert!(pages::prose(meta.code).starts_with("## What it finds\n"), "{}", meta.id);
+        }
+    }
+
+    #[test]
+    fn the_list_fits_a_terminal() {
+        for width in [60, 80] {
+            let mut out = Vec::new();
+            fitted_table(&Options { width, color: true, ..Options::default() }, &mut out).unwrap();
+            let text = String::from_utf8(out).unwrap();
+            assert_eq!(text.lines().filter(|line| line.starts_with("KL")).count(), META.len());
+            assert_eq!(text.lines().find(|line| crate::output::wrap::width(line) > width), None);
         }
     }
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 use super::json::{PROGRAM_URN, urn};
 use super::{Views, lines, plain, text};
 use crate::pages;
-use engine::diagnostic::{Code, Diagnostic, Label, Severity};
+use engine::diagnostic::{Code, Diagnostic, Label, Severity, real_name};
 use engine::report::Report;
 use reading::sort::Order as _;
 use reading::source::Span;
@@ -143,7 +143,7 @@ fn place(span: Span, report: &Report, views: &Views<'_>) -> Value {
     let (line, column) = views.position(span);
     let (end_line, end_column) = views.position(Span { start: span.end, ..span });
     json!({
-        "artifactLocation": { "uri": text::uri(report.sources.name(span.file)) },
+        "artifactLocation": { "uri": text::uri(real_name(report.sources.file(span.file))) },
         "region": { "startLine": line, "startColumn": column, "endLine": end_line, "endColumn": end_column },
     })
 }

@@ -7,7 +7,8 @@ use std::collections::HashSet;
 use std::io;
 
 use super::text::{Audience, plain, tamed};
-use engine::rules::save_state::{Blank, StateCommands, StateOutput, quoted};
+use crate::invocation::{Command, Invocation};
+use engine::rules::save_state::{Blank, StateCommands, StateOutput};
 
 const FOLDER: &str = "kafka-state";
 
@@ -17,15 +18,7 @@ const MARK: &str = "# Saved for kraftlint. It may hold secrets.";
 /// File systems limit the length of a name.
 const LONGEST_NAME: usize = 80;
 
-/// The run that reads the same files again.
-pub(crate) struct NextRun {
-    /// Its options and paths, without quotes.
-    pub(crate) arguments: Vec<String>,
-    /// It also needs `--env`, whose values may be secrets.
-    pub(crate) has_variables: bool,
-}
-
-pub(crate) fn write(clusters: &[StateCommands], next: &NextRun, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(clusters: &[StateCommands], run: &Invocation, out: &mut dyn io::Write) -> io::Result<()> {
     let mut taken = HashSet::new();
     let mut blocks = Vec::new();
     for commands in clusters {
@@ -33,8 +26,7 @@ pub(crate) fn write(clusters: &[StateCommands], next: &NextRun, out: &mut dyn io
         let folder = if is_alone { FOLDER.to_owned() } else { folder_for(&commands.cluster, &mut taken) };
         let state = if is_alone { folder.clone() } else { format!("{}={folder}", commands.cluster) };
 
-        let lines =
-            [preamble(commands, &folder), make_folder(&folder), save(commands), closing(&state, next)];
+        let lines = [preamble(commands, &folder), make_folder(&folder), save(commands), closing(&state, run)];
         // Without a line break, no text can end a comment or the document.
         let lines = Vec::from_iter(lines.iter().flatten().map(|line| plain(line)));
         blocks.push(format!("sh <<'END'\n{}\nEND\n", lines.join("\n")));
@@ -97,11 +89,10 @@ fn save(commands: &StateCommands) -> Vec<String> {
     lines
 }
 
-fn closing(state: &str, next: &NextRun) -> Vec<String> {
-    let words = ["kraftlint", "--state", state].into_iter().chain(next.arguments.iter().map(String::as_str));
-    let command = Vec::from_iter(words.map(quoted)).join(" ");
-    let lead = if next.has_variables { "Next, with the same --env options, run:" } else { "Next, run:" };
+fn closing(state: &str, run: &Invocation) -> Vec<String> {
+    let Command { line, lacks } = run.command(&["--state", state]);
+    let lead = lacks.map_or("Next, run:".to_owned(), |what| format!("Next, with {what}, run:"));
 
     // Some versions of `echo` would change a backslash.
-    vec!["cat <<'NEXT'".to_owned(), format!("{lead} {command}"), "NEXT".to_owned()]
+    vec!["cat <<'NEXT'".to_owned(), format!("{lead} {line}"), "NEXT".to_owned()]
 }

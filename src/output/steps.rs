@@ -1,10 +1,9 @@
 //! The parts of a help that people read better as a list, and the way to say that the steps of a change are done.
 
 use super::plain;
+use crate::invocation::Invocation;
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Severity};
-
-const ACCEPT_GAP: &str = "To accept a gap, write `# kraftlint: ignore[KL903] REASON` above its line. \
-                          If its file has no such comments, use `kraftlint baseline create --strict`.";
+use reading::sort::distinct;
 
 /// The help of a finding, without control characters.
 pub(super) fn help_parts(finding: &Diagnostic) -> Vec<HelpPart> {
@@ -42,7 +41,10 @@ pub(super) fn as_html(
 }
 
 /// How to accept a change or a gap, if one of `findings` needs that.
-pub(super) fn how_to_accept<'d>(findings: impl IntoIterator<Item = &'d Diagnostic>) -> Option<String> {
+pub(super) fn how_to_accept<'d>(
+    findings: impl IntoIterator<Item = &'d Diagnostic>,
+    invocation: &Invocation,
+) -> Option<String> {
     let failing = Vec::from_iter(findings.into_iter().filter(|d| d.severity > Severity::Info));
     let open = failing.iter().filter(|d| d.code.is_about_change());
     let (deletions, others): (Vec<&&Diagnostic>, Vec<_>) =
@@ -59,10 +61,20 @@ pub(super) fn how_to_accept<'d>(findings: impl IntoIterator<Item = &'d Diagnosti
             .push(format!("Once a deletion is safe, add the line `{}` to the file {list}.", plain(&line)));
     }
     if deletions.len() > 1 {
-        sentences.push("A check with `--add-ignore=REASON` writes a line for each.".to_owned());
+        let rules = distinct(deletions.iter().map(|finding| finding.code.id())).join(",");
+        sentences.push(format!("{} writes a line for each.", invocation.accept(&rules)));
     }
     if failing.iter().any(|d| d.code == Code::KL903 && d.severity == Severity::Error) {
-        sentences.push(ACCEPT_GAP.to_owned());
+        sentences.push(how_to_accept_gap(invocation));
     }
     (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+fn how_to_accept_gap(invocation: &Invocation) -> String {
+    let action = if invocation.has_baseline { "update" } else { "create" };
+    format!(
+        "To accept a gap, write `# kraftlint: ignore[KL903] REASON` above its line. \
+         If its file has no such comments, use {}.",
+        invocation.command(&["baseline", action, "--strict"])
+    )
 }

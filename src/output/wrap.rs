@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 use unicode_width::UnicodeWidthChar as _;
 
@@ -9,6 +10,9 @@ use super::text::is_control;
 
 /// Columns that a terminal gives to a text; escape sequences take none.
 pub(super) use textwrap::core::display_width as width;
+
+/// How a command of kraftlint begins in a sentence.
+const OWN_COMMAND: &str = "`kraftlint ";
 
 /// Columns between two tab stops.
 pub(super) const TAB: usize = 4;
@@ -27,9 +31,36 @@ pub(super) fn wrap(text: &str, room: usize) -> impl Iterator<Item = Cow<'_, str>
     // Paths, options and addresses must stay whole, so that they can be copied.
     let options = Options::new(room)
         .break_words(false)
-        .word_separator(WordSeparator::AsciiSpace)
+        .word_separator(if text.contains(OWN_COMMAND) {
+            WordSeparator::Custom(words_and_commands)
+        } else {
+            WordSeparator::AsciiSpace
+        })
         .word_splitter(WordSplitter::NoHyphenation);
     textwrap::wrap(text.trim_end(), options).into_iter().filter(|line| !line.is_empty())
+}
+
+/// A command counts as one word: with a line break, the shell would run it without its last options.
+fn words_and_commands(mut rest: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+    Box::new(std::iter::from_fn(move || {
+        let behind = behind_command(rest).unwrap_or(rest);
+        let next = behind.trim_start_matches(|c| c != ' ').trim_start_matches(' ');
+        let word = std::mem::replace(&mut rest, next).strip_suffix(next)?;
+        (!word.is_empty()).then(|| Word::from(word))
+    }))
+}
+
+/// What follows the command with which `text` begins. A backtick in a quoted path does not end it.
+fn behind_command(text: &str) -> Option<&str> {
+    let mut rest = text.trim_start_matches('(').strip_prefix(OWN_COMMAND)?.chars();
+    loop {
+        match rest.next()? {
+            '`' => return Some(rest.as_str()),
+            '\\' => _ = rest.next(),
+            '\'' => _ = rest.find(|c| *c == '\''),
+            _ => {}
+        }
+    }
 }
 
 /// Fits a table into `room` columns. Two blanks end a cell, and the cells that do not fit go below the first one.
@@ -99,6 +130,7 @@ mod tests {
         assert_eq!(lines("ij abcdefgh kl", 5), ["ij", "abcdefgh", "kl"]);
         assert_eq!(lines("漢字 漢字 a", 7), ["漢字", "漢字 a"]);
         assert_eq!(lines("\x1b[1mab\x1b[0m cd ef", 5), ["\x1b[1mab\x1b[0m cd", "ef"]);
+        assert_eq!(lines("a (`kraftlint 'b` c' d`). e", 5), ["a", "(`kraftlint 'b` c' d`).", "e"]);
         assert_eq!(lines("", 5), [""; 0]);
     }
 }

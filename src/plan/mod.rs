@@ -28,6 +28,7 @@ mod unfollowed;
 
 use std::collections::BTreeSet;
 
+use crate::invocation::Invocation;
 use engine::change::ClusterChange;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::marking;
@@ -59,6 +60,8 @@ pub(crate) struct Plan<'r> {
     pub(crate) notes: Vec<String>,
     /// The findings that a check reports too are only to be named.
     pub(crate) is_brief: bool,
+    /// What the commands in the output are made of.
+    pub(crate) invocation: Invocation,
 }
 
 /// The plan for one cluster.
@@ -96,6 +99,7 @@ impl<'r> Plan<'r> {
             unknown,
             notes: Vec::new(),
             is_brief: false,
+            invocation: Invocation::default(),
         }
     }
 

@@ -74,12 +74,25 @@ fn by_program(case: &Case, complaints: &mut Complaints) {
         let (mut settings, roots) = case::settings(&case.args);
         settings.path_base = case.path_base();
         let (report, _) = engine::lint(&files, &roots, &settings);
-        complaints.check(run::render(&report, Format::Json) == ran.out, || {
+        let bare = without_arguments(&ran.out);
+        complaints.check(run::render(&report, Format::Json) == bare, || {
             "lint() over the files in memory and the program give different JSON".to_owned()
         });
+        // The snapshot has the words of the library.
+        if bare != ran.out && !needs_program(case) {
+            return;
+        }
     }
 
     judge(case, &json, || terminal(case), complaints);
+}
+
+/// Only the program knows the arguments for a command in a help.
+fn without_arguments(json: &str) -> String {
+    let parts = json
+        .split('`')
+        .map(|part| if part.starts_with("kraftlint changes ") { "kraftlint changes" } else { part });
+    Vec::from_iter(parts).join("`")
 }
 
 fn terminal(case: &Case) -> String {

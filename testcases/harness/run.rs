@@ -30,6 +30,7 @@ pub(super) fn command(folder: &Path) -> assert_cmd::Command {
         "LC_CTYPE",
         "LANG",
         "KRAFTLINT_RENDER",
+        "PRE_COMMIT",
     ] {
         command.env_remove(variable);
     }

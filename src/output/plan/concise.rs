@@ -11,7 +11,7 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
     let views = Views::new(&plan.report.sources);
     let has_more = plan.verdict() != Verdict::Nothing || !plan.is_certain();
     let more = if has_more { "; --format text shows the plan" } else { "" };
-    let (printed, named) = shortened(plan.all_findings(), plan.is_brief);
+    let (printed, named) = shortened(plan.all_findings(), plan);
 
     tamed(Audience::People, out, |out| {
         printed.iter().try_for_each(|finding| concise::line(finding, &views, options, out))?;

@@ -19,15 +19,16 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
     list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
-    for line in quiet(plan).into_iter().chain(how_to_accept(plan.all_findings())) {
+    for line in quiet(plan).into_iter().chain(how_to_accept(plan.all_findings(), &plan.invocation)) {
         text.push_str(&format!("\n{}\n", inline(&line)));
     }
     let mut text = tame(&text, Audience::People).into_owned();
     if text.len() > LONGEST {
-        text.truncate(text.bytes().take(LONGEST).rposition(|byte| byte == b'\n').unwrap_or(0));
-        text.push_str(
-            "\n\n**The rest is left out here**: a comment has no room for it. Run `kraftlint changes`.\n",
-        );
+        let command = safe(&plan.invocation.command(&["changes"]).to_string());
+        let command = tame(&command, Audience::People);
+        let room = LONGEST.saturating_sub(command.len());
+        text.truncate(text.bytes().take(room).rposition(|byte| byte == b'\n').unwrap_or(0));
+        text += &format!("\n\n**The rest is left out here**: a comment has no room for it. Run {command}.\n");
     }
     out.write_all(text.as_bytes())
 }

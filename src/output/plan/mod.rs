@@ -10,7 +10,7 @@ use super::key::shown;
 use crate::names::UNNAMED;
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
 use engine::cluster::Node;
-use engine::diagnostic::Diagnostic;
+use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::{marking, mention};
 use engine::rules::join_names;
 use reading::sort::distinct;
@@ -107,9 +107,10 @@ fn value(key: &str, value: &Shown, kind: Kind) -> String {
 /// The findings to print, and a sentence that names the others: a brief plan leaves those to the check.
 fn shortened<'r>(
     findings: impl Iterator<Item = &'r Diagnostic>,
-    is_brief: bool,
+    plan: &Plan<'_>,
 ) -> (Vec<&'r Diagnostic>, Option<String>) {
-    let (printed, named): (Vec<_>, Vec<_>) = findings.partition(|d| !is_brief || d.code.is_about_change());
+    let (printed, named): (Vec<_>, Vec<_>) =
+        findings.partition(|d| !plan.is_brief || d.code.is_about_change());
     if named.is_empty() {
         return (printed, None);
     }
@@ -117,7 +118,9 @@ fn shortened<'r>(
     let codes = distinct(named.iter().map(|d| d.code));
     let rules = Vec::from_iter(codes.into_iter().map(|code| format!("{} ({})", code.id(), code.meta().name)));
     let number = count(named.len(), "new finding");
-    (printed, Some(format!("{number}: {}. `kraftlint check` shows the details.", rules.join(", "))))
+    let has_hints = named.iter().any(|d| d.severity == Severity::Info);
+    let check = plan.invocation.command(if has_hints { &["check", "--hints"] } else { &["check"] });
+    (printed, Some(format!("{number}: {}. {check} shows the details.", rules.join(", "))))
 }
 
 /// What is said in place of the clusters that stay as they are.

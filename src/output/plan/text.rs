@@ -14,7 +14,6 @@ use crate::output::wrap::{numbered, width, wrap};
 use crate::output::{BOLD, Options, RESET, Views, paint, plain};
 use crate::plan::{Cluster, Difference, Plan, Values, Verdict};
 use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
 use reading::hash::HashMap;
 
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
@@ -23,8 +22,7 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
         let members = &Members::new(plan.report);
         let page = Page::new(plan.report, &views, members, options);
         let (width, color) = (options.width.max(NARROWEST), options.color);
-        let (report, is_brief) = (plan.report, plan.is_brief);
-        Screen { out, page, members, report, width, color, is_brief, is_empty: true }.plan(plan)
+        Screen { out, page, members, plan, width, color, is_empty: true }.write()
     })
 }
 
@@ -32,15 +30,15 @@ struct Screen<'s, 'r> {
     out: &'s mut dyn io::Write,
     page: Page<'s, 'r>,
     members: &'s Members<'r>,
-    report: &'r Report,
+    plan: &'s Plan<'r>,
     width: usize,
     color: bool,
-    is_brief: bool,
     is_empty: bool,
 }
 
 impl<'r> Screen<'_, 'r> {
-    fn plan(&mut self, plan: &Plan<'r>) -> io::Result<()> {
+    fn write(&mut self) -> io::Result<()> {
+        let plan = self.plan;
         let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
         let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
         let names = ClusterNames::new(plan.report);
@@ -77,7 +75,7 @@ impl<'r> Screen<'_, 'r> {
             self.gap()?;
             self.lines(0, &format!("note: {note}"))?;
         }
-        if let Some(how) = how_to_accept(plan.all_findings()) {
+        if let Some(how) = how_to_accept(plan.all_findings(), &plan.invocation) {
             self.gap()?;
             self.lines(0, &how)?;
         }
@@ -131,8 +129,8 @@ impl<'r> Screen<'_, 'r> {
     }
 
     fn findings(&mut self, findings: &[&'r Diagnostic]) -> io::Result<()> {
-        let (printed, named) = shortened(findings.iter().copied(), self.is_brief);
-        let faults: Vec<Fault<'_>> = alike_among(self.members, self.report, printed.iter().copied());
+        let (printed, named) = shortened(findings.iter().copied(), self.plan);
+        let faults: Vec<Fault<'_>> = alike_among(self.members, self.plan.report, printed.iter().copied());
         faults.iter().try_for_each(|fault| self.gap().and_then(|()| self.page.fault(fault, self.out)))?;
         named.map_or(Ok(()), |named| self.gap().and_then(|()| self.lines(0, &named)))
     }

@@ -2,6 +2,7 @@
 
 use super::overview::Summary;
 use super::{Depth, terminal};
+use crate::invocation::Invocation;
 use crate::output::full::sections::Fault;
 use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
@@ -27,11 +28,11 @@ pub(crate) struct Run {
 
 /// The end of [`crate::output::Format::Full`], without its line end; `fixed` findings were fixed just now.
 pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> String {
-    closing_after(Run { fixed, ..Run::default() }, report, options)
+    closing_after(Run { fixed, ..Run::default() }, &Invocation::default(), report, options)
 }
 
 /// The same for the command line.
-pub(crate) fn closing_after(run: Run, report: &Report, options: &Options) -> String {
+pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, options: &Options) -> String {
     let printed = if options.hints { Severity::Info } else { Severity::Warning };
     let summary = Summary::of(report, Depth::Glance, Some(printed));
     let (shown, hints): (Vec<_>, Vec<_>) =
@@ -41,7 +42,7 @@ pub(crate) fn closing_after(run: Run, report: &Report, options: &Options) -> Str
     if !shown.is_empty() {
         screen.verbatim("");
     }
-    clusters(&summary, report, &mut screen);
+    clusters(&summary, report, invocation, &mut screen);
     terminal::notes(&summary.notes, summary.notes.all(), &mut screen);
 
     let fixed = run.fixed.map(|number| format!("Fixed {}.", count(number, "finding")));
@@ -59,7 +60,7 @@ pub(crate) fn closing_after(run: Run, report: &Report, options: &Options) -> Str
     steps.extend(
         [Safety::Safe, Safety::Unsafe].into_iter().filter_map(|safety| fixes(run, safety, &shown, &hints)),
     );
-    steps.extend(how_to_accept(shown.iter().map(|fault| fault.first)));
+    steps.extend(how_to_accept(shown.iter().map(|fault| fault.first), invocation));
 
     let more_hints =
         (!hints.is_empty()).then(|| format!("Add --hints to see {}.", count(hints.len(), "hint")));
@@ -82,7 +83,7 @@ pub(crate) fn not_checked(report: &Report, options: &Options) -> String {
     screen.finish()
 }
 
-fn clusters(summary: &Summary<'_>, report: &Report, screen: &mut Screen) {
+fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, screen: &mut Screen) {
     match summary.clusters.as_slice() {
         [] => return,
         [only] => terminal::checklist(only, None, screen),
@@ -92,7 +93,8 @@ fn clusters(summary: &Summary<'_>, report: &Report, screen: &mut Screen) {
         screen.beside(&terminal::mark(row.grade, screen), &row.with_rules());
     }
     if summary.clusters.len() < report.cluster_count() {
-        screen.paragraph(&format!("Run `kraftlint show` to see all {} clusters.", report.cluster_count()));
+        let show = invocation.command(&["show"]);
+        screen.paragraph(&format!("Run {show} to see all {} clusters.", report.cluster_count()));
     }
 
     let is_short = matches!(summary.clusters.as_slice(), [only] if only.rows.is_empty());

@@ -46,7 +46,11 @@ fn formats(c: &mut Complaints) {
         for format in formats.split(' ') {
             let ran = run::run(&folder, &[command, "--since", "HEAD", "--format", format]);
             c.equal(&format!("exit code of {command} as {format}"), &1, &ran.code);
-            c.has(&ran.out, &["KL970", "compose.yml", "before"]);
+            c.has(&ran.out, &["KL970", "compose.yml"]);
+            // These two only have the path, which must be the real one.
+            if !["gitlab", "checkstyle"].contains(&format) {
+                c.has(&ran.out, &["before"]);
+            }
             c.lacks(&ran.out, &["Zq7w"]);
         }
     }

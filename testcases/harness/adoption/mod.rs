@@ -8,6 +8,7 @@ mod comments;
 mod deletions;
 mod deployed;
 mod differences;
+mod first_week;
 mod further_nodes;
 mod hooks;
 mod hosts;
@@ -15,6 +16,7 @@ mod line_ends;
 mod nested_settings;
 mod operators;
 mod outputs;
+mod own_commands;
 mod own_images;
 mod repositories;
 mod review;
@@ -58,6 +60,8 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         add_ignore::TESTS,
         comments::TESTS,
         outputs::TESTS,
+        own_commands::TESTS,
+        first_week::TESTS,
         own_images::TESTS,
         settings::TESTS,
         nested_settings::TESTS,
@@ -113,6 +117,24 @@ fn git(folder: &Path, args: &[&str]) {
 /// A cluster with KL101 in its own repository.
 fn repository(name: &str) -> PathBuf {
     let folder = cluster(name, "KL101");
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    folder
+}
+
+/// A node without errors or warnings.
+const SOUND_NODE: &str = "node.id=1\nprocess.roles=broker,controller\n\
+    listeners=PLAINTEXT://:9092,CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\n\
+    controller.quorum.voters=1@alpha:9093\nadvertised.listeners=PLAINTEXT://alpha:9092\n\
+    offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1\n\
+    transaction.state.log.min.isr=1\nlog.dirs=/data\nlog.retention.hours=100\n";
+
+/// A repository with such a node in each of `places`.
+fn sound_repository(name: &str, places: &[&str]) -> PathBuf {
+    let folder = super::cli::empty(name);
+    for (i, place) in places.iter().enumerate() {
+        run::write(&folder.join(place), "server.properties", SOUND_NODE.replace("alpha", &"x".repeat(i + 1)));
+    }
     git(&folder, &["init", "--quiet"]);
     commit(&folder);
     folder

@@ -75,7 +75,7 @@ fn accept(folder: &Path, command: &[&str], args: &[&str], c: &mut Complaints) {
     let (before, open_before) = (strict(&[]), open(&[]));
     c.equal("with the gap", &1, &before.code);
     let help = Vec::from_iter(before.err.split_whitespace()).join(" ");
-    c.has(&help, &["`# kraftlint: ignore[KL903] REASON`", "`kraftlint baseline create --strict`"]);
+    c.has(&help, &["`# kraftlint: ignore[KL903] REASON`", "`kraftlint baseline create --strict"]);
 
     run::run(folder, command);
     let after = strict(args);

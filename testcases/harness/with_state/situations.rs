@@ -321,7 +321,10 @@ pub(super) fn trials() -> Vec<Trial> {
 fn judge((name, edit, expected): &Situation, command: &str, complaints: &mut Complaints) {
     let cluster = edit(Cluster::healthy());
     let without = json(&cluster.run(name, &format!("{command} --format json")));
-    let with = json(&cluster.run(name, &format!("{command} --format json --state state")));
+    let mut ran = cluster.run(name, &format!("{command} --format json --state state"));
+    // The commands in a help repeat the option, which does not make the finding new.
+    ran.out = ran.out.replace(" --state state", "");
+    let with = json(&ran);
 
     for code in without.diagnostics().iter().map(|finding| text(&finding["code"])) {
         complaints.check(with.has(code), || format!("the state removes {code}"));

@@ -43,7 +43,10 @@ pub use elsewhere::Elsewhere;
 pub use excluded::{Excluded, exclude_within};
 pub use failures::Unreadable;
 pub use filtered::Filtered;
-pub use git::{GitFiles, Lacking, is_in_git, is_sealed, is_unchanged, lacking_in, untracked_around};
+pub use git::{
+    GitFiles, Lacking, is_in_git, is_sealed, is_unchanged, lacking_in, main_branch_without_head,
+    untracked_around,
+};
 pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;
 pub use nearest::Nearest;

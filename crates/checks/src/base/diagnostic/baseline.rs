@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::layout::with_notes;
 use super::mask::HIDDEN;
+use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
 use reading::sort::{Order as _, distinct};
@@ -114,7 +115,7 @@ impl Baseline {
         if version != VERSION {
             return Err(format!(
                 "it is a baseline of version {version}, but this kraftlint reads version {VERSION}; remove it and run \
-                 `kraftlint baseline create`"
+                 {CREATE_BASELINE}"
             ));
         }
         let written: Written = serde_json::from_str(text).map_err(broken)?;

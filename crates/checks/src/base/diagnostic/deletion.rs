@@ -9,7 +9,7 @@ use reading::source::{File, path};
 pub(crate) const EARLIER: &str = " (before)";
 
 /// The name of a file without that mark.
-pub(crate) fn real_name(file: &File) -> &str {
+pub fn real_name(file: &File) -> &str {
     file.name().strip_suffix(EARLIER).unwrap_or(file.name())
 }
 

@@ -21,6 +21,11 @@ pub fn advice(d: &Diagnostic) -> Vec<HelpPart> {
 pub fn add_advice(d: &mut Diagnostic, text: String) {
     let mut parts = advice(d);
     parts.push(HelpPart::Text(text));
+    set_advice(d, parts);
+}
+
+/// Replaces the help of `d`. The `parts` must have been masked.
+pub fn set_advice(d: &mut Diagnostic, parts: Vec<HelpPart>) {
     d.help = HelpPart::join(&parts).into();
     d.help_layout.parts = parts;
     set_marks_aside(d);

@@ -1,6 +1,7 @@
 //! The advice that several rules about changes share.
 
 use crate::base::changes::view::has_partitions;
+use crate::base::diagnostic::own_commands::{ACCEPT, PLAN};
 use crate::base::prelude::*;
 
 /// The way out if a cluster cannot be changed in place.
@@ -29,7 +30,7 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
 
 /// Only the plan knows the order of the restarts, and what to wait for.
 pub(super) fn roll_out() -> Advice {
-    "Accept this finding with --add-ignore if it is left, and follow the plan of `kraftlint changes`.".into()
+    format!("If this finding is left, accept it with {ACCEPT}. Then follow the plan of {PLAN}.").into()
 }
 
 /// Stop all nodes, and start them with the change.

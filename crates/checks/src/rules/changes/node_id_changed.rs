@@ -3,6 +3,7 @@
 use super::advice::NEW_CLUSTER;
 use super::repairs::Repairs;
 use crate::base::changes::view::Pair;
+use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
 use model::storage::disks::DataDir;
@@ -67,7 +68,7 @@ fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32) ->
     if let Some(input) = input_of(cx, new, Part::NodeId) {
         if cx.earlier().any(|other| cx.before.health.has_any(other.at, &[Code::KL101, Code::KL115])) {
             let advice = format!(
-                "With the old ids, other nodes cannot join. If this one has never run, accept the change with --add-ignore. \
+                "With the old ids, other nodes cannot join. If this one has never run, accept the change with {ACCEPT}. \
                  Otherwise, {NEW_CLUSTER}"
             );
             return advice.into();

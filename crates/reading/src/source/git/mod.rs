@@ -8,6 +8,7 @@
 mod command;
 mod files;
 mod line_ends;
+mod main_branch;
 mod moves;
 mod next_commit;
 mod objects;
@@ -16,5 +17,6 @@ mod tree;
 mod work_tree;
 
 pub use files::{GitFiles, is_in_git, is_sealed, is_unchanged, lacking_in};
+pub use main_branch::main_branch_without_head;
 pub use next_commit::untracked_around;
 pub use tree::Lacking;

@@ -6,6 +6,7 @@
 use crate::base::changes::view::{Pair, has_partitions};
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
+use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms_in_revision;
@@ -74,7 +75,7 @@ fn finding(cx: &OneChange<'_>, erased: &[Pair<'_>], is_full_stop: bool) -> Optio
         .help(outcome)
         .advise(volume)
         .advise("Leave the nodes running until you have read how to save it: `kraftlint explain KL974`.")
-        .advise("Once the data is safe, or if you do not need it, accept this with --add-ignore.")
+        .advise(format!("Once the data is safe, or if you do not need it, accept this with {ACCEPT}."))
         .key("log.dirs");
     for pair in erased {
         finding.add_node(pair.new.at);

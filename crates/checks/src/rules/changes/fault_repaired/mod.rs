@@ -7,6 +7,7 @@ use super::cluster_ids::format_id;
 use super::repairs::{Repairs, stores_voters};
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::Diagnostic;
+use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::formats;
 use crate::base::lookups::founders::is_founder;
@@ -206,8 +207,8 @@ fn joined_quorums(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
         .label("repaired")
         .effect(Effect::DataAtRisk, None)
         .help(
-            "Quorums cannot be merged: the one that loses the election loses its topics. If the nodes have never \
-             run, accept this with --add-ignore.",
+            format!("Quorums cannot be merged: the one that loses the election loses its topics. If the nodes have never \
+             run, accept this with {ACCEPT}."),
         )
         .key(VOTERS);
     for pair in &pairs {

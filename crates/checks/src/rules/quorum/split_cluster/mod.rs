@@ -305,7 +305,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .help(
                 "Each node leads itself and looks healthy, and clients see whichever one they reach. If these nodes belong to one \
                  cluster, give each its own node.id, list all of them in controller.quorum.voters on every host, and format all with \
-                 the same cluster id; kraftlint --one-cluster checks them together. If they are independent, ignore this finding.",
+                 the same cluster id; add --one-cluster to check them together. If they are independent, ignore this finding.",
             )
             .needs(ProgramOption::OneCluster)
             .key("controller.quorum.voters");

@@ -1,0 +1,28 @@
+//! The way out if a change only takes back a commit that was never deployed.
+
+use super::hook;
+use crate::input::{Input, first_folder};
+use crate::invocation::Purpose;
+use engine::diagnostic::Severity;
+use engine::report::Report;
+use reading::source::main_branch_without_head;
+
+/// For a change from `HEAD` that does harm, if the main branch does not have that commit.
+pub(super) fn note(input: &Input, report: &Report) -> Option<String> {
+    let does_harm =
+        report.diagnostics.iter().any(|d| d.code.is_about_change() && d.severity > Severity::Info);
+    if !does_harm || input.invocation.value_of("--since") != Some("HEAD") {
+        return None;
+    }
+
+    let branch = main_branch_without_head(&first_folder(&input.roots))?;
+    let compare = input.invocation.command(&["changes", "--since", &format!("{branch}...")]);
+    let mut note = format!(
+        "this assumes that HEAD is running, but HEAD has commits that are not in {branch}. \
+         If they were never deployed, run {compare} instead."
+    );
+    if input.invocation.has(Purpose::Commit) {
+        note += &format!(" If that passes, skip this hook once: {}.", hook::how_to_skip());
+    }
+    Some(note)
+}

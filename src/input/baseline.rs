@@ -1,0 +1,70 @@
+//! Reads the baselines of a run.
+
+use super::Input;
+use crate::failure::Failure;
+use crate::invocation::{Invocation, Purpose, helps, typed_path};
+use engine::diagnostic::Baseline;
+use engine::settings::Settings;
+use reading::source::{Untracked, fs, path};
+
+/// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
+pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
+    input.invocation.add(Purpose::Rules, "--baseline", named);
+    let untracked = input.untracked.as_deref();
+    input.known.baseline = match (named, &input.baseline_file) {
+        (Some(file), _) => Some(read(file, &input.invocation)?),
+        (None, Some(file)) => Some(read_from_settings(file, &input.invocation, untracked)?),
+        (None, None) => None,
+    };
+    input.invocation.has_baseline = input.known.baseline.is_some();
+
+    for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
+        if named.is_some() {
+            // It may have been written further up.
+            folder.baseline = input.known.baseline.as_ref().filter(|_| folder.is_outer).cloned();
+            continue;
+        }
+
+        let Some(file) = &folder.baseline_file else { continue };
+        let of_folder = input.invocation.with_paths(&[folder_of(&folder.settings)]);
+        match read_from_settings(file, &of_folder, untracked) {
+            Ok(baseline) => folder.baseline = Some(baseline),
+            Err(Failure(why)) if folder.is_outer => input.notes.push(why),
+            Err(failure) => return Err(failure),
+        }
+    }
+    Ok(())
+}
+
+/// Reads a baseline, which the paths and options of `invocation` would create.
+pub(crate) fn read(file: &str, invocation: &Invocation) -> Result<Baseline, Failure> {
+    let text = fs::read_to_string(file).map_err(|e| match e.kind() {
+        std::io::ErrorKind::NotFound => {
+            let create = invocation.command(&["baseline", "create"]);
+            Failure(format!("{file}: it does not exist; {create} writes it"))
+        }
+        _ => Failure(format!("{file}: {e}")),
+    })?;
+    Baseline::parse(&text).map_err(|why| Failure(format!("{file}: {}", helps::completed(&why, invocation))))
+}
+
+/// A commit with the settings but without their baseline would fail in every other clone.
+fn read_from_settings(
+    file: &str,
+    invocation: &Invocation,
+    untracked: Option<&Untracked>,
+) -> Result<Baseline, Failure> {
+    let baseline = read(file, invocation)?;
+    if untracked.is_some_and(|untracked| untracked.hides(file)) {
+        return Err(Failure(format!(
+            "{file}: the settings name this baseline, but it is not in git; run `git add {}`",
+            typed_path(file)
+        )));
+    }
+    Ok(baseline)
+}
+
+fn folder_of(settings: &Settings) -> String {
+    let folder = settings.file.as_ref().map(|file| path::parent(&file.name));
+    folder.filter(|folder| !folder.is_empty()).unwrap_or(".").to_owned()
+}
