@@ -29,10 +29,14 @@ EDITS = [
     'cat >> "$F" <<END\nzone=${ZONE}-$ID\nEND',
     '{ echo "size=$ID"; [ -n "$MODE" ] && echo "mode=$MODE"; } >> "$F"',
     'for v in "${!BUS_@}"; do\n  k=$(echo "${v#BUS_}" | tr A-Z_ a-z.)\n  echo "$k=${!v}" >> $F\ndone',
-    'for v in ${!BUS_*}; do\n  case $v in BUS_SIZE) continue ;; esac\n  k=${v#BUS_}; k=${k,,}\n'
-    '  echo "${k//_/.}=${!v}"\ndone >> $F',
-    'put() {\n  if grep -q "^$1=" "$F"; then sed -i "s|^$1=.*|$1=$2|" "$F"; else echo "$1=$2" >> "$F"; fi\n}\n'
-    'put size "$ID"\nput zone "$ZONE"',
+    (
+        "for v in ${!BUS_*}; do\n  case $v in BUS_SIZE) continue ;; esac\n  k=${v#BUS_}; k=${k,,}\n"
+        '  echo "${k//_/.}=${!v}"\ndone >> $F'
+    ),
+    (
+        'put() {\n  if grep -q "^$1=" "$F"; then sed -i "s|^$1=.*|$1=$2|" "$F"; else echo "$1=$2" >> "$F"; fi\n}\n'
+        'put size "$ID"\nput zone "$ZONE"'
+    ),
     'grep -q "^zone=" $F && sed -i "s/^zone=.*/zone=old/" $F || echo zone=new >> $F',
     'add() {\n  [ -n "$2" ] || return 0\n  echo "$1=$2" >> "$F"\n}\nadd rack "$RACK"\nadd mode "$MODE"',
     'port() { echo $((7000 + $1)); }\necho "size=$(port "$ID")" >> $F',
@@ -71,7 +75,9 @@ class Image:
 
     def compose_file(self) -> str:
         volumes = json.dumps([f"./{name}:{target}" for name, target in self.mounts])
-        return f"services:\n  bus:\n    build: .\n    volumes: {volumes}\n    environment: {json.dumps(self.variables)}\n"
+        return (
+            f"services:\n  bus:\n    build: .\n    volumes: {volumes}\n    environment: {json.dumps(self.variables)}\n"
+        )
 
     def add(self, chance: Random, name: str, text: str, folder: str) -> None:
         """Puts a file into a folder of the container."""

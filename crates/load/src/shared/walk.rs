@@ -191,9 +191,8 @@ impl ScriptFiles for Walk<'_, '_> {
             path::file_name(&path).trim_end_matches(".sh"),
             "wait-for" | "wait-for-it" | "kafka-run-class"
         );
-        text.filter(|text| {
-            !is_helper && !(path.contains("/bin/") && text.as_str().contains("/kafka-run-class"))
-        })
+        let is_kafkas = |text: &Text| path.contains("/bin/") && text.as_str().contains("/kafka-run-class");
+        text.filter(|text| !is_helper && !is_kafkas(text))
     }
 
     fn has_file(&self, name: &str) -> bool {

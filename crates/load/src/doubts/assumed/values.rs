@@ -21,8 +21,8 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 
 /// Such a value stays known, because the base may also be applied on its own, and a change to it may then lose data.
 fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
-    let text = "This assumes that you apply the file as it is, but Kustomize replaces a value here. Run \
-        `kraftlint --render` to check the result.";
+    let text = "This assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
+        --render to check the result.";
     doubts
         .add(Doubt::assumed(About::AsWritten, text), model.replaced_values.iter().copied().map(Target::Text));
 }
