@@ -417,7 +417,7 @@ fn shown(c: &mut Complaints) {
         let mut results = Vec::new();
         let mut folder = None;
         for block in page.blocks.iter().filter(|b| b.is("console")) {
-            if block.has("tools") && super::render::is_skipped() {
+            if block.has("tools") && super::tools::are_skipped() {
                 continue;
             }
             if !block.has("next") {

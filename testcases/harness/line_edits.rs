@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use serde::Deserialize;
 
 use super::applied_changes::{Plan, Splice, recording, spliced};
-use super::{Complaints, docs, render, sample, trial};
+use super::{Complaints, docs, sample, tools, trial};
 
 const EDITS_OF_A_PROJECT: usize = 100;
 
@@ -48,7 +48,7 @@ struct Edit {
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("line_edits::first grades", page)];
     for row in ROWS {
-        let is_skipped = row.renders() && render::is_skipped();
+        let is_skipped = row.renders() && tools::are_skipped();
         trials.extend(row.trials().into_iter().map(|one| one.with_ignored_flag(is_skipped)));
     }
     trials

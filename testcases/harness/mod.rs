@@ -85,6 +85,7 @@ mod subject;
 mod summaries;
 mod supply;
 mod tolerance;
+mod tools;
 mod transformations;
 mod unfollowed;
 mod unread;

@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 use super::{Test, edit};
 use crate::harness::cli::empty;
-use crate::harness::{Complaints, case, render, run};
+use crate::harness::{Complaints, case, run, tools};
 
 pub(super) const TESTS: &[(&str, Test)] =
     &[("deployed: as written", |c| all(false, c)), ("deployed: rendered", |c| all(true, c))];
@@ -34,7 +34,7 @@ struct Change {
 }
 
 fn all(is_rendered: bool, c: &mut Complaints) {
-    if is_rendered && ["helm", "kustomize"].iter().any(|tool| render::find(tool).is_none()) {
+    if is_rendered && ["helm", "kustomize"].iter().any(|tool| tools::find(tool).is_none()) {
         return;
     }
 

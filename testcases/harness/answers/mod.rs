@@ -71,7 +71,7 @@ fn forms() -> Vec<Trial> {
         all.push(trial(format!("answers::{name}"), move |c| try_faults(name, &form(name), c)));
     }
     for (tool, file) in RENDERED {
-        let is_skipped = super::render::find(tool).is_none() && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
+        let is_skipped = super::tools::find(tool).is_none() && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
         let test =
             trial(format!("answers::{tool}"), move |c| try_faults(tool, &(form("manifests") + file), c));
         all.push(test.with_ignored_flag(is_skipped));

@@ -191,7 +191,7 @@ fn listen() -> (String, Arc<AtomicUsize>) {
 
 /// A folder for `PATH` that only has this tool.
 fn only(tool: &str, folder: &Path) -> PathBuf {
-    let real = super::find(tool).unwrap_or_else(|| panic!("{tool} is not in PATH"));
+    let real = super::tools::find(tool).unwrap_or_else(|| panic!("{tool} is not in PATH"));
     let own = folder.join("bin").join(format!("{tool}{}", env::consts::EXE_SUFFIX));
     fs::create_dir_all(folder.join("bin")).unwrap();
     fs::hard_link(real.canonicalize().unwrap(), &own).or_else(|_| fs::copy(&real, &own).map(drop)).unwrap();

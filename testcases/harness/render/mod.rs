@@ -6,15 +6,13 @@ mod shared_lines;
 #[cfg(target_os = "linux")]
 mod signals;
 
+use std::fs;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 use super::view::{View, text};
-use super::{Complaints, Test, cli, docs, run, trial};
+use super::{Complaints, Test, cli, docs, run, tools, trial};
 use libtest_mimic::Trial;
-
-const TOOLS: [&str; 3] = ["helm", "kustomize", "kubectl"];
 
 const WITHOUT_TOOLS: &[(&str, Test)] = &[
     ("only the user switches it on", switch),
@@ -61,24 +59,10 @@ const WITH_TOOLS: &[(&str, Test)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let is_skipped = is_skipped();
+    let is_skipped = tools::are_skipped();
     let named = |(name, test): &(&str, Test)| trial(format!("render::{name}"), *test);
     let with_tools = WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(is_skipped));
     WITHOUT_TOOLS.iter().map(named).chain(with_tools).collect()
-}
-
-/// Are the tests that need the tools left out?
-pub(super) fn is_skipped() -> bool {
-    // CI sets this, so that it never skips them.
-    let is_required = env::var_os("KRAFTLINT_TEST_TOOLS").is_some();
-    let has_tools = TOOLS.iter().all(|tool| find(tool).is_some());
-    !has_tools && !is_required
-}
-
-pub(super) fn find(tool: &str) -> Option<PathBuf> {
-    let name = format!("{tool}{}", env::consts::EXE_SUFFIX);
-    let folders = env::var_os("PATH").unwrap_or_default();
-    env::split_paths(&folders).map(|folder| folder.join(&name)).find(|program| program.is_file())
 }
 
 const TEMPLATE: &str = "templates/kafka.yaml";

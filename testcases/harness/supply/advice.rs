@@ -10,7 +10,7 @@ use super::{
     private_image, report, save, two_revisions,
 };
 use crate::harness::pastes;
-use crate::harness::{Complaints, case, render, run, trial};
+use crate::harness::{Complaints, case, run, tools, trial};
 
 /// The files that give such advice, below `crates/checks/src`.
 const GIVERS: &[&str] = &[
@@ -274,7 +274,7 @@ fn edit_after_saving(folder: &Path) -> &'static [&'static str] {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let has_tools = ["helm", "kustomize"].into_iter().all(|tool| render::find(tool).is_some());
+    let has_tools = ["helm", "kustomize"].into_iter().all(|tool| tools::find(tool).is_some());
     let can_render = has_tools || std::env::var_os("KRAFTLINT_TEST_TOOLS").is_some();
 
     let mut trials = vec![trial("supply::each advice is followed", each_is_followed)];

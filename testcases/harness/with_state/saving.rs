@@ -6,7 +6,7 @@ use std::{env, fs};
 
 use crate::harness::cli::empty;
 use crate::harness::run::{self, Ran};
-use crate::harness::{Complaints, Test, answers, render};
+use crate::harness::{Complaints, Test, answers, tools};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("state-on-each-platform", on_each_platform),
@@ -163,7 +163,7 @@ fn of_old_clusters(c: &mut Complaints) {
 }
 
 fn in_each_shell(c: &mut Complaints) {
-    for shell in ["sh", "bash", "zsh"].into_iter().filter(|shell| render::find(shell).is_some()) {
+    for shell in ["sh", "bash", "zsh"].into_iter().filter(|shell| tools::find(shell).is_some()) {
         let folder = with_file(shell, "compose.yml", COMPOSE);
         let ran = paste(&folder, shell, &[]);
         c.equal(shell, &"Next, run: kraftlint --state kafka-state\n", &(ran.err + &ran.out).as_str());
