@@ -1,7 +1,7 @@
 //! The tasks that set variables, or make them unknown.
 
 use super::marks::leaves;
-use super::repository::has_variables;
+use super::repository::prefer_yaml;
 use super::run::{Context, Hosts, Run, Step};
 use super::task::{self, Chance};
 use super::variables::{self, BYTES_OF_VARIABLE, Layer};
@@ -197,12 +197,9 @@ impl Run<'_, '_, '_> {
         self.guess_if(has_filter || folder.contains(HOLE), |run| run.doubted(&files))
     }
 
-    /// Those of the files that fit a name with holes, all unknown. It may also fit a README.
+    /// Those of the files that fit a name with holes, all unknown.
     fn guessed(&mut self, mut files: Vec<String>) -> Vec<Layer> {
-        let is_usual = |file: &String| has_variables(path::file_name(file));
-        if files.iter().any(is_usual) {
-            files.retain(is_usual);
-        }
+        prefer_yaml(&mut files);
         self.guess_if(true, |run| run.doubted(&files))
     }
 

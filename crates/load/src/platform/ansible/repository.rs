@@ -413,7 +413,15 @@ fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
     found
 }
 
-pub(super) fn has_variables(name: &str) -> bool {
+/// A name with holes may also fit a README.
+pub(super) fn prefer_yaml(files: &mut Vec<String>) {
+    let is_usual = |file: &String| has_variables(path::file_name(file));
+    if files.iter().any(is_usual) {
+        files.retain(is_usual);
+    }
+}
+
+fn has_variables(name: &str) -> bool {
     !name.starts_with('.')
         && !name.ends_with('~')
         && ENDINGS.contains(&name.rfind('.').and_then(|at| name.get(at..)).unwrap_or(""))

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use super::config::Config;
 use super::inventory::Inventory;
 use super::progress::Progress;
-use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
+use super::repository::{MAX_DEPTH, Repository, TOO_DEEP, prefer_yaml};
 use super::roles::{Role, Roles};
 use super::setup::Setup;
 use super::task::{self, Chance, Module, Task};
@@ -531,6 +531,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             if path::file_name(&name).contains(HOLE) {
                 hosts = at_most(Chance::Perhaps, &hosts);
                 files.retain(|file| !path::file_name(file).starts_with("main."));
+                prefer_yaml(&mut files);
             } else if files.len() > 1 {
                 hosts = at_most(Chance::Perhaps, &hosts);
             } else if files.is_empty() {
