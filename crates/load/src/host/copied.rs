@@ -25,7 +25,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             let (built, file) = dockerfiles::read(reader, &build)?;
             let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
                 || built.base.as_str().contains("kafka")
-                || file.is_some_and(|file| installs_kafka(reader.code(file).as_str()));
+                || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file));
             Some((path_of_copy(&built, &name).filter(|_| is_ours)?, built, folder))
         });
         let Some((copy, built, context)) = found else { continue };
@@ -109,19 +109,4 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &str
     if is_property_file {
         edited::apply_doubt(reader, node, &doubt);
     }
-}
-
-/// Does a Dockerfile install or start Kafka? Many others copy a whole repository, and with it files that only a Kafka server reads.
-fn installs_kafka(dockerfile: &str) -> bool {
-    const SIGNS: [&str; 7] = [
-        "kafka_2.",
-        "kafka_$",
-        "kafka_home",
-        "kafka_version",
-        "kafka-server-start",
-        "dist/kafka",
-        "kafka.apache.org",
-    ];
-    let text = dockerfile.to_ascii_lowercase();
-    SIGNS.iter().any(|sign| text.contains(sign))
 }

@@ -28,3 +28,19 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
 pub(crate) fn is_dockerfile(name: &str) -> bool {
     dockerfile::variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
 }
+
+/// Does a Dockerfile install or start Kafka? Many others copy a whole repository, and with it files that only a Kafka server reads.
+pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
+    const SIGNS: [&str; 8] = [
+        "kafka_2.",
+        "kafka_$",
+        "kafka.tgz",
+        "kafka_home",
+        "kafka_version",
+        "kafka-server-start",
+        "dist/kafka",
+        "kafka.apache.org",
+    ];
+    let text = reader.code(dockerfile).as_str().to_ascii_lowercase();
+    SIGNS.iter().any(|sign| text.contains(sign))
+}

@@ -215,10 +215,8 @@ fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
 }
 
 fn has_kafka(reader: &mut Reader<'_>, build: &Build) -> bool {
-    const SIGNS: [&str; 6] =
-        ["kafka-server-start", "kafka_2.", "kafka_$", "kafka.tgz", "kafka_home", "server.properties"];
     let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
     image::identify(&built.base, reader.options.at(build.folder.as_deref()).images).is_kafka()
         || built.releases.iter().any(|text| !mention::releases(text.as_str()).is_empty())
-        || file.is_some_and(|file| reader.says(file, &SIGNS))
+        || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
 }
