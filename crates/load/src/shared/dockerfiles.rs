@@ -38,9 +38,10 @@ pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
         "kafka_home",
         "kafka_version",
         "kafka-server-start",
-        "dist/kafka",
+        "dist/kafka/",
         "kafka.apache.org",
     ];
-    let text = reader.code(dockerfile).as_str().to_ascii_lowercase();
+    // librdkafka is a library for clients.
+    let text = reader.code(dockerfile).as_str().to_ascii_lowercase().replace("rdkafka", "");
     SIGNS.iter().any(|sign| text.contains(sign))
 }
