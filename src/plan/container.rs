@@ -10,6 +10,7 @@ use engine::cluster::inputs::Takes;
 use engine::cluster::storage::disks::Disk;
 use engine::cluster::{Node, Process};
 use engine::effective::Value;
+use engine::subject::Subject;
 use reading::container::{Mount, MountSource, Port, PortRange};
 use reading::size::Units;
 use reading::sort::{Order as _, distinct};
@@ -19,14 +20,14 @@ use reading::text::{HOLE, Text};
 const REPLICAS: &str = "replicas";
 const MEMORY: &str = "memory";
 
-/// The parts of a container, by the names that a plan gives them.
-type Parts = BTreeMap<String, Value>;
+/// The parts of a container.
+type Parts = BTreeMap<Subject, Value>;
 
 pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     let known = pair.differences.len();
     compare_parts(pair);
-    compare_words(pair, "command", command);
-    compare_words(pair, "health check", health_check);
+    compare_words(pair, Subject::Command, command);
+    compare_words(pair, Subject::field("health check"), health_check);
     compare_projects(pair);
 
     // The inputs of a pod have its whole template, so they say whether it is replaced.
@@ -42,12 +43,12 @@ fn compare_parts(pair: &mut Pair<'_, '_>) {
     let (old, new) = (parts(pair.old), parts(pair.new));
     let units = pair.new.model().platform(pair.new.node.process).units();
 
-    let names = distinct(old.keys().chain(new.keys()));
-    for name in names {
-        let (was, is) = (old.get(name).unwrap_or(&Value::Unset), new.get(name).unwrap_or(&Value::Unset));
-        let kind = if name == REPLICAS { Kind::Count } else { Kind::Runtime };
-        if !is_only_content(pair, name, was, is) {
-            pair.compare(kind, name, was, is, |text| normalise(name, text, units));
+    for subject in distinct(old.keys().chain(new.keys())) {
+        let [was, is] = [&old, &new].map(|parts| parts.get(subject).unwrap_or(&Value::Unset));
+        let field = subject.field_path().unwrap_or_default();
+        let kind = if field == REPLICAS { Kind::Count } else { Kind::Runtime };
+        if !is_only_content(pair, subject, was, is) {
+            pair.compare(kind, subject.clone(), was, is, |text| normalise(field, text, units));
         } else if was.text() != is.text() {
             pair.takes = Takes::Restart;
         }
@@ -55,22 +56,23 @@ fn compare_parts(pair: &mut Pair<'_, '_>) {
 }
 
 /// Where a mounted file comes from does not matter if the inputs have its content.
-fn is_only_content(pair: &Pair<'_, '_>, name: &str, was: &Value, is: &Value) -> bool {
+fn is_only_content(pair: &Pair<'_, '_>, subject: &Subject, was: &Value, is: &Value) -> bool {
     let is_known = |side: Side<'_, '_>, value: &Value| {
-        *value == Value::Unset || side.inputs().is_some_and(|inputs| inputs.contains_key(name))
+        *value == Value::Unset
+            || side.inputs().is_some_and(|inputs| inputs.contains_key(&subject.to_string()))
     };
     let has_same_mode =
         was.text().zip(is.text()).is_none_or(|(was, is)| was.ends_with(":ro") == is.ends_with(":ro"));
-    name.starts_with("mount ") && has_same_mode && is_known(pair.old, was) && is_known(pair.new, is)
+    matches!(subject, Subject::Mount(_)) && has_same_mode && is_known(pair.old, was) && is_known(pair.new, is)
 }
 
 /// The words are never shown.
-fn compare_words<'r>(pair: &mut Pair<'_, 'r>, name: &str, words: fn(Side<'_, 'r>) -> Vec<&'r Text>) {
+fn compare_words<'r>(pair: &mut Pair<'_, 'r>, subject: Subject, words: fn(Side<'_, 'r>) -> Vec<&'r Text>) {
     let (before, after) = (pair.old.sources(), pair.new.sources());
     let (old, new) = (words(pair.old), words(pair.new));
     let Some(place) = first_other_value(before, &old, after, &new) else { return };
 
-    let difference = Difference::new(Kind::Runtime, name.to_owned(), None);
+    let difference = Difference::new(Kind::Runtime, subject, None);
     pair.differences.push(Difference { place: Some(place), ..difference });
     pair.listed_old.extend(old.iter().map(|word| word.span()));
     pair.listed_new.extend(new.iter().map(|word| word.span()));
@@ -84,7 +86,7 @@ fn compare_projects(pair: &mut Pair<'_, '_>) {
     {
         let (was, is) =
             (Value::Set(was.clone(), pair.old.node.anchor), Value::Set(is.clone(), pair.new.node.anchor));
-        pair.compare(Kind::Runtime, "project", &was, &is, str::to_owned);
+        pair.compare(Kind::Runtime, Subject::field("project"), &was, &is, str::to_owned);
     }
 }
 
@@ -127,7 +129,7 @@ fn add_options(parts: &mut Parts, node: &Node, process: &Process) {
     ];
     for (name, value) in options {
         if let Some(value) = value {
-            parts.insert(name.to_owned(), value);
+            parts.insert(Subject::field(name), value);
         }
     }
 }
@@ -155,7 +157,7 @@ fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process) {
     // The inputs have the files that are written inside others.
     for mount in process.mounts.iter().filter(|mount| !matches!(mount.source, MountSource::Content(_))) {
         let source = Value::Set(mount_source(side, mount), process.name.span());
-        parts.insert(format!("mount {}", path::normalise(mount.target.as_str())), source);
+        parts.insert(Subject::Mount(path::normalise(mount.target.as_str())), source);
     }
 }
 

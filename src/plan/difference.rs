@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use engine::subject::Subject;
 use reading::source::{Sources, Span};
 
 /// A setting, a variable or a part of the container that differs.
@@ -17,11 +18,14 @@ pub(crate) struct Difference {
     /// Where it is written, unless kraftlint knows what it means.
     pub(crate) place: Option<Place>,
     pub(crate) needs_restart: bool,
+    /// Unlike the key, it is not masked, so it stays in this module.
+    pub(super) subject: Subject,
 }
 
 impl Difference {
-    pub(super) fn new(kind: Kind, key: String, values: Option<Values>) -> Difference {
-        Difference { kind, key, values, why: Vec::new(), place: None, needs_restart: kind != Kind::Count }
+    pub(super) fn new(kind: Kind, subject: Subject, values: Option<Values>) -> Difference {
+        let (key, needs_restart) = (subject.to_string(), kind != Kind::Count);
+        Difference { kind, key, values, why: Vec::new(), place: None, needs_restart, subject }
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::{Difference, Place};
 use super::document::Document;
+use super::meaning::is_start_script;
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::{Side, Snapshot};
@@ -12,19 +13,21 @@ use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
 use engine::cluster::{Model, Origin, Tool, deployer};
 use engine::diagnostic::mask;
+use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Role, role_of};
 
 /// Adds the doubts about a node as a whole, once all of its differences are known.
 pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_>) {
     let (old, new) = (unknown_settings(pair.old), unknown_settings(pair.new));
-    let differs = |is_it: fn(&str) -> bool| pair.differences.iter().any(|difference| is_it(&difference.key));
+    let differs =
+        |is_it: fn(&Subject) -> bool| pair.differences.iter().any(|difference| is_it(&difference.subject));
     // Nearly any volume of a pod counts as one that may have settings.
-    let is_for_volume = pair.new.is_in_kubernetes() && differs(|key| key.starts_with("mount "));
-    let has_other_image = !pair.new.node.image_known && differs(|key| key == "image");
-    let starts_otherwise =
-        differs(|key| key == "command" || key.ends_with(".sh") || key.contains(".envFrom["));
-    if (old != new && !is_for_volume) || has_other_image || starts_otherwise {
+    let is_for_volume =
+        pair.new.is_in_kubernetes() && differs(|subject| matches!(subject, Subject::Mount(_)));
+    let has_other_image =
+        !pair.new.node.image_known && differs(|subject| subject.field_path() == Some("image"));
+    if (old != new && !is_for_volume) || has_other_image || starts_otherwise(pair) {
         pair.doubts.extend(new.or(old));
     }
 
@@ -42,6 +45,20 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
             pair.doubts.insert(format!("{place} has changed, and not all settings from that file are known"));
         }
     }
+}
+
+fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
+    let (old, new) = (pair.old.handling(), pair.new.handling());
+    let runs_other_code = (old.code, old.commands) != (new.code, new.commands);
+    let is_followed = |difference| pair.parts.get(difference).is_some_and(|part| is_start_script(pair, part));
+
+    pair.differences.iter().any(|difference| match &difference.subject {
+        Subject::Command => runs_other_code,
+        Subject::File(..) if is_followed(difference) => runs_other_code,
+        Subject::File(_, path) => path.ends_with(".sh"),
+        Subject::Field(path) => path.contains(".envFrom["),
+        _ => false,
+    })
 }
 
 fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {

@@ -7,8 +7,9 @@ use super::document::{Document, Edit, Line, first_difference};
 use super::pair::Pair;
 use super::parts::{Changed, Comparison, NO_PARTS};
 use super::side::Side;
-use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts, VOLUME};
+use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts};
 use engine::cluster::{Origin, Setting};
+use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
@@ -40,7 +41,10 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
         }
 
         pair.doubts.extend(may_be_refused(&changed));
-        if changed.name.starts_with(VOLUME) && !changed.name.ends_with(" external") {
+        if let Subject::Resource { kind, field, .. } = &changed.difference.subject
+            && kind == "volume"
+            && field != "external"
+        {
             pair.doubts.insert(MAY_RECREATE_VOLUME.to_owned());
         }
 
@@ -52,8 +56,9 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
 
         let is_listed = touches(changed.old, &pair.listed_old) || touches(changed.new, &pair.listed_new);
         let is_explained = is_listed || (old.has_value(changed.old) && new.has_value(changed.new));
-        if !is_explained {
-            pair.differences.extend(beyond_settings(&changed, &old, &new));
+        if !is_explained && let Some(difference) = beyond_settings(&changed, &old, &new) {
+            pair.differences.push(difference.clone());
+            pair.parts.insert(difference, changed);
         }
     }
 
@@ -70,7 +75,7 @@ fn recreation(side: Side<'_, '_>) -> Difference {
             "Kafka gets the same settings, but the next `docker compose up -d` recreates the container.",
         ),
     };
-    Difference { why: vec![why], ..Difference::new(Kind::Runtime, key.to_owned(), None) }
+    Difference { why: vec![why], ..Difference::new(Kind::Runtime, Subject::Definition(key), None) }
 }
 
 /// Kubernetes fills in these fields of a claim or a Service, and then keeps them.

@@ -1,9 +1,11 @@
 //! Collects the differences between the two revisions of one node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use super::difference::{Difference, Kind, Values};
 use super::holes;
+use super::parts::Changed;
 use super::side::{Side, holds_secret};
 use engine::cluster::Origin;
 use engine::cluster::inputs::Takes;
@@ -11,6 +13,7 @@ use engine::diagnostic::mask;
 use engine::effective::Value;
 use engine::rules::join_names;
 use engine::rules::rollout::{Applying, Update};
+use engine::subject::Subject;
 use reading::source::Span;
 use reading::text::HOLE;
 
@@ -19,6 +22,8 @@ pub(super) struct Pair<'s, 'r> {
     pub(super) old: Side<'s, 'r>,
     pub(super) new: Side<'s, 'r>,
     pub(super) differences: Vec<Difference>,
+    /// The parts behind those differences that come from its inputs.
+    pub(super) parts: BTreeMap<Difference, Rc<Changed<'r>>>,
     /// Why it may have more differences.
     pub(super) doubts: BTreeSet<String>,
     /// The most that a change of its container or of its inputs takes.
@@ -37,6 +42,7 @@ impl<'s, 'r> Pair<'s, 'r> {
             old,
             new,
             differences: Vec::new(),
+            parts: BTreeMap::new(),
             doubts: BTreeSet::new(),
             takes: Takes::NoRestart,
             listed_old: Vec::new(),
@@ -45,22 +51,23 @@ impl<'s, 'r> Pair<'s, 'r> {
         }
     }
 
-    /// Records the values of `key`, unless `normalise` shows that they mean the same.
+    /// Records the values of a subject, unless `normalise` shows that they mean the same.
     pub(super) fn compare(
         &mut self,
         kind: Kind,
-        key: &str,
+        subject: Subject,
         old: &Value,
         new: &Value,
         normalise: impl Fn(&str) -> String,
     ) {
+        let key = &subject.to_string();
         let is_same = old.text() == new.text() || old.text().map(&normalise) == new.text().map(&normalise);
         let has_same_source = source_of(self.old, key, old) == source_of(self.new, key, new);
         if is_same && has_same_source {
             return;
         }
 
-        self.add(kind, key, if is_same { None } else { self.shown(kind, key, old, new) });
+        self.add(kind, subject, if is_same { None } else { self.shown(kind, key, old, new) });
         if kind != Kind::Count {
             self.listed_old.extend(places_of(self.old, key, old));
             self.listed_new.extend(places_of(self.new, key, new));
@@ -73,9 +80,10 @@ impl<'s, 'r> Pair<'s, 'r> {
         }
     }
 
-    /// Records a difference. Without `values`, the plan only says that `key` has changed.
-    pub(super) fn add(&mut self, kind: Kind, key: &str, values: Option<Values>) {
-        self.differences.push(Difference::new(kind, self.printable(key), values));
+    /// Records a difference. Without `values`, the plan only says that the subject has changed.
+    pub(super) fn add(&mut self, kind: Kind, subject: Subject, values: Option<Values>) {
+        let difference = Difference::new(kind, subject, values);
+        self.differences.push(Difference { key: self.printable(&difference.key), ..difference });
     }
 
     /// Asks the platform what it does with each difference, and gives the result for the node.

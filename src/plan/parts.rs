@@ -9,6 +9,7 @@ use super::holes;
 use super::side::Snapshot;
 use engine::cluster::inputs::{Content, DEFINITION, Part, Parts, Takes};
 use engine::diagnostic::mask;
+use engine::subject::{Route, Subject};
 use reading::hash::HashMap;
 use reading::sort::distinct;
 use reading::source::Sources;
@@ -21,6 +22,8 @@ pub(super) static NO_PARTS: Parts = Parts::new();
 pub(super) struct Changed<'r> {
     /// Its own name, without those of the objects around it.
     pub(super) name: &'r str,
+    /// The outermost object, service or folder that it is in.
+    pub(super) owner: Option<&'r Part>,
     pub(super) old: Option<&'r Content>,
     pub(super) new: Option<&'r Content>,
     pub(super) takes: Takes,
@@ -69,6 +72,7 @@ impl<'s, 'r> Comparison<'s, 'r> {
     }
 
     fn part(&self, name: &'r str, old: Option<&'r Part>, new: Option<&'r Part>) -> Changes<'r> {
+        let Some(part) = new.or(old) else { return Vec::new() };
         let takes = old.iter().chain(&new).map(|part| part.takes).max().unwrap_or(Takes::Restart);
         let (old, new) = (old.map(|part| &part.content), new.map(|part| &part.content));
 
@@ -77,7 +81,7 @@ impl<'s, 'r> Comparison<'s, 'r> {
                 return self.changes(shared(old), shared(new));
             }
             (Some(Content::Object(old, _)), Some(Content::Object(new, _))) => {
-                return self.changes(old, new).iter().map(|changed| inside(name, changed)).collect();
+                return self.changes(old, new).iter().map(|changed| inside(name, part, changed)).collect();
             }
             (Some(Content::BeyondLimit(_)), _) | (_, Some(Content::BeyondLimit(_))) | (None, None) => None,
             (Some(old), Some(new)) => match self.first_difference(name, old, new) {
@@ -89,10 +93,14 @@ impl<'s, 'r> Comparison<'s, 'r> {
         };
 
         let values = shown(self.old, name, old).zip(shown(self.new, name, new));
-        let plain =
-            Difference::new(Kind::Runtime, printable(name), values.map(|(old, new)| Values { old, new }));
-        let difference = Difference { place, needs_restart: takes != Takes::NoRestart, ..plain };
-        vec![Rc::new(Changed { name, old, new, takes, difference })]
+        let plain = Difference::new(
+            Kind::Runtime,
+            Subject::of(part).clone(),
+            values.map(|(old, new)| Values { old, new }),
+        );
+        let difference =
+            Difference { key: printable(name), place, needs_restart: takes != Takes::NoRestart, ..plain };
+        vec![Rc::new(Changed { name, owner: None, old, new, takes, difference })]
     }
 
     fn first_difference(&self, name: &str, old: &Content, new: &Content) -> Option<Place> {
@@ -142,13 +150,13 @@ fn shared(content: Option<&Content>) -> &Parts {
 }
 
 /// The same change, named as a part of `object`.
-fn inside<'r>(object: &str, changed: &Changed<'r>) -> Rc<Changed<'r>> {
-    let is_folder = object.starts_with("mount ") || object.starts_with("COPY ");
+fn inside<'r>(title: &str, object: &'r Part, changed: &Changed<'r>) -> Rc<Changed<'r>> {
+    let is_folder = matches!(Subject::of(object), Subject::File(Route::Mount | Route::Copy, _));
     let separator = if is_folder { '/' } else { ' ' };
 
-    let mut changed = changed.clone();
+    let mut changed = Changed { owner: Some(object), ..changed.clone() };
     changed.difference.key =
-        format!("{}{separator}{}", printable(object.trim_end_matches('/')), changed.difference.key);
+        format!("{}{separator}{}", printable(title.trim_end_matches('/')), changed.difference.key);
     Rc::new(changed)
 }
 

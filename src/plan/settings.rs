@@ -12,6 +12,7 @@ use engine::effective::Value;
 use engine::kafka::spelling::normalise;
 use engine::kafka::synonyms;
 use engine::kafka::version::VersionSet;
+use engine::subject::Subject;
 
 /// The old and the new value of each key.
 type Table<'k> = BTreeMap<&'k str, (Value, Value)>;
@@ -27,15 +28,19 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     }
 
     for (key, (old, new)) in &table {
-        pair.compare(kind_of(key, pair), key, old, new, |text| normalise(key, text));
+        let (kind, subject) = classify(key, pair);
+        pair.compare(kind, subject, old, new, |text| normalise(key, text));
     }
     compare_releases(pair);
 }
 
-fn kind_of(key: &str, pair: &Pair<'_, '_>) -> Kind {
+fn classify(key: &str, pair: &Pair<'_, '_>) -> (Kind, Subject) {
     let is_setting = pair.old.node.settings.get(key).is_some() || pair.new.node.settings.get(key).is_some();
     let looks_like_variable = key.starts_with(|c: char| !c.is_ascii_lowercase());
-    if looks_like_variable && !is_setting { Kind::Variable } else { Kind::Setting }
+    if looks_like_variable && !is_setting {
+        return (Kind::Variable, Subject::Variable(key.to_owned()));
+    }
+    (Kind::Setting, Subject::Setting(key.to_owned()))
 }
 
 /// Records a new release, and the defaults that change with it.
@@ -47,14 +52,17 @@ fn compare_releases(pair: &mut Pair<'_, '_>) {
 
     let releases =
         Values { old: Shown::Set(old.versions.describe()), new: Shown::Set(new.versions.describe()) };
-    pair.add(Kind::Runtime, "Kafka release", Some(releases));
+    pair.add(Kind::Runtime, Subject::field("Kafka release"), Some(releases));
     pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
 
     for NewDefault { key, was, is, why, .. } in new_defaults(old, new) {
         let old = was.map_or(Shown::Unset, Shown::Default);
         let new = is.map_or(Shown::Unset, Shown::Default);
         let values = Some(Values { old, new });
-        pair.differences.push(Difference { why, ..Difference::new(Kind::Default, key.to_owned(), values) });
+        pair.differences.push(Difference {
+            why,
+            ..Difference::new(Kind::Default, Subject::Setting(key.to_owned()), values)
+        });
     }
 }
 

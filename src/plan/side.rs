@@ -7,6 +7,7 @@ use engine::cluster::inputs::Parts;
 use engine::cluster::{Deployment, Model, Node, Process, Ref as _};
 use engine::diagnostic::{Secrets, mask};
 use engine::effective::{Program, Value, programs};
+use engine::handling::Handling;
 use engine::kafka::catalog::{self, Scope, Type};
 use engine::report::Report;
 use engine::rules::Revision;
@@ -124,6 +125,17 @@ impl<'s, 'r> Side<'s, 'r> {
         let mut lines = file.bytes().split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_start);
         let look = || lines.any(|line| line.starts_with(b"{{") || line.starts_with(b"{%"));
         file.rendering().is_none() && *self.snapshot.templates.borrow_mut().entry(id).or_insert_with(look)
+    }
+
+    pub(super) fn handling(self) -> &'r Handling {
+        Handling::of(self.model(), self.node.at)
+    }
+
+    /// Does its container get this variable, from the platform or from its Dockerfile?
+    pub(super) fn has_variable(self, name: &str) -> bool {
+        let mut of_image = self.node.built.iter().flat_map(|built| &built.variables);
+        self.process().is_some_and(|process| process.variable(name).is_some())
+            || of_image.any(|(variable, _)| variable.as_str() == name)
     }
 
     /// Everything that reaches the node.

@@ -3,6 +3,7 @@
 use super::difference::Shown;
 use super::nodes::Nodes;
 use engine::cluster::Node;
+use engine::subject::Subject;
 use reading::hash::HashSet;
 use reading::source::path;
 
@@ -40,7 +41,11 @@ fn changes(nodes: &Nodes<'_>, with_tls: &[&Node], store: &str) -> bool {
 
     nodes.differences.keys().any(|difference| {
         let is_new = difference.values.as_ref().is_some_and(|values| values.old == Shown::Unset);
-        let name = difference.key.rsplit([' ', '/']).next().unwrap_or_default();
-        !is_new && (is_store(name) || files.contains(name))
+        let is_about_store = match &difference.subject {
+            Subject::Setting(key) => is_store(key),
+            Subject::File(_, file) | Subject::Mount(file) => files.contains(path::file_name(file)),
+            _ => false,
+        };
+        is_about_store && !is_new
     })
 }

@@ -92,6 +92,9 @@ fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {
         Reason::RunsCompose => "is about how Compose runs Kafka, and no rule checks what it does",
         Reason::NamesData => "is about a data directory of Kafka, and no rule checks what it does",
         Reason::CallsRemoval => "calls a task that can delete the volumes or the data of Kafka",
+        Reason::LongValue => {
+            "uses variables that add more than 300 characters, which kraftlint does not follow"
+        }
     };
 
     let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));

@@ -51,6 +51,7 @@ mod pages;
 #[cfg(target_os = "linux")]
 mod pastes;
 mod pipelines;
+mod plan_names;
 mod policies;
 mod procedures;
 pub(crate) mod progress;
@@ -120,6 +121,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(launch::trials());
     trials.extend(unfollowed::trials());
     trials.extend(names::trials());
+    trials.extend(plan_names::trials(&cases));
     trials.extend(kafka_steps::trials());
     trials.extend(sample::of(applied_changes::trials()));
     trials.extend(line_edits::trials());

@@ -145,13 +145,31 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("unfollowed::folder", |c| {
             check(c, &[("compose.yml", COMPOSE), (".env", "DATA=./data\n")], WITH_FOLDER)
         }),
+        trial("unfollowed::limits", limits),
         trial("unfollowed::host", |c| {
             check(c, &[("server.properties", &SERVER.replace("=store", "=/srv/kafka/one"))], ON_HOST)
         }),
     ]
 }
 
-fn check(c: &mut Complaints, cluster: &[(&str, &str)], edits: &[Edit]) {
+fn limits(c: &mut Complaints) {
+    let chain = Vec::from_iter((1..30).map(|step| format!("t{step}:\n  just t{}\n", step + 1))).concat();
+    let tasks = format!("{chain}t30:\n  docker compose down -v\n");
+    let (names, options, folders) = ("cache ".repeat(60), "--profile a ".repeat(60), "a_".repeat(20));
+    check(
+        c,
+        &[("compose.yml", COMPOSE), ("justfile", &tasks)],
+        &[
+            ("Jenkinsfile", "«¦sh 'just t1'»", 1),
+            ("ship.ps1", &format!("$ALL = '{names} shop_data'\n«¦docker volume rm $ALL»"), 2),
+            ("ship.ps1", &format!("$ALL = '{names} shop_data'\ndocker volume rm $ALL\n«¦whoami»"), 0),
+            ("ship.ps1", &format!("«¦DC {options} down -v»"), 1),
+            ("ship.ps1", &format!("«¦docker volume rm {folders}data»"), 1),
+        ],
+    );
+}
+
+fn check(c: &mut Complaints, cluster: &[(&str, &str)], edits: &[(&str, &str, usize)]) {
     for (file, text, line) in edits {
         let (start, rest) = text.split_once('«').unwrap();
         let (edit, end) = rest.split_once('»').unwrap();

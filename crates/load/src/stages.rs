@@ -100,8 +100,9 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     if options.is_compared {
         handling::collect(&reader, &mut model, &manifests.objects);
     }
-    // No rule reads the inputs, and no file that is only among them becomes a source.
     if options.is_for_plan {
+        platform::base_images::collect(&mut reader, &mut model, &found.files);
+        // No rule reads the inputs, and no file that is only among them becomes a source.
         inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
     }
 

@@ -201,7 +201,10 @@ impl Started {
 
     /// Keeps it for the checks.
     pub fn record(self, process: &mut Process) {
-        let is_empty = self.script.commands.is_empty() && self.called.is_empty();
+        let is_empty = self.script.commands.is_empty()
+            && self.called.is_empty()
+            && self.whole.code.is_empty()
+            && self.preparations.is_empty();
         process.parsed.started = (!is_empty).then(|| Box::new(self));
     }
 }

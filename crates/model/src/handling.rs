@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use reading::source::Span;
+use reading::text::Text;
 
 /// How a node is deployed and started. It is only collected when two revisions are compared.
 #[derive(Debug, Default)]
@@ -13,8 +14,16 @@ pub struct Handling {
     pub operator_release: Option<String>,
     /// A command or a task that deletes one of its data directories each time that it runs.
     pub erasure: Option<Erasure>,
-    /// The scripts and units that start it, by the names of their files.
-    pub scripts: BTreeSet<String>,
+    /// The places of the scripts and units whose commands were followed.
+    pub scripts: Vec<Span>,
+    /// A digest of their code, without comments and messages.
+    pub code: u64,
+    /// A digest of the commands that this code runs, with the values of its variables.
+    pub commands: u64,
+    /// The values of the variables that this code reads, by the names of their container and themselves.
+    pub read_variables: BTreeMap<(String, String), Text>,
+    /// The variables of its container that only end up in a message.
+    pub logged_variables: BTreeSet<String>,
     /// A digest of each command at its start whose effect is unknown.
     pub unknown_commands: BTreeSet<u64>,
     /// The same for each other service that has such commands and can write to its data.

@@ -13,8 +13,10 @@ use crate::size_limits::SizeLimits;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use crate::unread::Excerpt;
 use knowledge::script::Script;
+use reading::compose::Build;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
+use reading::text::Text;
 
 /// All of it.
 #[derive(Debug, Default)]
@@ -39,6 +41,8 @@ pub struct Inferred {
     pub test_data: HashSet<FileId>,
     /// The containers whose `build` is that of a script, of another service or of `[images]`.
     pub built_elsewhere: HashSet<crate::ProcessRef>,
+    /// The images that a node's own one is built from, if they are built here too. Only collected for a plan.
+    pub base_images: HashMap<NodeRef, Vec<(Text, Build)>>,
     /// How each Compose project is started.
     pub launches: HashMap<DeploymentRef, Launch>,
     /// The property files of topics, by their cluster.

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::subject::Subject;
 use crate::table::NodeRef;
 use reading::hash::HashMap;
 use reading::source::{self, FileId, Sources, Span};
@@ -26,9 +27,6 @@ pub const ENCRYPTED: &str = "encrypted variables";
 /// While it stays the same, the values beside it that take a restart are at most written in another way.
 pub const DEFINITION: &str = "definition of the container";
 
-/// The start of the name of each field in the definition of a Compose volume.
-pub const VOLUME: &str = "volume ";
-
 /// Parts by the names that a plan gives them.
 pub type Parts = BTreeMap<String, Part>;
 
@@ -39,6 +37,8 @@ pub struct Part {
     pub content: Content,
     /// What it takes to change it.
     pub takes: Takes,
+    subject: Subject,
+    referrers: Vec<String>,
 }
 
 /// What it takes until a changed part is in effect, the least first.
@@ -91,17 +91,53 @@ impl File {
 impl Part {
     /// A single value.
     pub fn value(text: Text, takes: Takes) -> Part {
-        Part { content: Content::Values(vec![text]), takes }
+        part(Content::Values(vec![text]), takes)
     }
 
     /// See [`Content::Object`].
     pub fn object(parts: Parts, place: Span) -> Part {
-        Part { takes: most_of(&parts), content: Content::Object(Arc::new(parts), place) }
+        let takes = most_of(&parts);
+        part(Content::Object(Arc::new(parts), place), takes)
     }
 
     /// See [`Content::Shared`].
     pub fn shared(parts: Parts) -> Part {
-        Part { takes: most_of(&parts), content: Content::Shared(Arc::new(parts)) }
+        let takes = most_of(&parts);
+        part(Content::Shared(Arc::new(parts)), takes)
+    }
+}
+
+/// Until it gets a subject, no plan understands a change to it.
+pub fn part(content: Content, takes: Takes) -> Part {
+    Part { content, takes, subject: Subject::Other(""), referrers: Vec::new() }
+}
+
+/// The same ConfigMap or Secret, with the paths of the fields that name it.
+pub fn with_referrers(object: Part, referrers: Vec<String>) -> Part {
+    Part { referrers, ..object }
+}
+
+/// See [`with_referrers`].
+pub fn referrers(object: &Part) -> &[String] {
+    &object.referrers
+}
+
+impl Subject {
+    /// What a part is.
+    pub fn of(part: &Part) -> &Subject {
+        &part.subject
+    }
+
+    /// Makes it the subject of `part`.
+    pub fn attach(self, part: Part) -> Part {
+        Part { subject: self, ..part }
+    }
+
+    /// Adds its `part` under its title, if there is one.
+    pub fn add_to(self, parts: &mut Parts, part: impl Into<Option<Part>>) {
+        if let Some(part) = part.into() {
+            parts.insert(self.to_string(), self.attach(part));
+        }
     }
 }
 

@@ -64,6 +64,7 @@ pub mod started;
 pub mod state;
 pub mod storage;
 pub mod strimzi_details;
+pub mod subject;
 mod table;
 mod tables;
 pub mod unfollowed;

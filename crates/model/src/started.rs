@@ -4,13 +4,26 @@ use knowledge::script::{Launch, Script};
 use reading::source::FileId;
 use reading::text::Text;
 
-/// That of one process.
+/// The commands that a container runs when it starts.
 #[derive(Debug, Default)]
 pub struct Started {
     /// The commands of its start, without those that only show a message.
     pub script: Script,
     /// The scripts, in the order of their first calls.
     pub called: Vec<Called>,
+    /// Only collected to compare two revisions.
+    pub whole: WholeStart,
+    /// The same for each of its init containers.
+    pub preparations: Vec<WholeStart>,
+}
+
+/// A start with its messages, and with those of the user's scripts that checks take for an entrypoint or a known helper.
+#[derive(Debug, Default)]
+pub struct WholeStart {
+    /// Its commands.
+    pub script: Script,
+    /// The words of its command, and the text of each script that was followed.
+    pub code: Vec<Text>,
 }
 
 /// A call of a script that is mounted or copied.

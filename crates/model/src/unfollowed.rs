@@ -39,4 +39,6 @@ pub enum Reason {
     NamesData,
     /// It calls a task or a script that removes one of these.
     CallsRemoval,
+    /// It uses a variable whose value is too long to fill in, so it may do any of that.
+    LongValue,
 }

@@ -1,16 +1,28 @@
 //! Whether a difference is known to be harmless, is judged by a rule, or is not understood.
 //!
-//! Whatever no list here names is not understood, and makes the verdict uncertain.
+//! Only its subject decides, and never a name that the user has chosen. What is not understood makes the verdict uncertain.
 
-mod parts;
+mod fields;
+mod files;
+mod objects;
+mod pointers;
 mod settings;
 
 use super::difference::{Difference, Kind, Shown};
 use super::pair::Pair;
 use engine::cluster::storage::disks::Disk;
-use engine::handling::Handling;
+use engine::subject::{Subject, TaskEffect};
+use pointers::Pointers;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) use files::is_start_script;
+
+/// These modules of Ansible install something, or set up the machine.
+const INSTALLING: &str = "\
+    apt dnf file firewalld get_url group package pam_limits pip service set_fact sysctl systemd \
+    systemd_service ufw unarchive user yum";
+
+/// Of several, the last one counts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Meaning {
     /// It loses no data, splits no cluster, and neither opens the cluster nor locks anybody out.
     Harmless,
@@ -31,12 +43,23 @@ impl Meaning {
 
 /// The keys of the differences of a node that nothing has judged.
 pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
-    let open = pair.differences.iter().filter(|one| meaning(pair, one) == Meaning::NotUnderstood);
-    let mut keys = Vec::from_iter(open.map(|difference| difference.key.clone()));
+    let pointers = Pointers::new(pair);
+    let mut open = Vec::from_iter(&pair.differences);
+    open.retain(|difference| meaning(pair, &pointers, difference) == Meaning::NotUnderstood);
+    let mut keys = Vec::from_iter(open.iter().map(|difference| difference.key.clone()));
 
-    let [old, new] = [pair.old, pair.new].map(|side| Handling::of(side.model(), side.node.at));
+    // A variable may switch on a part of a script that has not changed.
+    if keys.is_empty() && has_other_variable(pair) && by_commands(pair) == Meaning::NotUnderstood {
+        keys.push("the commands at its start".to_owned());
+    }
+
+    let (old, new) = (pair.old.handling(), pair.new.handling());
+    let owners = Vec::from_iter(
+        open.iter().filter_map(|difference| pair.parts.get(difference)?.owner).map(Subject::of),
+    );
     for (service, commands) in &new.other_services {
-        if old.other_services.get(service) != Some(commands) {
+        let is_named = owners.contains(&&Subject::Service(service.clone()));
+        if !is_named && old.other_services.get(service) != Some(commands) {
             keys.push(format!("the service {service}"));
         }
     }
@@ -52,14 +75,72 @@ fn has_other_own_image(pair: &Pair<'_, '_>) -> bool {
     pair.new.node.built.is_some() && old != new
 }
 
-fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
-    match difference.kind {
-        Kind::Count | Kind::Default => Meaning::Judged,
-        Kind::Setting => settings::meaning(pair, &difference.key),
-        // The model follows what the image's own entrypoint does with each variable.
-        Kind::Variable if pair.new.node.entry.is_some() => Meaning::Judged,
-        Kind::Variable | Kind::Runtime => parts::meaning(pair, difference),
+fn has_other_variable(pair: &Pair<'_, '_>) -> bool {
+    pair.new.process().is_some()
+        && pair.differences.iter().any(|difference| difference.kind == Kind::Variable)
+}
+
+fn meaning(pair: &Pair<'_, '_>, pointers: &Pointers<'_, '_>, difference: &Difference) -> Meaning {
+    if matches!(difference.kind, Kind::Count | Kind::Default) {
+        return Meaning::Judged;
     }
+    let part = pair.parts.get(difference);
+    let owner = part.and_then(|part| part.owner);
+    if let Some(meaning) = objects::meaning(owner, difference) {
+        return meaning;
+    }
+
+    match &difference.subject {
+        Subject::Setting(key) => settings::meaning(pair, key),
+        // Nobody knows what another service does with it.
+        Subject::Variable(_) if owner.is_some() => Meaning::NotUnderstood,
+        // The model follows what the image's own entrypoint does with each variable.
+        Subject::Variable(_) if part.is_none() && pair.new.node.entry.is_some() => Meaning::Judged,
+        Subject::Variable(name) => fields::of_variable(pair, name),
+        Subject::Field(path) => fields::meaning(pair, path),
+        Subject::Command => by_commands(pair),
+        Subject::StartScript => of_start_on_host(pair, difference),
+        Subject::UnitKey(key) if key.starts_with("ExecStart") => of_start_on_host(pair, difference),
+        Subject::UnitKey(key) if !difference.needs_restart => Meaning::harmless_if(!key.starts_with("Exec")),
+        Subject::UnitKey(key) => fields::meaning(pair, key),
+        Subject::Mount(_) => Meaning::judged_if(knows_disks(pair)),
+        Subject::File(_, path) => {
+            part.map_or(Meaning::NotUnderstood, |part| files::meaning(pair, pointers, path, part))
+        }
+        Subject::Dockerfile => {
+            Meaning::harmless_if(part.is_some_and(|part| files::builds_the_same(pair, part)))
+        }
+        Subject::Resource { kind, field, .. } => {
+            Meaning::judged_if(kind == "volume" && (field != "external" || is_added(difference)))
+        }
+        Subject::Task(_, TaskEffect::Reads | TaskEffect::EditsSettings) => Meaning::Judged,
+        Subject::Task(module, TaskEffect::Usual) => Meaning::harmless_if(is_in(INSTALLING, module)),
+        Subject::TaskForFile(_) | Subject::Definition(_) => Meaning::Harmless,
+        Subject::ValueIn(subject) => match subject.as_ref() {
+            Subject::Field(path) => fields::meaning(pair, path),
+            Subject::File(_, path) => pointers.meaning(path).unwrap_or(Meaning::NotUnderstood),
+            _ => Meaning::NotUnderstood,
+        },
+        Subject::Task(_, TaskEffect::Removes)
+        | Subject::BaseImage(_)
+        | Subject::Service(_)
+        | Subject::Object { .. }
+        | Subject::Other(_) => Meaning::NotUnderstood,
+    }
+}
+
+fn of_start_on_host(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
+    let sources = pair.new.sources();
+    let mut scripts = pair.new.node.starts.iter().map(|start| sources.name(sources.origin(start.span).file));
+    match &difference.place {
+        Some(place) if scripts.any(|script| script == place.file) => by_commands(pair),
+        _ => Meaning::NotUnderstood,
+    }
+}
+
+/// An edit of the start is understood if it only touches commands that are.
+fn by_commands(pair: &Pair<'_, '_>) -> Meaning {
+    Meaning::judged_if(pair.old.handling().unknown_commands == pair.new.handling().unknown_commands)
 }
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.

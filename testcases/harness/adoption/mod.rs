@@ -18,6 +18,7 @@ mod operators;
 mod outputs;
 mod own_commands;
 mod own_images;
+mod own_starts;
 mod repositories;
 mod review;
 mod second_faults;
@@ -63,6 +64,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         own_commands::TESTS,
         first_week::TESTS,
         own_images::TESTS,
+        own_starts::TESTS,
         settings::TESTS,
         nested_settings::TESTS,
     ];

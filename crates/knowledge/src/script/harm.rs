@@ -5,7 +5,7 @@ use reading::text::Text;
 
 /// These only read, wait or steer the shell.
 const READING: &str = "\
-    : [ [[ basename break cat cd continue cut date declare df dirname du echo env exit export expr false \
+    ( ) : [ [[ basename break cat cd continue cut date declare df dirname du echo env exit export expr false \
     free getent grep head hostname id local ls nc netstat nslookup pgrep printenv printf ps pwd read \
     readonly return seq set shift sleep ss stat tail test tr true ulimit umask uname unset uptime wait wc \
     which whoami";
@@ -27,6 +27,12 @@ pub fn removed_folders(command: &Command) -> Vec<Text> {
     }
 }
 
+/// Can a program of this name delete, move or overwrite the files of a folder?
+pub fn can_destroy(program: &str) -> bool {
+    matches!(program, "dd" | "find" | "mv" | "rm" | "rsync" | "shred" | "truncate" | "unlink" | "wipefs")
+        || program.starts_with("mkfs")
+}
+
 fn is_recursive(option: &str) -> bool {
     option == "--recursive" || (!option.starts_with("--") && option.contains(['r', 'R']))
 }
@@ -38,7 +44,10 @@ pub fn only_reads(command: &Command) -> bool {
 
 /// Is it harmless, or does the model have its effect, as for an edit of the settings?
 pub fn is_understood(command: &Command) -> bool {
-    if kafka_tools::server_start(command).is_some() || kafka_tools::format(command).is_some() {
+    if command.is_message
+        || kafka_tools::server_start(command).is_some()
+        || kafka_tools::format(command).is_some()
+    {
         return true;
     }
     if !command.writes.iter().all(|file| is_stream(file) || is_settings(file.as_str())) {

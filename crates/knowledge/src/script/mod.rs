@@ -55,7 +55,7 @@ pub use keytool::Certificate;
 pub use paths::{fits, may_be_same};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
 pub use programs::{installs, is_utility};
-pub use prose::{without_preamble, without_prose};
+pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};

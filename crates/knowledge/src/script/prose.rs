@@ -1,8 +1,9 @@
 //! The text of a script without comments and messages. The rest keeps its places.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::{Script, parse_script};
+use super::{Script, harm, parse_script};
 use reading::container::Words;
 use reading::sort::Order as _;
 use reading::source::Span;
@@ -12,6 +13,24 @@ use reading::words::contains_any;
 /// Without all of them.
 pub fn without_prose(text: &Text) -> Text {
     without(text, |script, _| script.messages.iter().map(offsets).collect())
+}
+
+/// What two revisions of a script share if only their comments, messages, indents and double quotes differ.
+pub fn effective_code(text: &Text) -> String {
+    let code = without(text, idle_messages).as_str().replace('"', "");
+    let statements =
+        code.split(['\n', ';']).map(|statement| Vec::from_iter(statement.split_whitespace()).join(" "));
+    Vec::from_iter(statements.filter(|statement| !matches!(statement.as_str(), "" | ">&2"))).join("\n")
+}
+
+/// Those in which no `$(…)` does more than read.
+fn idle_messages(script: &Script, _: &str) -> Vec<Range<usize>> {
+    let acting =
+        script.commands.iter().filter(|command| command.is_substituted() && !harm::only_reads(command));
+    let acting = BTreeSet::from_iter(acting.map(|command| command.span.start));
+    let idle =
+        script.messages.iter().filter(|message| acting.range(message.start..message.end).next().is_none());
+    idle.map(offsets).collect()
 }
 
 /// For a health check, in which only the messages before the first command have no say in the result.

@@ -5,29 +5,35 @@ use std::collections::BTreeMap;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
+use model::started::{Started, WholeStart};
 use reading::container::MountKind;
 
 /// The known files, by the name of their volume and their path in it.
 type Files = BTreeMap<String, Text>;
 
-/// The container of a process, after its preparations have run.
-pub(super) fn prepared<'p, 'r: 'p>(reader: &mut Reader<'r>, process: &'p Process) -> Container<'p> {
-    let (mut files, mut earlier) = (Files::new(), Script::default());
+/// The container of a process, after its preparations have run. See [`Started::preparations`] for the list.
+pub(super) fn prepared<'p, 'r: 'p>(
+    reader: &mut Reader<'r>,
+    process: &'p Process,
+) -> (Container<'p>, Vec<WholeStart>) {
+    let (mut files, mut earlier, mut starts) = (Files::new(), Script::default(), Vec::new());
     for step in &process.preparations {
         let container = Container { prepared: mounts(step, &files), ..Container::new(reader, step) };
-        earlier.commands.extend(run(reader, &container, &mut files).commands);
+        let started = run(reader, &container, &mut files);
+        earlier.commands.extend(started.script.commands);
+        starts.push(started.whole);
     }
-    Container { prepared: mounts(process, &files), earlier, ..Container::new(reader, process) }
+    (Container { prepared: mounts(process, &files), earlier, ..Container::new(reader, process) }, starts)
 }
 
-fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) -> Script {
+fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) -> Started {
     let (volumes, start) = (&container.process.shared_volumes, container.start());
     let mut walk = Walk::new(reader, &start);
     if container.words.is_empty() {
         walk.disk.lose();
     }
-    let script = walk.started().script;
-    walk.run(&script.commands, |_, _| {});
+    let started = walk.started();
+    walk.run(&started.script.commands, |_, _| {});
     let earlier = container.prepared.iter().map(|mount| mount.target.to_string());
     for path in earlier.chain(walk.disk.written()) {
         let around =
@@ -38,7 +44,7 @@ fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) ->
             _ => files.remove(&name),
         };
     }
-    script
+    started
 }
 
 /// The files as a process sees them.

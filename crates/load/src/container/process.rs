@@ -7,6 +7,7 @@ use super::run::Program;
 use super::{client, invisible, neighbour, node, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
+use model::started::Started;
 use model::{Form, Phase, Topic, Unread};
 
 /// What containers leave for later stages.
@@ -38,7 +39,7 @@ impl Stage<'_, '_> {
     ) {
         let Some(process) = deployment.processes.get(at.process) else { return };
         let (variables, invisible) = invisible::take_out(&process.environment);
-        let container = preparation::prepared(self.reader, process);
+        let (container, preparations) = preparation::prepared(self.reader, process);
         let run = program::run(self.reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
@@ -48,7 +49,7 @@ impl Stage<'_, '_> {
             self.model.add(node);
         }
         if let Some(process) = deployment.processes.get_mut(at.process) {
-            run.started.record(process);
+            Started { preparations, ..run.started }.record(process);
         }
     }
 
@@ -66,7 +67,7 @@ impl Stage<'_, '_> {
             return;
         };
         let (variables, invisible) = invisible::take_out(&process.environment);
-        let container = preparation::prepared(reader, process);
+        let (container, preparations) = preparation::prepared(reader, process);
         let mut run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
@@ -156,7 +157,7 @@ impl Stage<'_, '_> {
             (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
             process.outgoing.requests = script.requests;
             process.environment_incomplete = unseen;
-            run.started.record(process);
+            Started { preparations, ..run.started }.record(process);
         }
     }
 }

@@ -1,12 +1,16 @@
 //! Collects how each node is deployed and started, for the review of a change.
 
 mod commands;
+mod dirs;
 mod pod_commands;
+mod unknown;
+mod variables;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
-use commands::{Commands, erased_by};
+use commands::Commands;
+use dirs::{erased_by, on_machine};
 use model::handling::Handling;
 use pod_commands::Workloads;
 
@@ -26,7 +30,7 @@ fn add_tasks(reader: &Reader<'_>, model: &Model, node: &Node, handling: &mut Han
     let Some(deliveries) = node.host.as_ref().and_then(|host| reader.deliveries.get(&host.folder)) else {
         return;
     };
-    let dirs = commands::on_machine(model, node);
+    let dirs = on_machine(model, node);
     let role = if node.is_controller() { "controller" } else { "broker" };
 
     for delivery in deliveries {

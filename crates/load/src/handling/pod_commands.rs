@@ -14,7 +14,7 @@ pub(super) struct Workloads<'o> {
 
 /// A command, and the `volumeMounts` of its container.
 pub(super) struct PodCommand<'o> {
-    pub(super) script: Script,
+    pub(super) words: Vec<Text>,
     mounts: &'o [Value],
 }
 
@@ -48,8 +48,7 @@ fn commands_of(container: &Value) -> [PodCommand<'_>; 3] {
     let hook = |name: &str| container.texts(&format!("lifecycle.{name}.exec.command"));
 
     let mounts = container.items("volumeMounts");
-    [own, hook("postStart"), hook("preStop")]
-        .map(|words| PodCommand { script: script::parse_argv(&words), mounts })
+    [own, hook("postStart"), hook("preStop")].map(|words| PodCommand { words, mounts })
 }
 
 impl PodCommand<'_> {

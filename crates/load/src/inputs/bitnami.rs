@@ -8,6 +8,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart;
 use model::inputs::{Content, Part, Parts, Takes};
+use model::subject::Subject;
 
 /// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
 /// the settings, as the addresses of `externalAccess` do, is compared there.
@@ -72,7 +73,7 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o Char
     parts.retain(|path, part| !is_default(chart, path, part));
     // A label of the pods has it.
     if let Some(version) = &chart.version {
-        parts.insert("chart version".to_owned(), Part::value(version.clone(), Takes::Restart));
+        Subject::field("chart version").add_to(&mut parts, Part::value(version.clone(), Takes::Restart));
     }
 
     // It stands apart, because it says nothing about the other values.

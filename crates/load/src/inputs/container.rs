@@ -7,7 +7,8 @@ use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use model::Platform;
 use model::inferred::Inferred;
-use model::inputs::{Content, Part, Parts, Takes, VOLUME};
+use model::inputs::{self, Content, Part, Parts, Takes};
+use model::subject::{Route, Subject};
 use reading::compose::Build;
 use reading::container::{FORM_OF, OtherOption};
 
@@ -41,7 +42,7 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
     }
 
     if is_left_to_compose(opener, model, node, process) {
-        options.retain(|option| is_in_definition(&option.name));
+        options.retain(|option| is_in_definition(option));
         fields::add_definition(service_hash::hashed(process, &options), parts);
     }
     add_mounts(opener, process, parts);
@@ -49,10 +50,16 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
     // These have the values of the build's arguments in their paths.
     for copy in node.built.iter().flat_map(|built| &built.files) {
         let MountSource::Bind(written, Some(_)) = &copy.source else { continue };
-        parts.extend(content(opener, copy, Takes::Restart).map(|part| (format!("COPY {written}"), part)));
+        Subject::File(Route::Copy, written.to_string()).add_to(parts, content(opener, copy, Takes::Restart));
     }
     if let Some(build) = &process.build {
         add_build(opener, build, process.name.span(), parts);
+    }
+    for (image, build) in Inferred::of(model).base_images.get(&node.at).into_iter().flatten() {
+        let mut base = Parts::new();
+        add_build(opener, build, image.span(), &mut base);
+        add_build_options(build, &mut base);
+        Subject::BaseImage(image.to_string()).add_to(parts, Part::object(base, image.span()));
     }
     if node.process.is_some_and(|at| Inferred::of(model).built_elsewhere.contains(&at)) {
         add_link(process, parts);
@@ -62,12 +69,16 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
 /// Another tag may have been built from other files. The options of the build are not among those of the container.
 fn add_link(process: &Process, parts: &mut Parts) {
     let Some(build) = &process.build else { return };
-    parts.extend(process.image.clone().map(|image| ("tag".to_owned(), Part::value(image, Takes::Restart))));
+    Subject::Other("tag")
+        .add_to(parts, process.image.clone().map(|image| Part::value(image, Takes::Restart)));
+    add_build_options(build, parts);
+}
 
+fn add_build_options(build: &Build, parts: &mut Parts) {
     let arguments = build.args.iter().map(|(name, value)| (format!("build.args.{name}"), value));
     for (name, value) in arguments.chain([("build.target".to_owned(), &build.target)]) {
         let Some(value) = value.clone() else { continue };
-        parts.insert(name, Part { content: Content::Text(value), takes: Takes::Restart });
+        Subject::Field(name).add_to(parts, inputs::part(Content::Text(value), Takes::Restart));
     }
 }
 
@@ -80,15 +91,26 @@ fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node, process: 
         && !has_playbook
 }
 
-fn is_in_definition(name: &str) -> bool {
-    !is_content(name)
-        && !name.starts_with(VOLUME)
-        && !is_among(name, OPTIONS.no_restart)
-        && !is_among(name, &["deploy.replicas", "healthcheck.test"])
+fn is_in_definition(option: &OtherOption) -> bool {
+    match subject_of(option) {
+        Subject::Field(path) => {
+            !is_among(&path, OPTIONS.no_restart) && !is_among(&path, &["deploy.replicas", "healthcheck.test"])
+        }
+        Subject::Resource { kind, .. } => kind == "network",
+        _ => false,
+    }
 }
 
-fn is_content(name: &str) -> bool {
-    name.starts_with("secret ") || name.starts_with("config ")
+/// What a service uses from the top level of its project is called `KIND NAME FIELD`.
+fn subject_of(option: &OtherOption) -> Subject {
+    match *Vec::from_iter(option.name.splitn(3, ' ')) {
+        ["secret", name] => Subject::File(Route::Secret, name.to_owned()),
+        ["config", name] => Subject::File(Route::Config, name.to_owned()),
+        [kind @ ("config" | "network" | "secret" | "volume"), name, field] => {
+            Subject::Resource { kind: kind.to_owned(), name: name.to_owned(), field: field.to_owned() }
+        }
+        _ => Subject::field(&option.name),
+    }
 }
 
 /// Adds the services that must end before the node starts, and that can leave files for it.
@@ -109,14 +131,17 @@ pub(super) fn add_preparations(opener: &Opener<'_>, model: &Model, node: &Node, 
             continue;
         }
 
-        let hidden = |text: &Text| Part { content: Content::Text(text.clone()), takes: Takes::ManualRestart };
-        let mut own = Parts::from_iter(other.image.iter().map(|image| ("image".to_owned(), hidden(image))));
-        own.extend(other.words().enumerate().map(|(at, word)| (format!("command[{at}]"), hidden(word))));
+        let hidden = |text: &Text| inputs::part(Content::Text(text.clone()), Takes::ManualRestart);
+        let mut own = Parts::new();
+        Subject::field("image").add_to(&mut own, other.image.as_ref().map(hidden));
+        for (at, word) in other.words().enumerate() {
+            Subject::Field(format!("command[{at}]")).add_to(&mut own, hidden(word));
+        }
         for Variable { name, value, .. } in &other.environment {
-            own.extend(value.as_ref().map(|value| (name.to_string(), hidden(value))));
+            Subject::Variable(name.to_string()).add_to(&mut own, value.as_ref().map(hidden));
         }
         add_mounts(opener, other, &mut own);
-        parts.insert(format!("service {name}"), Part::object(own, other.name.span()));
+        Subject::Service(name.to_owned()).add_to(parts, Part::object(own, other.name.span()));
     }
 }
 
@@ -130,8 +155,8 @@ fn disks(process: &Process) -> impl Iterator<Item = &str> {
 
 fn add_mounts(opener: &Opener<'_>, process: &Process, parts: &mut Parts) {
     for mount in &process.mounts {
-        let name = format!("mount {}", path::normalise(mount.target.as_str()));
-        parts.extend(content(opener, mount, Takes::ManualRestart).map(|part| (name, part)));
+        let subject = Subject::File(Route::Mount, path::normalise(mount.target.as_str()));
+        subject.add_to(parts, content(opener, mount, Takes::ManualRestart));
     }
 }
 
@@ -143,10 +168,7 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {
             let text = Text::decoded(String::from_utf8_lossy(file.content.bytes()), place);
-            parts.insert(
-                "Dockerfile".to_owned(),
-                Part { content: Content::File(file), takes: Takes::Restart },
-            );
+            Subject::Dockerfile.add_to(parts, inputs::part(Content::File(file), Takes::Restart));
             text
         }
         (None, Err(_)) => return,
@@ -155,7 +177,7 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
     for pattern in dockerfile::copied_patterns(text.slice()) {
         for name in opener.matching(context, pattern.as_str()) {
             let part = opener.part(&path::join(context, name.trim_start_matches('/')), place, Takes::Restart);
-            parts.extend(part.map(|part| (format!("COPY {name}"), part)));
+            Subject::File(Route::Copy, name).add_to(parts, part);
         }
     }
 }
@@ -163,26 +185,29 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
 fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
     let OtherOption { name, value, file, .. } = option;
     let Some(takes) = OPTIONS.takes(name) else { return };
-    // A volume has a hash of its own.
-    let takes = if name.starts_with(VOLUME) { Takes::NoRestart } else { takes };
+    let subject = subject_of(option);
+    let (takes, is_content) = match &subject {
+        // A volume has a hash of its own.
+        Subject::Resource { kind, .. } if kind == "volume" => (Takes::NoRestart, false),
+        Subject::Resource { kind, .. } if kind == "network" => (takes, false),
+        Subject::Resource { .. } | Subject::File(..) => (Takes::ManualRestart, true),
+        _ => (takes, false),
+    };
 
     if let Some(file) = file.as_ref().and_then(|file| opener.part(file, value.span(), Takes::ManualRestart)) {
-        parts.insert(name.clone(), file);
-    } else if is_content(name) {
-        parts.insert(
-            name.clone(),
-            Part { content: Content::Text(value.clone()), takes: Takes::ManualRestart },
-        );
+        subject.add_to(parts, file);
+    } else if is_content {
+        subject.add_to(parts, inputs::part(Content::Text(value.clone()), takes));
     } else if let Some(Part { content: Content::Values(list), .. }) = parts.get_mut(name) {
         list.push(value.clone());
     } else {
-        parts.insert(name.clone(), Part::value(value.clone(), takes));
+        subject.add_to(parts, Part::value(value.clone(), takes));
     }
 }
 
 fn content(opener: &Opener<'_>, mount: &Mount, takes: Takes) -> Option<Part> {
     match &mount.source {
-        MountSource::Content(text) => Some(Part { content: Content::Text(text.clone()), takes }),
+        MountSource::Content(text) => Some(inputs::part(Content::Text(text.clone()), takes)),
         // An absolute path is on a host. Only a play that puts a file there makes it known.
         MountSource::Bind(_, Some(name))
             if mount.beside().is_some() || opener.reader.sources.find(name).is_some() =>

@@ -3,7 +3,8 @@
 use std::cell::{Cell, OnceCell, RefCell};
 
 use crate::shared::prelude::*;
-use model::inputs::{Content, File, Part, Parts, Takes};
+use model::inputs::{self, Content, File, Part, Parts, Takes};
+use model::subject::{Route, Subject};
 use reading::source::{Glob, Kind, ReadError};
 
 const MAX_FILES: usize = 2000;
@@ -51,7 +52,7 @@ impl<'r> Opener<'r> {
             Err(ReadError::Other(why)) if why == TOO_MANY_BYTES => Content::BeyondLimit(TOO_MANY_BYTES),
             Err(_) => return None,
         };
-        Some(Part { content, takes })
+        Some(inputs::part(content, takes))
     }
 
     pub(super) fn is_folder(&self, name: &str) -> bool {
@@ -80,12 +81,13 @@ impl<'r> Opener<'r> {
         }
         let names = self.names_below(folder);
         if names.len() > MAX_FILES {
-            return Some(Part { content: Content::BeyondLimit(TOO_MANY_FILES), takes });
+            return Some(inputs::part(Content::BeyondLimit(TOO_MANY_FILES), takes));
         }
 
         let mut parts = Parts::new();
         for name in names.iter().filter(|name| !self.is_folder(name)) {
-            parts.extend(self.part(name, place, takes).map(|part| (path::relative(name, folder), part)));
+            Subject::File(Route::Inside, path::relative(name, folder))
+                .add_to(&mut parts, self.part(name, place, takes));
         }
         // git keeps no empty folders.
         if parts.is_empty() {

@@ -5,6 +5,7 @@ use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::inputs::{Part, Parts, Takes};
+use model::subject::Subject;
 
 /// An object, and where it is applied.
 #[derive(Clone, Copy)]
@@ -18,14 +19,11 @@ pub(super) struct Applied<'o> {
 
 impl Applied<'_> {
     /// `Service kafka`
-    pub(super) fn title(&self) -> String {
-        format!("{} {}", self.object.kind, self.object.name())
-    }
-
     /// Adds it as an object that changes while the nodes keep running.
     pub(super) fn add_without_restart(&self, parts: &mut Parts) {
         let fields = fields::of(self.root, |_| Some(Takes::NoRestart));
-        parts.insert(self.title(), Part::object(fields, self.object.title().span()));
+        let subject = Subject::object(self.object.kind.as_str(), self.object.name());
+        subject.add_to(parts, Part::object(fields, self.object.title().span()));
     }
 
     /// May the two be applied to the same namespace?

@@ -8,6 +8,7 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::platform::kubernetes::operators::release::{CONFLUENT, Installed};
 use crate::shared::prelude::*;
 use model::inputs::{Part, Parts, Takes};
+use model::subject::Subject;
 use model::{Member, Operator, StrimziCluster};
 
 pub(super) struct Kubernetes<'c> {
@@ -123,10 +124,8 @@ impl<'c> Kubernetes<'c> {
 
         // Each release has images of its own.
         if let Some(release) = release {
-            parts.insert(
-                format!("{:?} release", member.operator),
-                Part::value(release.clone(), Takes::Restart),
-            );
+            Subject::Field(format!("{:?} release", member.operator))
+                .add_to(&mut parts, Part::value(release.clone(), Takes::Restart));
         }
         if let Some(managed) = self.managed.get(&node.anchor) {
             parts.insert("topics and users".to_owned(), managed.clone());

@@ -60,6 +60,8 @@ pub(crate) fn collect(
     let deployers = deployers::find(&opener, model, objects, candidates);
     drop((kubernetes, disk));
     Applied::of_mut(model).deployers = deployers;
-    Applied::of_mut(model).searched = unfollowed::find(reader, model, objects);
+    let (searched, doubt) = unfollowed::find(reader, model, objects);
+    Applied::of_mut(model).searched = searched;
+    Applied::of_mut(model).doubts.extend(doubt);
     model.inputs = inputs;
 }

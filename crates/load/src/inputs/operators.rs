@@ -8,6 +8,7 @@ use super::references::{Context, References};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::inputs::{Content, Part, Parts, Takes};
+use model::subject::Subject;
 
 /// For `spec.kafka` of a Kafka, and for the `spec` of a KafkaNodePool.
 const STRIMZI: Exceptions = Exceptions {
@@ -71,7 +72,8 @@ pub(super) fn strimzi<'o>(
     }
     // The brokers get its metrics reporter.
     if let Some(place) = kafka.root.span("spec.cruiseControl") {
-        parts.insert("Cruise Control".to_owned(), Part::value(Text::decoded("true", place), Takes::Restart));
+        Subject::field("Cruise Control")
+            .add_to(&mut parts, Part::value(Text::decoded("true", place), Takes::Restart));
     }
     parts
 }
@@ -99,7 +101,7 @@ fn add_strimzi<'o>(
         None => Some(Takes::NoRestart),
     };
     let own = Part::object(fields::of(resource.root, takes), resource.object.title().span());
-    parts.insert(resource.object.kind.to_string(), own);
+    Subject::object(resource.object.kind.as_str(), "").add_to(parts, own);
 
     for (key, value) in resource.root.at(for_pods).entries() {
         if let Some(takes) = takes(&format!("{start}{key}")) {

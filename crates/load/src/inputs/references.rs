@@ -8,31 +8,43 @@ use super::index::{Applied, Index};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::kubernetes::decoded;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{self, Content, Part, Parts, Takes};
+use model::subject::{Route, Subject};
 
 /// Stands for all keys of an object.
 const ALL: &str = "";
 
-/// The keys that are used of each object, by its kind and name.
+/// How each object is used, by its kind and name.
 #[derive(Default)]
-pub(super) struct References<'o>(BTreeMap<(&'static str, &'o str), BTreeSet<&'o str>>);
+pub(super) struct References<'o>(BTreeMap<(&'static str, &'o str), Uses<'o>>);
+
+#[derive(Default)]
+struct Uses<'o> {
+    keys: BTreeSet<&'o str>,
+    /// The paths of the fields that name the object.
+    referrers: Vec<String>,
+}
 
 impl<'o> References<'o> {
-    /// Looks at the `value` of `key` and all below it. A key such as `existingSecret` tells the kind.
-    pub(super) fn find(&mut self, key: &str, value: &'o Value) {
-        self.find_files(key, value, &[ALL]);
+    /// Looks at the `value` of a `field` and all below it. A key such as `existingSecret` tells the kind.
+    pub(super) fn find(&mut self, field: &str, value: &'o Value) {
+        self.find_files(field, value, &[ALL]);
     }
 
     /// The same for a volume of which only these files are mounted.
-    pub(super) fn find_files(&mut self, key: &str, value: &'o Value, files: &[&'o str]) {
+    pub(super) fn find_files(&mut self, field: &str, value: &'o Value, files: &[&'o str]) {
+        let key = field.rsplit('.').next().unwrap_or_default();
         let names = [value.as_str(), value.str("name"), value.str("secretName")];
         let Some(object) = kind_of(key).zip(names.into_iter().find(|name| !name.is_empty())) else {
-            value.list().iter().for_each(|item| self.find_files(key, item, files));
-            value.entries().iter().for_each(|(key, below)| self.find_files(key.as_str(), below, files));
+            value.list().iter().for_each(|item| self.find_files(field, item, files));
+            for (key, below) in value.entries() {
+                self.find_files(&format!("{field}.{key}"), below, files);
+            }
             return;
         };
 
-        let keys = self.0.entry(object).or_default();
+        let Uses { keys, referrers } = self.0.entry(object).or_default();
+        referrers.push(field.to_owned());
         match value.items("items") {
             [] if value.has("key") => keys.extend([value.str("key")]),
             [] => keys.extend(files),
@@ -42,7 +54,7 @@ impl<'o> References<'o> {
 
     /// Adds those that are in the files.
     pub(super) fn add(self, cx: &Context<'_, 'o>, from: &Applied<'o>, takes: Takes, parts: &mut Parts) {
-        for ((kind, name), keys) in self.0 {
+        for ((kind, name), Uses { keys, referrers }) in self.0 {
             for (at, one) in cx.index.nearest(from, kind, name).iter().enumerate() {
                 let content = match one.object.kind.as_str() {
                     "ConfigMap" | "Secret" => data(one, &keys, takes),
@@ -50,8 +62,13 @@ impl<'o> References<'o> {
                     _ => hidden(fields::of(one.root.at("spec"), |_| Some(takes))),
                 };
                 let number = if at == 0 { String::new() } else { format!(" #{}", at + 1) };
-                let title = format!("{kind} {}{number}", if one.is_made { without_hash(name) } else { name });
-                parts.insert(title, Part::object(content, one.object.title().span()));
+                let name = if one.is_made { without_hash(name) } else { name };
+                let subject = Subject::object(kind, &format!("{name}{number}"));
+
+                let earlier = parts.get(&subject.to_string()).map_or(&[][..], inputs::referrers);
+                let referrers = [earlier, &referrers].concat();
+                let object = Part::object(content, one.object.title().span());
+                subject.add_to(parts, inputs::with_referrers(object, referrers));
             }
         }
     }
@@ -84,7 +101,8 @@ fn data(one: &Applied<'_>, keys: &BTreeSet<&str>, takes: Takes) -> Parts {
             if is_encoded && let Some(plain) = decoded(text.as_str()) {
                 text = Text::decoded(plain, text.span());
             }
-            parts.insert(key.as_str().to_owned(), Part { content: Content::Text(text), takes });
+            Subject::File(Route::Inside, key.as_str().to_owned())
+                .add_to(&mut parts, inputs::part(Content::Text(text), takes));
         }
     }
     parts
@@ -101,7 +119,7 @@ fn generated(opener: &Opener<'_>, one: &Applied<'_>, takes: Takes) -> Parts {
     for entry in [one.root.texts("files"), one.root.texts("envs")].concat() {
         let name = entry.as_str().rsplit('=').next().unwrap_or_default();
         let file = opener.part(&path::join(one.folder, name), entry.span(), takes);
-        parts.extend(file.map(|file| (name.to_owned(), file)));
+        Subject::File(Route::Inside, name.to_owned()).add_to(&mut parts, file);
     }
     parts
 }

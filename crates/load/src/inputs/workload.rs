@@ -6,13 +6,14 @@ use super::pod_template;
 use super::references::{Context, References};
 use crate::shared::value::Value;
 use model::inputs::{Part, Parts, Takes};
+use model::subject::Subject;
 
 pub(super) fn parts<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>) -> Parts {
     let Some(pod) = workload.object.pod() else { return Parts::new() };
     let spec = pod.at("spec");
     let mut parts = fields::of(spec, |_| Some(Takes::Restart));
     parts.append(&mut fields::of(workload.root, |path| takes(workload, path)));
-    parts.insert("kind".to_owned(), Part::value(workload.object.kind.clone(), Takes::Restart));
+    Subject::field("kind").add_to(&mut parts, Part::value(workload.object.kind.clone(), Takes::Restart));
     fields::add_definition(pod_template::stored(workload.object, pod), &mut parts);
 
     references(spec).add(cx, workload, Takes::ManualRestart, &mut parts);
@@ -43,12 +44,12 @@ fn takes(workload: &Applied<'_>, path: &str) -> Option<Takes> {
 fn references(spec: &Value) -> References<'_> {
     let containers = || spec.items("initContainers").iter().chain(spec.items("containers"));
     let mut references = References::default();
-    containers().for_each(|container| references.find("", container));
+    containers().for_each(|container| references.find("containers", container));
 
     for volume in spec.items("volumes") {
         let mounts = containers().flat_map(|container| container.items("volumeMounts"));
         let own = mounts.filter(|mount| mount.str("name") == volume.str("name"));
-        references.find_files("", volume, &Vec::from_iter(own.map(|mount| mount.str("subPath"))));
+        references.find_files("volumes", volume, &Vec::from_iter(own.map(|mount| mount.str("subPath"))));
     }
     references
 }

@@ -1,6 +1,7 @@
 //! What runs where. Each platform turns its files into deployments.
 
 pub(crate) mod ansible;
+pub(crate) mod base_images;
 mod builds;
 mod copies;
 mod docker;

@@ -3,6 +3,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use model::inputs::Takes;
+use model::subject::Subject;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
@@ -30,7 +31,7 @@ pub(crate) enum Item {
     /// cp-ansible is told to restart nothing.
     SkipsRestarts,
     /// Anything else.
-    Marks { name: String, marks: Vec<Mark> },
+    Marks { subject: Subject, marks: Vec<Mark> },
 }
 
 impl Item {
@@ -42,7 +43,7 @@ impl Item {
             }
             Item::SkipsRestarts => 0,
             Item::Copied { path, source } => path.len() + source.len(),
-            Item::Marks { name, marks } => name.len() + size_of_val(marks.as_slice()),
+            Item::Marks { subject, marks } => subject.to_string().len() + size_of_val(marks.as_slice()),
         };
         size_of::<Item>() + own
     }
@@ -57,8 +58,12 @@ pub(crate) struct Mark {
 
 impl Mark {
     pub(crate) fn new(value: impl Hash, place: Span) -> Mark {
-        let mut hasher = DefaultHasher::new();
-        value.hash(&mut hasher);
-        Mark { digest: hasher.finish(), place }
+        Mark { digest: digest(value), place }
     }
+}
+
+pub(crate) fn digest(value: impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
 }

@@ -5,7 +5,7 @@ use super::edited;
 use super::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{Disk, Launch, ScriptFiles, Shell};
-use model::started::{Called, Started};
+use model::started::{Called, Started, WholeStart};
 
 /// What a container starts with.
 pub(crate) struct Start<'c> {
@@ -35,6 +35,8 @@ pub(crate) struct Walk<'w, 'r> {
     contents: Contents<'w>,
     is_in_build: bool,
     called: Vec<Called>,
+    /// The scripts so far, during the walk for a [`WholeStart`].
+    followed: Option<Vec<Text>>,
     pub(crate) disk: Disk,
     /// The commands of each `RUN`.
     pub(crate) build: Vec<Command>,
@@ -53,6 +55,7 @@ impl<'w, 'r> Walk<'w, 'r> {
             contents,
             is_in_build: true,
             called: Vec::new(),
+            followed: None,
             disk,
             build: Vec::new(),
             read: Vec::new(),
@@ -66,7 +69,7 @@ impl<'w, 'r> Walk<'w, 'r> {
             let variables = earlier.chain(&run.variables).cloned().collect();
             let folder = if run.folder == "/" && !start.has_plain_base { "" } else { &run.folder };
 
-            let script = walk.commands(&dockerfile::run_words(run), folder, variables);
+            let script = walk.commands(&dockerfile::run_words(run), folder, variables).without_messages();
             script::begin_shell(&mut walk.disk, folder);
             walk.run(&script.commands, |_, _| {});
             walk.build.extend(script.commands);
@@ -80,7 +83,15 @@ impl<'w, 'r> Walk<'w, 'r> {
     /// Finds the commands of the start.
     pub(crate) fn started(&mut self) -> Started {
         let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
-        Started { script, called: std::mem::take(&mut self.called) }
+        let called = std::mem::take(&mut self.called);
+        let whole = if self.reader.options.is_compared { self.whole_start() } else { WholeStart::default() };
+        Started { script: script.without_messages(), called, whole, preparations: Vec::new() }
+    }
+
+    fn whole_start(&mut self) -> WholeStart {
+        self.followed = Some(self.start.words.to_vec());
+        let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
+        WholeStart { script, code: self.followed.take().unwrap_or_default() }
     }
 
     /// Applies what `commands` do to the files. `then` is called after each.
@@ -140,7 +151,7 @@ impl<'w, 'r> Walk<'w, 'r> {
             has_no_others: self.start.has_no_others && !self.is_in_build,
             repeats: true,
         };
-        script::walk(words, shell, self).without_messages()
+        script::walk(words, shell, self)
     }
 
     /// The script as the user has it, if it is one for a shell.
@@ -155,7 +166,8 @@ impl<'w, 'r> Walk<'w, 'r> {
             return None;
         }
         let file = self.reader.open(&mount.on_host(path)?).ok()?;
-        self.reader.in_containers.insert(file);
+        // A comparison must not change what the checks see.
+        self.reader.in_containers.extend(self.followed.is_none().then_some(file));
         if !self.called.iter().any(|call| call.file == file && call.launch == launch) {
             let is_copied = Contents { copies: &[], ..self.contents }.mount_at(path).is_none();
             self.called.push(Called {
@@ -177,7 +189,7 @@ impl<'w, 'r> Walk<'w, 'r> {
 impl ScriptFiles for Walk<'_, '_> {
     fn script(&mut self, name: &str, word: &Text, launch: Launch) -> Option<Text> {
         let path = self.contents.whole_path(name);
-        if self.is_entrypoint(&path) {
+        if self.is_entrypoint(&path) && self.followed.is_none() {
             return None;
         }
         let mut text = self.given_script(&path, word, launch);
@@ -192,7 +204,13 @@ impl ScriptFiles for Walk<'_, '_> {
             "wait-for" | "wait-for-it" | "kafka-run-class"
         );
         let is_kafkas = |text: &Text| path.contains("/bin/") && text.as_str().contains("/kafka-run-class");
-        text.filter(|text| !is_helper && !is_kafkas(text))
+        let text = text.filter(|text| !is_kafkas(text))?;
+
+        let Some(followed) = &mut self.followed else { return (!is_helper).then_some(text) };
+        if followed.iter().all(|known| known.span() != text.span()) {
+            followed.push(text.clone());
+        }
+        Some(text)
     }
 
     fn has_file(&self, name: &str) -> bool {

@@ -4,7 +4,7 @@ use super::dirs::{Dir, dirs};
 use super::mounts::is_at_or_below;
 use crate::deployment::Process;
 use crate::node::{Node, image_facts};
-use knowledge::image::DataKind;
+use knowledge::image::{DataKind, dockerfile};
 use reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
@@ -26,7 +26,7 @@ pub enum Keeper {
 pub fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
     let found = process.mount_at(path);
     // A volume that the image declares hides that part of a volume mounted at a parent folder.
-    if let Some(own) = image_volume(node).filter(|own| is_at_or_below(path, own)) {
+    if let Some(own) = image_volume_at(node, path) {
         let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
         if above {
             return Keeper::Image;
@@ -56,8 +56,20 @@ pub fn may_keep_data(node: &Node, process: &Process) -> bool {
     !process.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
 }
 
-/// The data volume that the image declares.
+/// The data volume that the vendor's image declares.
 pub fn image_volume(node: &Node) -> Option<&'static str> {
     let data = image_facts(node).data?;
     (data.kind == DataKind::Volume).then_some(data.folder)
+}
+
+/// That one, and the volumes of the user's Dockerfile.
+pub fn image_volumes(node: &Node) -> impl Iterator<Item = &str> {
+    let declared = node.built.iter().flat_map(|built| dockerfile::volumes(built));
+    let folders = declared.filter_map(|folder| Some(folder.known()?.trim_end_matches('/')));
+    folders.filter(|folder| folder.starts_with('/')).chain(image_volume(node))
+}
+
+/// The innermost of these that has `path`.
+pub fn image_volume_at<'n>(node: &'n Node, path: &str) -> Option<&'n str> {
+    image_volumes(node).filter(|volume| is_at_or_below(path, volume)).max_by_key(|volume| volume.len())
 }

@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
 use model::storage::dirs::dirs;
-use model::storage::keeper::{image_volume, lost_dirs};
+use model::storage::keeper::{image_volume_at, lost_dirs};
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 use reading::container::MountKind;
 use reading::words::contains_any;
@@ -25,7 +25,7 @@ fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
     let dir = lost.first()?;
 
     // A mount over a lost directory is hidden by the volume that the image declares.
-    let own = image_volume(node).filter(|own| is_at_or_below(dir.path, own));
+    let own = image_volume_at(node, dir.path);
     let hidden = own.zip(process.mount_at(dir.path).filter(|mount| is_named(mount)));
     let (mount, message, label) = if let Some((own, mount)) = hidden {
         let message = format!(

@@ -4,6 +4,7 @@
 //! This covers only as much of BuildKit's grammar as needed (`frontend/dockerfile/parser`, `shell/lex.go`).
 
 mod grammar;
+mod steps;
 mod variables;
 
 use std::sync::OnceLock;
@@ -18,6 +19,8 @@ use reading::source::{FileId, Span, path};
 use reading::text::{Slice, Text};
 use reading::words::ends_with_any;
 use variables::Variables;
+
+pub use steps::{effective_steps, named_images};
 
 /// An image as described by its Dockerfile.
 #[derive(Debug, Clone)]
@@ -52,6 +55,8 @@ pub struct Built {
     pub folder: String,
     /// The first use of a variable that would have added too much text.
     too_long: Option<Span>,
+    /// The paths of `VOLUME`.
+    volumes: Vec<Text>,
     /// `SHELL`.
     shell: Option<Vec<Text>>,
 }
@@ -91,6 +96,11 @@ impl RunInstruction {
         let text = self.text.slice();
         list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
     }
+}
+
+/// The folders for which Docker makes an unnamed volume, unless something is mounted at that very path.
+pub fn volumes(built: &Built) -> &[Text] {
+    &built.volumes
 }
 
 /// The program and the arguments of a `RUN`.
@@ -222,6 +232,7 @@ pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) ->
         releases: Vec::new(),
         folder: "/".to_owned(),
         too_long: None,
+        volumes: Vec::new(),
         shell: None,
     };
     let mut reader =
@@ -298,6 +309,7 @@ impl InstructionReader<'_> {
                 built.folder =
                     place(&built.folder, variables.words(rest, false).first().map_or("", |w| w.as_str()))
             }
+            "VOLUME" => built.volumes.extend(paths(rest, variables)),
             "USER" => built.user = Some(rest.trim().to_text()),
             "RUN" => {
                 built.is_changed = true;
@@ -317,10 +329,7 @@ impl InstructionReader<'_> {
                     .extend([&instruction.rest].into_iter().chain(documents).map(script::without_prose));
             }
             "COPY" | "ADD" => {
-                let all = match list(rest) {
-                    Some(words) => words.iter().map(|word| variables.document(word)).collect(),
-                    None => variables.words(rest, true),
-                };
+                let all = paths(rest, variables);
                 let content = |Document { text, is_quoted, .. }: &Document| {
                     if *is_quoted { text.clone() } else { variables.document(text) }
                 };
@@ -341,6 +350,14 @@ impl InstructionReader<'_> {
         let mut built = Built { too_long, variables: self.variables.environment(), ..self.built };
         built.files.reverse();
         built
+    }
+}
+
+/// The arguments of `COPY` or `VOLUME`, as a list or as words.
+fn paths(rest: Slice<'_>, variables: &Variables) -> Vec<Text> {
+    match list(rest) {
+        Some(words) => words.iter().map(|word| variables.document(word)).collect(),
+        None => variables.words(rest, true),
     }
 }
 

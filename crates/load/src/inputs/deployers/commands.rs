@@ -13,7 +13,7 @@ use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::inferred::Inferred;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{self, Content, Parts, Takes};
 use reading::source::Kind;
 use reading::text::{HOLE, Holes as _};
 
@@ -76,7 +76,7 @@ pub(super) fn add(
     // One job may start a Kafka for its tests, while another deploys.
     of_projects.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
     let mut add = |file: FileId, words: Vec<Text>| {
-        let part = Part { content: Content::Values(words), takes: Takes::NoRestart };
+        let part = inputs::part(Content::Values(words), Takes::NoRestart);
         found.entry(reader.sources.name(file).to_owned()).or_default().insert(TITLE.to_owned(), part);
     };
 

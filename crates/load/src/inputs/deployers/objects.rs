@@ -10,7 +10,7 @@ use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::applied::Applied;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{self, Content, Part, Parts, Takes};
 
 /// These say when and how patiently something is applied, or they are for people.
 const HARMLESS: [&str; 20] = [
@@ -231,10 +231,7 @@ impl<'s> Search<'s> {
         let appliers = Applied::of(self.model).files.get(self.reader.sources.name(object.file()));
         let paths = distinct(appliers.into_iter().flatten().map(|by| by.path.as_str()));
         let paths = paths.into_iter().map(|path| Text::decoded(path, object.title().span())).collect();
-        parts.insert(
-            "(who applies it)".to_owned(),
-            Part { content: Content::Values(paths), takes: Takes::NoRestart },
-        );
+        parts.insert("(who applies it)".to_owned(), inputs::part(Content::Values(paths), Takes::NoRestart));
         parts
     }
 

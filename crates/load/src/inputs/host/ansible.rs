@@ -6,7 +6,8 @@ use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
 use crate::inputs::files::Opener;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use model::inputs::{Content, ENCRYPTED, Part, Parts, Takes};
+use model::inputs::{self, Content, ENCRYPTED, Parts, Takes};
+use model::subject::Subject;
 
 pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Delivery], parts: &mut Parts) {
     let sources = [node.anchor.file, opener.reader.sources.template_of(node.anchor.file)];
@@ -31,9 +32,7 @@ pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Del
                 }
                 Item::Rendered { path, text } => match script::unit_of_drop_in(path) {
                     Some(unit) => units.entry(path::file_name(unit)).or_default().push(text.clone()),
-                    None => {
-                        add_file(parts, path, Part { content: Content::Text(text.clone()), takes: *takes })
-                    }
+                    None => add_file(parts, path, inputs::part(Content::Text(text.clone()), *takes)),
                 },
                 Item::Copied { path, source } => {
                     opener
@@ -41,22 +40,18 @@ pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Del
                         .into_iter()
                         .for_each(|part| add_file(parts, path, part));
                 }
-                Item::Value { name, value } => add_value(parts, name, value, *takes),
-                Item::Marks { name, marks } if name == ENCRYPTED => {
+                Item::Value { name, value } => add_value(parts, Subject::field(name), value, *takes),
+                Item::Marks { subject: Subject::Other(ENCRYPTED), marks } => {
                     encrypted.extend(marks.iter().map(|mark| (mark.place, *mark)));
                 }
-                // One module may have tasks of both kinds.
-                Item::Marks { name, marks } if *takes == Takes::NoRestart => {
-                    add_marks(parts, &format!("{name} on the host"), marks, *takes);
-                }
-                Item::Marks { name, marks } => add_marks(parts, name, marks, *takes),
+                Item::Marks { subject, marks } => add_marks(parts, subject.clone(), marks, *takes),
                 Item::Removal(_) | Item::SkipsRestarts => {}
             }
         }
     }
 
     units.values().for_each(|texts| starts::add_unit(parts, texts));
-    add_marks(parts, ENCRYPTED, &Vec::from_iter(encrypted.into_values()), Takes::Restart);
+    add_marks(parts, Subject::Other(ENCRYPTED), &Vec::from_iter(encrypted.into_values()), Takes::Restart);
 }
 
 fn path_of(item: &Item) -> Option<&str> {

@@ -6,21 +6,30 @@ mod starts;
 
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{self, Content, Part, Parts, Takes};
+use model::subject::{Route, Subject};
 
-/// Adds a value to those of the part `name`.
-fn add_value(parts: &mut Parts, name: &str, value: &Text, takes: Takes) {
-    let part = parts.entry(name.to_owned()).or_insert(Part { content: Content::Values(Vec::new()), takes });
+/// Adds a value to those of a subject.
+fn add_value(parts: &mut Parts, subject: Subject, value: &Text, takes: Takes) {
+    let empty = inputs::part(Content::Values(Vec::new()), takes);
+    let part = parts.entry(subject.to_string()).or_insert(subject.attach(empty));
     if let Content::Values(values) = &mut part.content {
         values.push(value.clone());
     }
 }
 
 /// The same for marks. Each becomes a line, so that a plan finds the place of the first one that differs.
-fn add_marks(parts: &mut Parts, name: &str, marks: &[Mark], takes: Takes) {
+fn add_marks(parts: &mut Parts, subject: Subject, marks: &[Mark], takes: Takes) {
     let Some(first) = marks.first() else { return };
-    let part =
-        parts.entry(name.to_owned()).or_insert(Part { content: Content::Text(Text::at(first.place)), takes });
+    // One module may have tasks that take a restart, and others that do not.
+    let title = match (&subject, takes) {
+        (Subject::Task(..) | Subject::TaskForFile(_) | Subject::ValueIn(_), Takes::NoRestart) => {
+            format!("{subject} on the host")
+        }
+        _ => subject.to_string(),
+    };
+    let empty = inputs::part(Content::Text(Text::at(first.place)), takes);
+    let part = parts.entry(title).or_insert(subject.attach(empty));
     if let Content::Text(lines) = &mut part.content {
         marks.iter().for_each(|mark| lines.push_decoded(&format!("{:x}\n", mark.digest), mark.place));
     }
@@ -28,14 +37,15 @@ fn add_marks(parts: &mut Parts, name: &str, marks: &[Mark], takes: Takes) {
 
 /// Adds a file. If several may get to one path, each of them counts, under its own name.
 fn add_file(parts: &mut Parts, path: &str, part: Part) {
-    let mut name = format!("file {path}");
+    let subject = Subject::File(Route::Host, path.to_owned());
+    let mut name = subject.to_string();
     match (parts.get(&name).map(|known| &known.content), &part.content) {
         (None, _) => {}
         (Some(Content::File(known)), Content::File(file)) if known.name == file.name => return,
         (Some(_), Content::File(file)) => name = format!("file {}", file.name),
         (Some(_), _) => name = format!("another {name}"),
     }
-    parts.insert(name, part);
+    parts.insert(name, subject.attach(part));
 }
 
 /// The words of a text that may be paths.

@@ -5,6 +5,7 @@ use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
 use knowledge::script::ServerStart;
 use model::inputs::{Parts, Takes};
+use model::subject::Subject;
 
 /// The starts of the keys that say when systemd starts and stops a service, and not what it runs with.
 const WITHOUT_RESTART: [&str; 12] = [
@@ -25,7 +26,7 @@ const WITHOUT_RESTART: [&str; 12] = [
 /// `texts`: a unit, then its drop-in files.
 pub(super) fn add_unit(parts: &mut Parts, texts: &[Text]) {
     for (name, value) in script::unit_script(texts).exports() {
-        add_value(parts, name.as_str(), value, Takes::Restart);
+        add_value(parts, Subject::Variable(name.as_str().to_owned()), value, Takes::Restart);
     }
     for (key, value) in texts.iter().flat_map(|text| script::unit_lines(text.slice())) {
         if matches!(key.as_str(), "Description" | "Documentation" | "Environment") {
@@ -33,17 +34,17 @@ pub(super) fn add_unit(parts: &mut Parts, texts: &[Text]) {
         }
         let is_for_systemd = WITHOUT_RESTART.iter().any(|start| key.starts_with(start));
         let takes = if is_for_systemd { Takes::NoRestart } else { Takes::Restart };
-        let name = format!("unit {key}");
+        let subject = Subject::UnitKey(key.to_string());
         // A command may have a password in any of its words.
         if key.starts_with("Exec") || key.contains("Credential") {
             add_marks(
                 parts,
-                &name,
+                subject,
                 &[Mark::new(Vec::from_iter(value.as_str().split_whitespace()), value.span())],
                 takes,
             );
         } else {
-            add_value(parts, &name, &value, takes);
+            add_value(parts, subject, &value, takes);
         }
     }
 }
@@ -69,7 +70,7 @@ pub(super) fn commands_for<'s>(script: &'s Script, start: &ServerStart) -> Vec<&
 pub(super) fn add_command(parts: &mut Parts, sources: &Sources, command: &Command) {
     if command.is_export && !command.assignments.is_empty() {
         for (name, value) in &command.assignments {
-            add_value(parts, name.as_str(), value, Takes::Restart);
+            add_value(parts, Subject::Variable(name.as_str().to_owned()), value, Takes::Restart);
         }
         return;
     }
@@ -77,5 +78,5 @@ pub(super) fn add_command(parts: &mut Parts, sources: &Sources, command: &Comman
     let written = sources.text(command.span);
     let words = written.split_whitespace().filter(|word| *word != "\\");
     let words = Vec::from_iter(words.chain(command.operands().map(Text::as_str)));
-    add_marks(parts, "start script", &[Mark::new(words, command.span)], Takes::Restart);
+    add_marks(parts, Subject::StartScript, &[Mark::new(words, command.span)], Takes::Restart);
 }

@@ -117,6 +117,11 @@ impl<'c> Caller<'c> {
             let (all, is_value) = (Vec::from_iter(words(command)), assignment(command).is_some());
             for (at, word) in all.iter().enumerate().filter(|(_, word)| is_about_compose(word)) {
                 let rest = all.get(at + 1..all.len().min(at + MOST_WORDS))?;
+                // The words that are cut off may have the verb, or name any project or service.
+                let is_call = rest.first().is_some_and(|next| next.starts_with('-') || VERBS.contains(next));
+                if is_call && all.len() > at + MOST_WORDS {
+                    return Some(&self.projects.all);
+                }
                 if !self.acts(word, rest, is_value) {
                     continue;
                 }

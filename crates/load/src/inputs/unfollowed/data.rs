@@ -14,9 +14,6 @@ const REMOVING: &str = "\
     --delete -delete Remove-Item del mv rimraf rm rmdir rmSync rmtree RemoveAll shred tmpreaper tmpwatch \
     truncate umount";
 
-/// Deeper paths are cut off here, so that a long word costs no more than its length.
-const MOST_FOLDERS: usize = 16;
-
 #[derive(Default)]
 struct Owners {
     nodes: Arc<Vec<NodeRef>>,
@@ -31,6 +28,8 @@ pub(super) struct DataNames {
     /// Claims and volumes. Those of Compose are also here without their project, as `_data`.
     volumes: HashMap<String, Owners>,
     beginnings: Beginnings,
+    /// The length of the longest name. Nothing longer is looked up, so a long word costs no more than its length.
+    longest: usize,
 }
 
 /// The first two bytes of each name. Even a pattern must have them, and most text has none.
@@ -82,6 +81,7 @@ impl DataNames {
             }
         }
         names.beginnings = Beginnings::new(names.paths.keys().chain(names.volumes.keys()));
+        names.longest = names.paths.keys().chain(names.volumes.keys()).map(String::len).max().unwrap_or(0);
         names
     }
 
@@ -160,19 +160,23 @@ impl DataNames {
         if name.starts_with('_') {
             return None;
         }
-        let mut ends = name.match_indices('_').take(MOST_FOLDERS).filter_map(|(at, _)| name.get(at..));
+        let mut ends = name
+            .match_indices('_')
+            .filter_map(|(at, _)| name.get(at..))
+            .skip_while(|end| end.len() > self.longest);
         self.volumes.get(name).or_else(|| ends.find_map(|end| self.volumes.get(end)))
     }
 
     /// The directory that has this path, or is above it.
     fn around(&self, word: &str) -> Option<&Owners> {
-        let folders = word.match_indices('/').take(MOST_FOLDERS).filter_map(|(at, _)| word.get(..at));
+        let slashes = word.match_indices('/').take_while(|(at, _)| *at <= self.longest);
+        let folders = slashes.filter_map(|(at, _)| word.get(..at));
         folders.chain([word]).filter(|name| !name.is_empty()).find_map(|name| self.paths.get(name))
     }
 
     /// `/srv/shop/kafka-data` may be the directory `./kafka-data`.
     fn in_other_folder(&self, word: &str) -> Option<&Owners> {
-        let ends = word.match_indices('/').take(MOST_FOLDERS).filter_map(|(at, _)| word.get(at + 1..));
+        let ends = word.match_indices('/').filter_map(|(at, _)| word.get(at + 1..));
         ends.filter_map(|end| self.around(end)).find(|owners| owners.is_distinct)
     }
 

@@ -38,7 +38,7 @@ impl<'f> Followed<'f> {
         for node in &model.nodes {
             found.files.insert(sources.template_of(node.anchor.file));
             let scripts = &Handling::of(model, node.at).scripts;
-            found.files.extend(scripts.iter().filter_map(|name| sources.find(name)));
+            found.files.extend(scripts.iter().map(|script| sources.template_of(script.file)));
 
             if let Some(project) = model.deployment_of(node.process).filter(|one| !one.is_kubernetes()) {
                 found.files.extend(project.files.iter().chain(&project.env_files));
@@ -84,7 +84,9 @@ impl InFile {
         let is_compared = self.defines_node || self.lines.contains(line);
         match reason {
             // The file of a node may also have a job or another service.
-            Reason::NamesData => self.is_test || (is_compared && !removes(&statement.text)),
+            Reason::NamesData | Reason::LongValue => {
+                self.is_test || (is_compared && !removes(&statement.text))
+            }
             _ if self.is_test || self.tests.contains(line) => true,
             Reason::CallsRemoval => false,
             // A file that leaves the list may still be read with the others, as their overlay.

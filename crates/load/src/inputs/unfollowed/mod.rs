@@ -9,19 +9,19 @@ mod statements;
 mod tasks;
 mod variables;
 
-use std::hash::{DefaultHasher, Hash, Hasher as _};
-
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::code_search;
+use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
 use compose::{Caller, Nodes, Projects};
 use data::DataNames;
 use followed::Followed;
 use model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
+use reading::budget::Budget;
 use reading::comments;
 use statements::Statement;
 use tasks::{Outline, Tasks};
-use variables::Variables;
+use variables::{LEFT_OUT, Variables};
 
 /// The extensions of prose, data, media, archives, web pages and Kafka's own files.
 const WITHOUT_COMMANDS: &str = "\
@@ -29,8 +29,8 @@ const WITHOUT_COMMANDS: &str = "\
     jpeg jpg jsonl jsx lock log map md mdx mp4 out p12 parquet pdf png properties rst scss snap snapshot so \
     sum svg tar tgz timeindex tsv tsx ttf vue webp woff woff2 zip";
 
-/// A task that calls one that removes data does so too. This many such calls in a row are followed, at least.
-const MOST_CALLS: usize = 8;
+/// What the search for tasks pays from its budget for each line, in each round.
+const STEPS_PER_LINE: usize = 40;
 
 struct Search<'s> {
     reader: &'s Reader<'s>,
@@ -39,18 +39,22 @@ struct Search<'s> {
     followed: Followed<'s>,
     /// The variables of env files and inventories that lead to data. Any file may use them.
     shared: Variables,
+    all_nodes: Nodes,
+    budget: Budget,
 }
 
-pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Unfollowed {
+/// Also returns a doubt if the search has stopped at a limit.
+pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Unfollowed, Option<String>) {
     let mut found = Unfollowed::new();
     if model.nodes.is_empty() {
-        return found;
+        return (found, None);
     }
 
     let data = DataNames::new(model);
     let shared = shared_variables(reader, &data);
     let (projects, followed) = (Projects::new(reader, model), Followed::new(reader, model, objects));
-    let search = Search { reader, projects, data, followed, shared };
+    let all_nodes = Nodes::new(model.nodes.iter().map(|node| node.at).collect());
+    let search = Search { reader, projects, data, followed, shared, all_nodes, budget: Budget::default() };
 
     // A file that the user has named is in no list of a folder.
     let written = reader.sources.ids().filter(|file| reader.sources.template_of(*file) == *file);
@@ -66,14 +70,15 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Unf
     let (mut other_code, names): (Vec<_>, Vec<_>) = names.into_iter().partition(is_other_code);
     other_code.retain(|name| !reader.options.unchanged.has(name));
 
-    let tasks = search.tasks_in(&names);
+    let mut tasks = Tasks::default();
+    let limit = search.budget.part(|| search.find_tasks(&names, &mut tasks)).err();
     for name in names.into_iter().chain(other_code) {
         // The disk and git keep a record of what cannot be read, and the comparison is then refused.
         let Ok(content) = reader.content(&name) else { continue };
         let lines = search.lines_in(&name, content.bytes(), &tasks);
         found.insert(name, SearchedFile { digest: digest(content.bytes()), lines });
     }
-    found
+    (found, limit.map(|limit| format!("the search for tasks that delete data was not finished: {limit}")))
 }
 
 fn may_have_commands(file: &str) -> bool {
@@ -110,26 +115,25 @@ fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {
 }
 
 impl Search<'_> {
-    /// The tasks that remove the data of a node.
-    fn tasks_in(&self, files: &[String]) -> Tasks {
+    /// Adds the tasks that remove the data of a node, then those that call one of these, and so on.
+    fn find_tasks(&self, files: &[String], tasks: &mut Tasks) {
         let files = Vec::from_iter(files.iter().filter(|name| may_define_tasks(name)));
-        let mut tasks = Tasks::default();
-        for _ in 0..MOST_CALLS {
-            let mut has_new = false;
+        let mut has_new = true;
+        while has_new {
+            has_new = false;
             for name in &files {
-                has_new |= self.add_tasks(name, &mut tasks);
-            }
-            if !has_new {
-                break;
+                has_new |= self.add_tasks(name, tasks);
             }
         }
-        tasks
     }
 
     /// Returns whether one of them is new.
     fn add_tasks(&self, name: &str, tasks: &mut Tasks) -> bool {
         let Ok(content) = self.reader.content(name) else { return false };
         let lines = self.code_lines(name, content.bytes(), tasks);
+        if !self.budget.spend(lines.len() * STEPS_PER_LINE + content.bytes().len() / 16) {
+            return false;
+        }
         let caller = self.projects.caller(name, &lines);
 
         let (mut has_new, mut outline, mut rest) = (false, Outline::default(), lines.as_slice());
@@ -151,7 +155,13 @@ impl Search<'_> {
         if let Some(nodes) = caller.nodes_for(statement).filter(|_| compose::removes_volumes(text)) {
             return Some(nodes);
         }
-        self.data.named_in(text).filter(|_| data::removes(text)).or(self.projects.pruned_by(text))
+        let named = self.data.named_in(text).or(self.behind_long_value(text));
+        named.filter(|_| data::removes(text)).or(self.projects.pruned_by(text))
+    }
+
+    /// A value that was not filled in may name any node.
+    fn behind_long_value(&self, text: &str) -> Option<&Nodes> {
+        text.contains(LEFT_OUT).then_some(&self.all_nodes)
     }
 
     /// All lines of a file that do something; none if a quick look rules it out.
@@ -190,6 +200,7 @@ impl Search<'_> {
                     self.data.named_in(&statement.text).or(self.projects.pruned_by(&statement.text)),
                 ),
                 (Reason::CallsRemoval, tasks.called_by(name, &statement.text)),
+                (Reason::LongValue, self.behind_long_value(&statement.text)),
             ];
             let mut taken = statement.length;
             for (reason, nodes) in reasons {
@@ -208,10 +219,4 @@ impl Search<'_> {
         }
         found
     }
-}
-
-fn digest(value: impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    value.hash(&mut hasher);
-    hasher.finish()
 }

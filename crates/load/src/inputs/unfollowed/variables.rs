@@ -1,10 +1,14 @@
 //! Plain variables, as most languages write them.
 
+use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 
 /// Longer values are not filled in, and a line grows by little more, so that variables cannot multiply.
 const LONGEST_VALUE: usize = 300;
+
+/// With a digest after it, it stands for a value that was not filled in.
+pub(super) const LEFT_OUT: char = '\u{fdd1}';
 
 /// The signs before and after the name of a variable that is used.
 const USES: [(&str, &str); 9] = [
@@ -25,11 +29,9 @@ pub(super) struct Variables(HashMap<String, String>);
 impl Variables {
     /// Remembers the value that this line assigns, if it does.
     pub(super) fn learn(&mut self, line: &str) {
-        if let Some((name, value)) = assignment(line)
-            && value.len() <= LONGEST_VALUE
-        {
-            self.0.insert(name.to_owned(), value.to_owned());
-        }
+        let Some((name, value)) = assignment(line) else { return };
+        let value = if value.len() > LONGEST_VALUE { left_out(value) } else { value.to_owned() };
+        self.0.insert(name.to_owned(), value);
     }
 
     pub(super) fn are_used_in(&self, text: &str) -> bool {
@@ -39,9 +41,7 @@ impl Variables {
     /// The line with the values of these variables, or else those of the `shared` ones.
     pub(super) fn fill_in(&self, line: &str, shared: &Variables) -> String {
         let (mut filled, mut rest) = (String::new(), line);
-        while let Some(start) = rest.find(is_in_name)
-            && filled.len() <= line.len() + LONGEST_VALUE
-        {
+        while let Some(start) = rest.find(is_in_name) {
             let (before, from_name) = rest.split_at(start);
             let (name, after) =
                 from_name.split_at(from_name.find(|c| !is_in_name(c)).unwrap_or(from_name.len()));
@@ -52,7 +52,11 @@ impl Variables {
             match value.zip(signs_of_use(&filled, name)) {
                 Some((value, (open, close))) => {
                     filled.truncate(filled.len() - open.len());
-                    filled.push_str(value);
+                    if filled.len() > line.len() + LONGEST_VALUE {
+                        filled.push_str(&left_out(value));
+                    } else {
+                        filled.push_str(value);
+                    }
                     rest = after.strip_prefix(close).unwrap_or(after);
                 }
                 None => filled.push_str(name),
@@ -60,6 +64,10 @@ impl Variables {
         }
         filled + rest
     }
+}
+
+fn left_out(value: &str) -> String {
+    format!("${LEFT_OUT}{:x}", digest(value))
 }
 
 /// A constant in source code needs no signs.

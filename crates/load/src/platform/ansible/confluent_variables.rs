@@ -9,6 +9,7 @@ use super::run::{Context, Run};
 use super::variables::Layer;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
+use model::subject::Subject;
 use reading::jinja::{Scope as _, Value};
 
 /// The first words of the names of its variables, without those that only steer a run, such as `deployment`.
@@ -57,7 +58,7 @@ pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind:
             Value::Unknown => marker.value(name, &Value::list(run.variables(host, context).candidates(name))),
             _ => marker.holes_of_value(&written),
         }
-        marker.name(format!("a value in {name}"));
+        marker.name(Subject::ValueIn(Box::new(Subject::field(name))));
         // These are compared as settings.
         if name == format!("kafka_{kind}_custom_properties") || name == "kafka_controller_quorum_voters" {
             continue;

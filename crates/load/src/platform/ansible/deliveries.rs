@@ -10,6 +10,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use knowledge::script::harm;
 use model::inputs::Takes;
+use model::subject::{Route, Subject, TaskEffect};
 use reading::jinja::{Filled, Value};
 use reading::text::HOLE;
 
@@ -107,19 +108,18 @@ impl<'t> AnyTask<'t> {
         script.commands.iter().all(harm::only_reads)
     }
 
-    /// `task file that removes`. A plan tells from this whether it understands a difference.
-    fn title(&self) -> String {
+    fn subject(&self) -> Subject {
         let words = self.words();
-        let remark = if self.only_reads() {
-            " that reads"
+        let effect = if self.only_reads() {
+            TaskEffect::Reads
         } else if ["absent", "stopped", "unmounted"].iter().any(|state| words.contains(state)) {
-            " that removes"
+            TaskEffect::Removes
         } else if self.known == Some(Module::Edit) && words.contains("server.properties") {
-            " for settings"
+            TaskEffect::EditsSettings
         } else {
-            ""
+            TaskEffect::Usual
         };
-        format!("task {}{remark}", self.module)
+        Subject::Task(self.module.to_owned(), effect)
     }
 }
 
@@ -246,7 +246,7 @@ impl Run<'_, '_, '_> {
             let conditions = task.written.get("when").into_iter().flat_map(Value::listed);
             conditions.filter_map(Value::place).for_each(|place| marker.expression(place));
         }
-        marker.name(if is_file { format!("task for {path}") } else { task.title() });
+        marker.name(if is_file { Subject::TaskForFile(path.clone()) } else { task.subject() });
 
         let mut items = Vec::new();
         let sources = &self.repository.reader.sources;
@@ -273,7 +273,7 @@ impl Run<'_, '_, '_> {
                 items.extend(rendered(&path, &filled));
             }
         }
-        marker.name(format!("a value in {path}"));
+        marker.name(Subject::ValueIn(Box::new(Subject::File(Route::Inside, path))));
         items.extend(marker.finish());
         items
     }

@@ -5,6 +5,7 @@ use super::variables::is_set_by_ansible;
 use crate::shared::delivery::{Item, Mark};
 use crate::shared::prelude::*;
 use model::inputs::ENCRYPTED;
+use model::subject::Subject;
 use reading::jinja::{Scope as _, Value};
 use reading::text::HOLE;
 
@@ -96,7 +97,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
     }
 
     /// Makes an item of the marks so far.
-    pub(super) fn name(&mut self, name: String) {
+    pub(super) fn name(&mut self, subject: Subject) {
         while let Some(expression) = self.open.pop() {
             for word in expression.as_str().split(|c: char| !c.is_alphanumeric() && c != '_') {
                 self.follow_variable(word);
@@ -105,7 +106,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
                 self.follow_file(quoted, expression.span());
             }
         }
-        self.items.push(Item::Marks { name, marks: std::mem::take(&mut self.marks) });
+        self.items.push(Item::Marks { subject, marks: std::mem::take(&mut self.marks) });
     }
 
     pub(super) fn finish(mut self) -> Vec<Item> {
@@ -116,7 +117,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
                 self.encrypted.push(Mark::new(bytes, Span::new(file, 0..0)));
             }
         }
-        self.items.push(Item::Marks { name: ENCRYPTED.to_owned(), marks: self.encrypted });
+        self.items.push(Item::Marks { subject: Subject::Other(ENCRYPTED), marks: self.encrypted });
         self.items
     }
 

@@ -163,6 +163,21 @@ impl Builds {
         only_best(recipes, &rank)
     }
 
+    /// The likeliest build of an image that a Dockerfile in `folder` starts from. It need not have Kafka.
+    pub(super) fn of_base(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
+        let wanted = Reference::parse(image);
+        if let Some(build) = self.declared(&wanted, options) {
+            return Some(build);
+        }
+        let rank = |recipe: &&Recipe| {
+            let built = Reference::parse(&recipe.image);
+            (local_name(&built) == local_name(&wanted), built.tag == wanted.tag, nearness(recipe, folder))
+        };
+        let recipes =
+            [&self.named, &self.others].into_iter().filter_map(|all| all.get(wanted.name)).flatten();
+        recipes.max_by_key(rank).filter(|_| !wanted.is_official()).map(|recipe| &recipe.build)
+    }
+
     /// Some keep all of their programs in one repository, and tell them apart by the tag: `shop:1.0-web`.
     fn is_other_program(&self, wanted: &Reference<'_>, recipes: &[Recipe]) -> bool {
         let tag = wanted.tag.unwrap_or("latest");

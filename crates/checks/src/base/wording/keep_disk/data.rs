@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use knowledge::image::DataKind;
 use model::storage::dirs::{dirs, log_dirs_setting};
-use model::storage::keeper::image_volume;
+use model::storage::keeper::image_volumes;
 use model::storage::mounts::{has_named_mount, is_at_or_below};
 
 pub(super) const USUAL_FOLDER: &str = "/var/lib/kafka";
@@ -51,7 +51,7 @@ impl<'a> Data<'a> {
 
     /// Does a volume that the image declares hide a part of one at `target`?
     pub(super) fn is_hidden(&self, target: &str) -> bool {
-        image_volume(self.node).is_some_and(|own| own != target && is_at_or_below(own, target))
+        image_volumes(self.node).any(|own| own != target && is_at_or_below(own, target))
     }
 
     pub(super) fn is_below(&self, folder: &str) -> bool {

@@ -1,5 +1,6 @@
 //! KL952: a node no longer finds a directory in which it has data.
 
+mod declared_volume;
 mod options;
 
 use super::advice::{LEAVE_SHARED_DIR, TO_MOVE};
@@ -18,7 +19,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
     let mut of_commands = Vec::new();
     for pair in cx.pairs_with_data().filter(|pair| !repairs.has_wrong_disk(pair.new)) {
-        match options::judge(cx, pair) {
+        match options::judge(cx, pair).or_else(|| declared_volume::judge(cx, pair)) {
             Some(finding) => of_commands.push(finding),
             None => out.extend(judge(cx, pair)),
         }

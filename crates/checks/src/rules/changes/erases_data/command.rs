@@ -13,18 +13,34 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
-    let erasure = Handling::of(cx.model, new.at).erasure.as_ref()?;
-    if Handling::of(&cx.before.model, old.at).erasure.is_some() {
-        return None;
-    }
+    let (before, after) = (Handling::of(&cx.before.model, old.at), Handling::of(cx.model, new.at));
+    let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;
 
     let message = format!("this change deletes the data directory {}", erasure.dir);
     let finding =
-        Finding::new(Code::KL974, erasure.place, message).label("deletes it each time that it runs").help(
-            "Kafka keeps its messages and metadata there, not log files, and what no other node has is lost. \
-             Remove this step. To free space, lower the retention instead.",
-        );
-    Some(finding)
+        Finding::new(Code::KL974, erasure.place, message).label("deletes it each time that it runs");
+    let (finding, undo) = match switch(before, after) {
+        Some((name, value)) => {
+            (finding.related(value.span(), "this value leads to it"), format!("Undo the change to {name}."))
+        }
+        None => (finding, "Remove this step.".to_owned()),
+    };
+    Some(finding.help(format!(
+        "Kafka keeps its messages and metadata there, not log files, and what no other node has is lost. \
+         {undo} To free space, lower the retention instead."
+    )))
+}
+
+/// The variable that makes the same scripts run other commands, if only one of theirs has changed.
+fn switch<'h>(before: &Handling, after: &'h Handling) -> Option<(&'h str, &'h Text)> {
+    let (old, new) = (&before.read_variables, &after.read_variables);
+    if before.code != after.code || old.keys().any(|name| !new.contains_key(name)) {
+        return None;
+    }
+    let mut changed =
+        new.iter().filter(|(name, value)| old.get(name).map(Text::as_str) != Some(value.as_str()));
+    let ((_, name), value) = changed.next()?;
+    changed.next().is_none().then_some((name, value))
 }
 
 fn volume_removed(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {

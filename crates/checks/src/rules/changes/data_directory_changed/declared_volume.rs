@@ -1,0 +1,31 @@
+//! KL952: a new `VOLUME` in the Dockerfile covers the data, which is on a mount further up.
+
+use crate::base::changes::view::Pair;
+use crate::base::prelude::*;
+use knowledge::image::dockerfile;
+use model::storage::disks::DataDir;
+use model::storage::keeper::{Keeper, image_volume_at, image_volumes, keeper};
+
+pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+    let Pair { old, new } = pair;
+    let (declared, process) = (dockerfile::volumes(new.built.as_ref()?), cx.process_of(new)?);
+    let is_covered =
+        |dir: &DataDir<'_>| dir.lasts() && matches!(keeper(new, process, dir.path), Keeper::Image);
+    let dir = cx.changed_dirs(pair).lost.into_iter().find(is_covered)?;
+
+    let (folder, mount) = (image_volume_at(new, dir.path)?, process.mount_at(dir.path)?);
+    if image_volumes(old).any(|earlier| earlier == folder) {
+        return None;
+    }
+    let written = declared.iter().find(|path| path.as_str().trim_end_matches('/') == folder)?;
+
+    let message = format!("a new, empty volume hides the data directory {}", dir.path);
+    let finding = Finding::at(Code::KL952, written.slice(), message)
+        .label("each container gets an unnamed volume here")
+        .help(format!(
+            "It covers that part of the mount at {}, so Kafka starts without its data.",
+            mount.target
+        ))
+        .advise("Do not declare this folder as a volume: the mount already keeps it.");
+    Some(finding.node(new).key("log.dirs"))
+}

@@ -1,0 +1,45 @@
+//! The images that a node's own image is built from, as far as their Dockerfiles are here.
+
+use super::builds::{Builds, ByFolder, own_images};
+use crate::shared::dockerfiles;
+use crate::shared::prelude::*;
+use knowledge::image::dockerfile;
+use model::inferred::Inferred;
+use reading::compose::Build;
+
+pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+    let mut found: HashMap<NodeRef, Vec<(Text, Build)>> = HashMap::default();
+    let (mut open, mut seen) = (Vec::new(), HashSet::default());
+    for node in &model.nodes {
+        let Some(build) = model.process_of(node).and_then(|process| process.build.as_deref()) else {
+            continue;
+        };
+        seen.insert((node.at, build.file()));
+        open.extend(used_by(reader, build).into_iter().map(|image| (node.at, image)));
+    }
+
+    while !open.is_empty() {
+        let wanted = own_images(open.iter().map(|(_, image)| image.as_str()));
+        let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::Yes);
+        for (node, image) in std::mem::take(&mut open) {
+            let folder = path::parent(reader.sources.name(image.file()));
+            let Some(build) = builds.of_base(image.as_str(), folder, reader.options.at(Some(folder))) else {
+                continue;
+            };
+            if seen.insert((node, build.file())) {
+                open.extend(used_by(reader, build).into_iter().map(|image| (node, image)));
+                found.entry(node).or_default().push((image, build.clone()));
+            }
+        }
+    }
+    Inferred::of_mut(model).base_images = found;
+}
+
+fn used_by(reader: &mut Reader<'_>, build: &Build) -> Vec<Text> {
+    let Some((built, file)) = dockerfiles::read(reader, build) else { return Vec::new() };
+    let mut images = vec![built.base];
+    if let Some(file) = file {
+        images.extend(dockerfile::named_images(file, reader.sources.file(file).bytes()));
+    }
+    images
+}

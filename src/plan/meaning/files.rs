@@ -1,0 +1,140 @@
+//! What it means if the content of a file differs.
+
+use super::pointers::Pointers;
+use super::{Meaning, by_commands, fields, is_in, objects};
+use crate::plan::document::Document;
+use crate::plan::pair::Pair;
+use crate::plan::parts::Changed;
+use crate::plan::side::Side;
+use engine::cluster::inputs::Content;
+use engine::image::dockerfile;
+use engine::subject::{Route, Subject};
+use reading::container::MountSource;
+use reading::hash::HashSet;
+use reading::source::Span;
+
+/// The keys at the top of a file for Prometheus's JMX exporter.
+const EXPORTER_KEYS: &str = "\
+    blacklistObjectNames excludeObjectNames hostPort includeObjectNames jmxUrl lowercaseOutputLabelNames \
+    lowercaseOutputName password rules ssl startDelaySeconds username whitelistObjectNames";
+
+pub(super) fn meaning(
+    pair: &Pair<'_, '_>,
+    pointers: &Pointers<'_, '_>,
+    path: &str,
+    part: &Changed<'_>,
+) -> Meaning {
+    if is_start_script(pair, part) {
+        // Another shell may read the same code in another way.
+        let has_other_shell = documents(pair, part).is_some_and(|[old, new]| shell(old) != shell(new));
+        return if has_other_shell { Meaning::NotUnderstood } else { by_commands(pair) };
+    }
+    if only_known_variables(pair, part) == Some(true) {
+        return Meaning::Judged;
+    }
+    let is_in_object = matches!(part.owner.map(Subject::of), Some(Subject::Object { .. }));
+    if is_in_object && (pair.old.has_variable(path) || pair.new.has_variable(path)) {
+        return fields::of_variable(pair, path);
+    }
+
+    let otherwise = part.owner.map_or(Meaning::NotUnderstood, |owner| objects::by_referrers(owner, path));
+    let mut worst = Meaning::Harmless;
+    for (side, content) in [(pair.old, part.old), (pair.new, part.new)] {
+        if let Some(content) = content {
+            worst = worst.max(by_purpose(side, pointers, path, content).unwrap_or(otherwise));
+        }
+    }
+    worst
+}
+
+/// `None` if it is not known what the file is for.
+fn by_purpose(
+    side: Side<'_, '_>,
+    pointers: &Pointers<'_, '_>,
+    path: &str,
+    content: &Content,
+) -> Option<Meaning> {
+    if let Content::Object(folder, _) = content {
+        let files = folder.iter().map(|(name, file)| by_purpose(side, pointers, name, &file.content));
+        return files.map(|meaning| meaning.unwrap_or(Meaning::NotUnderstood)).max();
+    }
+
+    let paths = targets(side, content).into_iter().chain([path]);
+    if let Some(meaning) = paths.filter_map(|path| pointers.meaning(path)).max() {
+        return Some(meaning);
+    }
+    is_for_exporter(Document::of(side.sources(), path, content)?).then_some(Meaning::Harmless)
+}
+
+/// Where the container has this file. A mount or a `COPY` may give it another name.
+fn targets<'r>(side: Side<'_, 'r>, content: &Content) -> Vec<&'r str> {
+    let mounts = side.process().into_iter().flat_map(|process| &process.mounts);
+    let all = mounts.chain(side.node.built.iter().flat_map(|built| &built.files));
+    let providers = all.filter(|mount| match (&mount.source, content) {
+        (MountSource::Bind(_, Some(source)), Content::File(file)) => *source == file.name,
+        (MountSource::Content(source), Content::Text(text)) => source.span() == text.span(),
+        _ => false,
+    });
+    providers.map(|mount| mount.path()).collect()
+}
+
+/// The exporter often runs in a sidecar, so no option of the node points to its file.
+fn is_for_exporter(document: Document<'_>) -> bool {
+    let text = std::str::from_utf8(document.bytes()).unwrap_or_default();
+    let mut top_lines = text.lines().filter(|line| line.starts_with(char::is_alphabetic));
+    (text.contains("pattern") || text.contains("lowercaseOutput"))
+        && top_lines.clone().next().is_some()
+        && top_lines.all(|line| line.split_once(':').is_some_and(|(key, _)| is_in(EXPORTER_KEYS, key)))
+}
+
+/// Were its commands followed, in each revision that has it?
+pub(in crate::plan) fn is_start_script(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
+    let is_followed = |side: Side<'_, '_>, content: &Content| {
+        let Some(whole) = Document::of(side.sources(), part.name, content).and_then(Document::whole) else {
+            return false;
+        };
+        side.handling().scripts.iter().any(|script| overlap(*script, whole))
+    };
+    part.old.is_none_or(|old| is_followed(pair.old, old))
+        && part.new.is_none_or(|new| is_followed(pair.new, new))
+}
+
+/// The program in its `#!` line.
+fn shell(script: Document<'_>) -> Option<&[u8]> {
+    let line = script.bytes().strip_prefix(b"#!")?.split(|byte| *byte == b'\n').next()?;
+    line.rsplit(|byte| b"/ ".contains(byte)).find(|word| !word.is_empty() && !word.starts_with(b"-"))
+}
+
+fn overlap(one: Span, other: Span) -> bool {
+    one.file == other.file && one.start < other.end && other.start < one.end
+}
+
+/// Is it a file on the node's machine in which each line that differs sets a variable that is understood?
+fn only_known_variables(pair: &Pair<'_, '_>, part: &Changed<'_>) -> Option<bool> {
+    let Subject::File(Route::Host, _) = part.difference.subject else { return None };
+    let [old, new] =
+        documents(pair, part)?.map(|file| HashSet::from_iter(file.lines().into_iter().map(|line| line.code)));
+
+    for line in old.symmetric_difference(&new) {
+        let (variable, value) =
+            std::str::from_utf8(line).ok()?.trim_start_matches("export ").split_once('=')?;
+        let is_plain = !variable.contains([' ', '.']) && !value.contains([';', '&', '`', '(']);
+        if !is_plain || fields::of_variable(pair, variable) == Meaning::NotUnderstood {
+            return Some(false);
+        }
+    }
+    Some(old != new)
+}
+
+/// Do the two revisions of a Dockerfile only differ in what describes the image, or ends up in a log?
+pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
+    let Some(files) = documents(pair, part) else { return false };
+    let [old, new] = files
+        .map(|file| dockerfile::effective_steps(file.bytes(), &|name| fields::is_only_logged(pair, name)));
+    old == new
+}
+
+fn documents<'d>(pair: &'d Pair<'_, '_>, part: &'d Changed<'_>) -> Option<[Document<'d>; 2]> {
+    let old = Document::of(pair.old.sources(), part.name, part.old?)?;
+    Some([old, Document::of(pair.new.sources(), part.name, part.new?)?])
+}

@@ -1,0 +1,144 @@
+//! What a file is for: the setting or option that points to it says so, or else a name that a program defines.
+
+use std::cell::OnceCell;
+
+use super::Meaning;
+use crate::plan::document::Document;
+use crate::plan::pair::Pair;
+use crate::plan::side::Side;
+use engine::cluster::inputs::{Content, Parts};
+use engine::started::Started;
+use engine::subject::{Route, Subject};
+use reading::hash::HashMap;
+use reading::source::path;
+use reading::words::{contains_any, starts_with_any};
+
+/// The starts of the JVM's options that name a file.
+const OPTIONS: [(&str, Meaning); 6] = [
+    ("-Djava.security.auth.login.config=", Meaning::Judged),
+    ("-Djava.util.logging.config.file=", Meaning::Harmless),
+    ("-Djavax.net.ssl.keyStore=", Meaning::Judged),
+    ("-Djavax.net.ssl.trustStore=", Meaning::NotUnderstood),
+    ("-Dlog4j", Meaning::Harmless),
+    ("-Dlogback.configurationFile=", Meaning::Harmless),
+];
+
+/// The Java agents that only export metrics, as they are published.
+const AGENTS: [&str; 3] = ["jmx_prometheus_javaagent", "jolokia-agent", "jolokia-jvm"];
+
+/// The folders of the system for limits and log files.
+const SYSTEM_FOLDERS: [&str; 2] = ["/etc/logrotate.d/", "/etc/security/limits."];
+
+/// The files that a node names in either revision. Few changes need them, so they are found on first use.
+pub(super) struct Pointers<'s, 'r> {
+    sides: [Side<'s, 'r>; 2],
+    named: OnceCell<NamedFiles>,
+}
+
+/// By their names, because a script or a mount may put them into any folder.
+#[derive(Default)]
+struct NamedFiles(HashMap<String, Meaning>);
+
+impl<'s, 'r> Pointers<'s, 'r> {
+    pub(super) fn new(pair: &Pair<'s, 'r>) -> Pointers<'s, 'r> {
+        Pointers { sides: [pair.old, pair.new], named: OnceCell::new() }
+    }
+
+    /// What it means if this file differs. `None` if nothing says what it is for.
+    pub(super) fn meaning(&self, file: &str) -> Option<Meaning> {
+        let named = self.named.get_or_init(|| {
+            let mut named = NamedFiles::default();
+            self.sides.into_iter().for_each(|side| named.add_node(side));
+            named
+        });
+        named.0.get(path::file_name(file)).copied().or_else(|| by_defined_name(file))
+    }
+}
+
+impl NamedFiles {
+    fn add_node(&mut self, side: Side<'_, '_>) {
+        for setting in side.node.settings.iter().chain(&side.node.provided) {
+            // No rule knows who is let in or locked out with another trust store, or what a plugin does with its file.
+            let is_own_key = contains_any(setting.key(), &["ssl.key.", "ssl.keystore."]);
+            for word in setting.value.as_str().split([' ', '"', ':', ',']) {
+                if is_own_key || word.contains('/') {
+                    self.add(word, Meaning::judged_if(is_own_key));
+                }
+            }
+        }
+
+        if let Some(process) = side.process() {
+            let of_image = side.node.built.iter().flat_map(|built| &built.variables).map(|(_, value)| value);
+            for text in process.values().chain(of_image).chain(Started::of(process).script.operands()) {
+                self.add_options(text.as_str());
+            }
+            // The images of Apache and Confluent take the passwords of the key store from these files.
+            for name in ["KAFKA_SSL_KEYSTORE_CREDENTIALS", "KAFKA_SSL_KEY_CREDENTIALS"] {
+                if let Some(file) = process.variable(name).and_then(|variable| variable.value.as_ref()) {
+                    self.add(file.as_str(), Meaning::Judged);
+                }
+            }
+        }
+        if let Some(parts) = side.inputs() {
+            self.add_parts(side, parts);
+        }
+    }
+
+    /// Options are also in units, in the env files of a host, and in the fields of an operator.
+    fn add_parts(&mut self, side: Side<'_, '_>, parts: &Parts) {
+        for (name, part) in parts {
+            match (&part.content, Subject::of(part)) {
+                (Content::Values(values), _) => {
+                    values.iter().for_each(|value| self.add_options(value.as_str()))
+                }
+                (Content::Shared(inner), _) | (Content::Object(inner, _), Subject::Object { .. }) => {
+                    self.add_parts(side, inner)
+                }
+                (content, Subject::File(Route::Host, _)) => {
+                    for line in
+                        Document::of(side.sources(), name, content).into_iter().flat_map(Document::lines)
+                    {
+                        self.add_options(std::str::from_utf8(&line.code).unwrap_or_default());
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn add_options(&mut self, text: &str) {
+        for word in text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'')) {
+            let option = OPTIONS.iter().find(|(start, _)| word.contains(start));
+            if let Some(((_, meaning), file)) = option.zip(word.rsplit(['=', ':']).next()) {
+                self.add(file, *meaning);
+            }
+            // `-javaagent:jmx_prometheus_javaagent.jar=7071:rules.yml`
+            if let Some((jar, arguments)) =
+                word.split_once("-javaagent:").and_then(|(_, rest)| rest.split_once('='))
+                && starts_with_any(path::file_name(jar), &AGENTS)
+            {
+                self.add(arguments.rsplit(['=', ':']).next().unwrap_or_default(), Meaning::Harmless);
+            }
+        }
+    }
+
+    fn add(&mut self, file: &str, meaning: Meaning) {
+        let known = self.0.entry(path::file_name(file).to_owned()).or_insert(meaning);
+        *known = meaning.max(*known);
+    }
+}
+
+/// Kafka, its images or the system read these without being told to.
+fn by_defined_name(file: &str) -> Option<Meaning> {
+    let name = path::file_name(file).trim_end_matches(".j2").trim_end_matches(".template");
+    match name.trim_start_matches("tools-") {
+        "log4j.properties" | "log4j2.properties" | "log4j2.xml" | "log4j2.yaml" => Some(Meaning::Harmless),
+        "kafka.keystore.jks"
+        | "kafka.keystore.key"
+        | "kafka.keystore.pem"
+        | "kafka_jaas.conf"
+        | "kafka_server_jaas.conf" => Some(Meaning::Judged),
+        _ if starts_with_any(name, &AGENTS) && name.ends_with(".jar") => Some(Meaning::Harmless),
+        _ => starts_with_any(file, &SYSTEM_FOLDERS).then_some(Meaning::Harmless),
+    }
+}
