@@ -18,7 +18,7 @@ inputs:
     description: "Lowest severity that makes the step fail: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
     default: ""
   since:
-    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before; HEAD~1 and short hashes need enough fetch-depth. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page"
+    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before; HEAD~1 and short hashes need enough fetch-depth. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page. With strict, an uncertain plan fails the step"
     default: ""
   render:
     description: "true: run the helm and kustomize of the runner on the charts and overlays that deploy Kafka"

@@ -30,6 +30,7 @@ const SECTIONS: [(&str, &[Kind]); 4] = [
 
 fn verdict(verdict: Verdict, is_certain: bool) -> String {
     let words = match verdict {
+        Verdict::Nothing if !is_certain => return "needs review, because not everything is known".to_owned(),
         Verdict::Nothing => "nothing to do",
         Verdict::NoRestart => "no restart",
         Verdict::RollingRestart => "rolling restart",

@@ -14,6 +14,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("the guide's workflow for GitHub", |c| on_github("workflow", &workflow(COMMIT), c)),
     ("the guide's workflow with the action", |c| on_github("action", &workflow_with_action(), c)),
     ("the guide's workflow for GitHub builds a new revision", new_revision_on_github),
+    ("with strict, the guide's pipelines fail on an uncertain plan", uncertain_plan),
     ("the guide's comment has the plan", comment),
     ("the guide's pipeline for GitLab", on_gitlab),
     ("the guide's pipeline for GitLab builds a new revision", new_revision_on_gitlab),
@@ -182,6 +183,26 @@ fn on_gitlab(c: &mut Complaints) {
     c.equal("exit code for merged results", &0, &start_on_gitlab(&runner, &pipeline, "both", &merged).code);
 
     built_in_turn(&runner, &[COMMIT], c);
+}
+
+fn uncertain_plan(c: &mut Complaints) {
+    for (settings, code) in [("strict = true", 1), ("", 0), ("strict = true\nfail-on = \"never\"", 0)] {
+        let change =
+            format!("echo 'docker compose down -v' >deploy.sh; echo '{settings}' >kraftlint.toml; git add .");
+        let runner = Runner::new("guide uncertain", "examples/more-voters/before", &change);
+        for workflow in [workflow(COMMIT), workflow_with_action()] {
+            let job =
+                start_on_github(&runner, &workflow, &Event { reference: "change", ..Event::PULL_REQUEST });
+            c.equal(&format!("exit code on GitHub with {settings}"), &code, &job.code);
+            c.has(&job.summary, &["needs review"]);
+            c.lacks(&job.summary, &["nothing to do"]);
+        }
+
+        let base = runner.ask("origin", "git rev-parse main");
+        let request = [("CI_MERGE_REQUEST_IID", "1"), ("CI_MERGE_REQUEST_DIFF_BASE_SHA", &*base)];
+        let ran = start_on_gitlab(&runner, &printed("GitLab", COMMIT), "change", &request);
+        c.equal(&format!("exit code on GitLab with {settings}"), &code, &ran.code);
+    }
 }
 
 fn new_revision_on_gitlab(c: &mut Complaints) {
