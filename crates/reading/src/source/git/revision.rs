@@ -83,13 +83,42 @@ fn commit(top: &str, name: &str) -> Result<Option<String>, String> {
             "name one revision, or a merge base such as `main...`, not a range: the other side is the files \
              as they are now"
         }
-        _ if is_shallow(top) => {
-            "this clone is shallow, so fetch it first: for example, `git fetch --depth=1 origin main`, then \
-             `--since FETCH_HEAD`"
-        }
+        _ if is_shallow(top) => &format!("this clone is shallow, so {}", how_to_fetch(name)),
         _ => "name a commit, a branch or a tag, such as HEAD~1 or origin/main",
     };
     Err(format!("this clone has no revision `{name}`; {hint}"))
+}
+
+/// What gets this very revision into a shallow clone. Any other one would hide a part of the change.
+fn how_to_fetch(name: &str) -> String {
+    let (start, way_back) = name.split_at(name.find(['~', '^']).unwrap_or(name.len()));
+    let is_short_hash = start.len() < 40 && start.chars().all(|c| c.is_ascii_hexdigit());
+    let is_plain = start.starts_with(char::is_alphanumeric)
+        && start.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
+
+    match generations(way_back) {
+        Some(back) if matches!(start, "HEAD" | "@") => format!("run `git fetch --deepen={back}` first"),
+        Some(back) if is_plain && !is_short_hash && !start.ends_with("HEAD") => {
+            let remote = start.trim_start_matches("refs/remotes/").trim_start_matches("origin/");
+            let depth = back + 1;
+            format!(
+                "run `git fetch --depth={depth} origin {remote}`, and then use `--since FETCH_HEAD{way_back}`"
+            )
+        }
+        _ => "run `git fetch --unshallow` first".to_owned(),
+    }
+}
+
+/// How many commits an ending such as `~3` or `^2^` goes back.
+fn generations(way_back: &str) -> Option<u64> {
+    let numbers = way_back.split(['~', '^']).skip(1);
+    let mut count = 0;
+    for (sign, number) in way_back.matches(['~', '^']).zip(numbers) {
+        let number: u32 = if number.is_empty() { 1 } else { number.parse().ok()? };
+        // After `^`, the number chooses one of the parents.
+        count += u64::from(if sign == "~" { number } else { 1 });
+    }
+    Some(count)
 }
 
 /// Does git confirm that the branch has no commit yet? A git that only fails must not make all files look new.
