@@ -175,6 +175,15 @@ spec:
 "),
         (".env", "PASSWORD=pa$SECRET\nADMIN_PW=\"x${SECRET}\"\n"),
     ]),
+    ("password with a variable in it, under a plain name", &[
+        ("compose.yml", "    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_SSL_KEYSTORE_PASSWORD: ${ONE}
+      KAFKA_SSL_KEY_PASSWORD: ${TWO}
+      KAFKA_SSL_TRUSTSTORE_PASSWORD: ${THREE}
+"),
+        (".env", "ONE=pa$SECRET\nTWO=$SECRETa$1\nTHREE=x${SECRETb}y\n"),
+    ]),
     ("JAAS with a variable in it", &[("compose.yml", "    environment:
       KAFKA_NODE_ID: 1
       KAFKA_LISTENER_NAME_SASL_PLAIN_SASL_JAAS_CONFIG: 'org.apache.kafka.common.security.plain.PlainLoginModule required username=\"u\" password=\"pa$SECRET\";'

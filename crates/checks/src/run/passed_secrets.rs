@@ -37,7 +37,7 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
     let mut keys = HashMap::default();
     let is_secret = |(key, value): &(&'m str, &Text)| {
         *keys.entry(*key).or_insert_with(|| mask::is_secret_key(key))
-            && value.known().is_some_and(|value| mask::value(key, value) != value)
+            && value.known().is_none_or(|value| mask::value(key, value) != value)
     };
     for (_, value) in values.filter(is_secret) {
         let text = value.as_str();
@@ -48,10 +48,35 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
             Vec::from_iter(Some(0..text.len()))
         };
         for secret in secrets {
-            // A name or a number that is only a part of it has other uses.
             let mut spans = value.slice().range(secret.clone()).spans();
-            spans.retain(|span| span.range().len() * 4 >= secret.len() * 3);
+            if value.known().is_some() {
+                // A name or a number that is only a part of it has other uses.
+                spans.retain(|span| span.range().len() * 4 >= secret.len() * 3);
+            } else {
+                spans.retain(|span| has_stray_dollar(*span, sources));
+            }
             spans.into_iter().for_each(|span| sources.hide(span));
         }
     }
+}
+
+/// Is it a password such as `ab$Cd1`, of which a part is taken for a variable? `$NAME` and `/run/$NAME` are meant as one.
+fn has_stray_dollar(span: Span, sources: &Sources) -> bool {
+    let written = sources.text(span);
+    if written.contains("$(") || written.contains("{{") {
+        return false;
+    }
+    let is_env_file = reading::by_name::is_env_file(sources.name(span.file));
+
+    written.match_indices('$').any(|(at, _)| {
+        let (before, rest) = written.split_at(at);
+        let mut words = rest.trim_start_matches(['$', '{']).split(|c: char| !c.is_alphanumeric() && c != '_');
+        let name = words.next().unwrap_or_default();
+
+        // Scripts often have variables in lower case.
+        let is_odd_name =
+            name.contains(char::is_lowercase) && (is_env_file || name.contains(char::is_uppercase));
+        let is_inside = !before.is_empty() && !before.ends_with(['/', '}']);
+        if rest.starts_with("${") { is_odd_name && is_inside } else { is_odd_name || is_inside }
+    })
 }
