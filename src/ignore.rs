@@ -12,7 +12,7 @@ use engine::diagnostic::{Code, Diagnostic, Edit, layout};
 use engine::report::Report;
 use reading::by_name;
 use reading::comment_signs::{is_hcl, lines_covered};
-use reading::comments::directive;
+use reading::comments::{directive, template};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
@@ -238,18 +238,21 @@ impl<'r> Writer<'r> {
             group.findings.iter().flat_map(|d| layout::with_notes(d)).map(Diagnostic::rule).collect();
         codes.order();
         codes.dedup();
-        let comment = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);
-        let comment = directive::signs_for(file)?.around(comment.trim_end())?;
+        let words = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);
+        let comment = directive::signs_for(file)?.around(words.trim_end())?;
+        let own_line = |at: usize, indent: &str| {
+            let line = match template::is_jinja(file) {
+                true => template::line_above(file, at, words.trim_end())?,
+                false => format!("{indent}{comment}"),
+            };
+            Some((at, fix::with_line_ends_of(file, &format!("{line}\n"))))
+        };
 
         let (start, text) = line(file, group.line);
         let (at, replacement) = match spot {
-            Spot::Above => {
-                let indent: String = text.chars().take_while(|c| matches!(c, ' ' | '\t')).collect();
-                (start, fix::with_line_ends_of(file, &format!("{indent}{comment}\n")))
-            }
-            Spot::SecondLine if group.line == 0 => {
-                (*file.lines().get(1)? as usize, fix::with_line_ends_of(file, &format!("{comment}\n")))
-            }
+            Spot::Above => own_line(start, text.strip_suffix(text.trim_start_matches([' ', '\t']))?)?,
+            Spot::SecondLine if group.line == 0 => own_line(*file.lines().get(1)? as usize, "")?,
+            Spot::Behind if template::is_jinja(file) => return None,
             // Other formats may take it for a part of the value.
             Spot::Behind if role_of(file.name()) == Some(Role::Yaml) || by_name::is_shell(file) => {
                 (start + text.len(), format!(" {comment}"))

@@ -26,7 +26,7 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
-    let accept = how_to_accept(&report.diagnostics, invocation).map(|how| inline(&how));
+    let accept = how_to_accept(&report.diagnostics, &report.sources, invocation).map(|how| inline(&how));
     let tail = [
         Some(summary.totals.scope()),
         summary.totals.not_shown(),

@@ -3,7 +3,9 @@
 use super::plain;
 use crate::invocation::Invocation;
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Severity};
+use reading::comments::template;
 use reading::sort::distinct;
+use reading::source::Sources;
 
 /// The help of a finding, without control characters.
 pub(super) fn help_parts(finding: &Diagnostic) -> Vec<HelpPart> {
@@ -43,6 +45,7 @@ pub(super) fn as_html(
 /// How to accept a change or a gap, if one of `findings` needs that.
 pub(super) fn how_to_accept<'d>(
     findings: impl IntoIterator<Item = &'d Diagnostic>,
+    sources: &Sources,
     invocation: &Invocation,
 ) -> Option<String> {
     let failing = Vec::from_iter(findings.into_iter().filter(|d| d.severity > Severity::Info));
@@ -52,8 +55,7 @@ pub(super) fn how_to_accept<'d>(
 
     let mut sentences = Vec::new();
     if let Some(first) = others.first() {
-        let comment = format!("# kraftlint: ignore[{}] REASON", first.code.id());
-        sentences.push(format!("Once a change is safe, write `{comment}` above its line."));
+        sentences.push(format!("Once a change is safe, {}.", write_comment(first, sources)));
     }
     if let Some(first) = deletions.first().and_then(|finding| finding.deletion.as_ref()) {
         let (line, list) = (first.line("REASON"), plain(&first.list));
@@ -64,17 +66,26 @@ pub(super) fn how_to_accept<'d>(
         let rules = distinct(deletions.iter().map(|finding| finding.code.id())).join(",");
         sentences.push(format!("{} writes a line for each.", invocation.accept(&rules)));
     }
-    if failing.iter().any(|d| d.code == Code::KL903 && d.severity == Severity::Error) {
-        sentences.push(how_to_accept_gap(invocation));
+    if let Some(gap) = failing.iter().find(|d| d.code == Code::KL903 && d.severity == Severity::Error) {
+        sentences.push(how_to_accept_gap(gap, sources, invocation));
     }
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-fn how_to_accept_gap(invocation: &Invocation) -> String {
+/// In a template, `#` or an indent would change the rendered file.
+fn write_comment(finding: &Diagnostic, sources: &Sources) -> String {
+    let words = format!("kraftlint: ignore[{}] REASON", finding.code.id());
+    if template::is_jinja(sources.file(finding.primary.span.file)) {
+        return format!("write `{{# {words} #}}` above its line, without an indent");
+    }
+    format!("write `# {words}` above its line")
+}
+
+fn how_to_accept_gap(gap: &Diagnostic, sources: &Sources, invocation: &Invocation) -> String {
     let action = if invocation.has_baseline { "update" } else { "create" };
     format!(
-        "To accept a gap, write `# kraftlint: ignore[KL903] REASON` above its line. \
-         If its file has no such comments, use {}.",
+        "To accept a gap, {}. If its file has no such comments, use {}.",
+        write_comment(gap, sources),
         invocation.command(&["baseline", action, "--strict"])
     )
 }

@@ -5,10 +5,10 @@ use std::ops::Range;
 
 use super::difference::Place;
 use engine::cluster::inputs::{Content, File};
-use reading::comments;
 use reading::sort::Order as _;
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
+use reading::{comment_signs, comments};
 
 /// The kinds of files whose comments are known. In any other, such as one with a password, each byte counts.
 const WITH_COMMENTS: [&str; 19] = [
@@ -113,7 +113,7 @@ impl<'d> Document<'d> {
         for (written, code) in text.split('\n').zip(code.split('\n')) {
             let is_exact = format.is_none() || (start == 0 && written.starts_with("#!"));
             let code = if is_exact { written } else { code.trim_end() };
-            if is_exact || !code.is_empty() {
+            if (is_exact || !code.is_empty()) && !self.is_ignore_in_template(written) {
                 let range = start + code.len() - code.trim_start().len()..start + code.len();
                 lines.push(Line { code: code.into(), range: Some(range) });
             }
@@ -127,6 +127,11 @@ impl<'d> Document<'d> {
             lines.order_by(|a, b| a.key().cmp(b.key()));
         }
         lines
+    }
+
+    fn is_ignore_in_template(self, line: &str) -> bool {
+        let is_ours = comment_signs::split(line.trim()).is_some_and(|(signs, _)| signs.open == "{#");
+        is_ours && matches!(self.body, Body::File(_))
     }
 
     /// The extension that stands for its kind of comments. A template has it before its own.

@@ -13,6 +13,7 @@ mod document;
 mod doubts;
 mod findings;
 mod follow_ups;
+mod handlers;
 mod holes;
 mod inputs;
 mod meaning;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::{Difference, Kind};
+use super::handlers::Handlers;
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::Snapshot;
@@ -25,6 +26,7 @@ pub(crate) struct Nodes<'r> {
     pub(crate) restarts: Vec<&'r Node>,
     /// What applying the files does to each kept node.
     pub(super) applying: HashMap<NodeRef, Applying>,
+    pub(super) handlers: Handlers,
     /// The kept nodes that get another number of copies.
     pub(super) scaled: Vec<&'r Node>,
     /// Each difference, with the names of the kept nodes that have it.
@@ -73,6 +75,7 @@ impl<'r> Nodes<'r> {
         self.kept.push(node);
         self.not_understood.extend(meaning::not_understood(&pair));
 
+        self.handlers.compare(&mut pair);
         let applying = pair.apply();
         self.applying.insert(node.at, applying);
         if applying.restarts() {

@@ -148,6 +148,7 @@ impl Planner<'_> {
         let verdict =
             if self.nodes.restarts.is_empty() { Verdict::NoRestart } else { Verdict::RollingRestart };
         let mut rollout = self.with_steps(verdict, &steps, &outages);
+        rollout.notes.extend(self.nodes.handlers.note());
         if self.instructions().are_by_hand(&steps) {
             rollout.notes.extend(notes::on_order(self.nodes, &steps));
         }

@@ -51,6 +51,8 @@ pub struct Inferred {
     pub tool_folders: HashMap<String, String>,
     /// The firewalls of the hosts of inventories, by machine.
     pub firewalls: HashMap<String, Vec<Firewall>>,
+    /// What the tasks of Ansible leave on each host, by its folder. Only collected for a plan.
+    pub outcomes: HashMap<String, Vec<crate::handlers::Outcome>>,
     /// Comments for kraftlint in files that were only searched. Another run may need those that seem unused.
     pub other_comments: Vec<Span>,
     pub(crate) scripted: HashMap<NodeRef, Scripted>,

@@ -19,7 +19,11 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
     list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
-    for line in quiet(plan).into_iter().chain(how_to_accept(plan.all_findings(), &plan.invocation)) {
+    for line in quiet(plan).into_iter().chain(how_to_accept(
+        plan.all_findings(),
+        &plan.report.sources,
+        &plan.invocation,
+    )) {
         text.push_str(&format!("\n{}\n", inline(&line)));
     }
     let mut text = tame(&text, Audience::People).into_owned();

@@ -75,7 +75,7 @@ impl<'r> Screen<'_, 'r> {
             self.gap()?;
             self.lines(0, &format!("note: {note}"))?;
         }
-        if let Some(how) = how_to_accept(plan.all_findings(), &plan.invocation) {
+        if let Some(how) = how_to_accept(plan.all_findings(), &plan.report.sources, &plan.invocation) {
             self.gap()?;
             self.lines(0, &how)?;
         }

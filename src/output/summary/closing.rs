@@ -60,7 +60,7 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
     steps.extend(
         [Safety::Safe, Safety::Unsafe].into_iter().filter_map(|safety| fixes(run, safety, &shown, &hints)),
     );
-    steps.extend(how_to_accept(shown.iter().map(|fault| fault.first), invocation));
+    steps.extend(how_to_accept(shown.iter().map(|fault| fault.first), &report.sources, invocation));
 
     let more_hints =
         (!hints.is_empty()).then(|| format!("Add --hints to see {}.", count(hints.len(), "hint")));

@@ -10,6 +10,7 @@ mod deployed;
 mod differences;
 mod first_week;
 mod further_nodes;
+mod handlers;
 mod hooks;
 mod hosts;
 mod line_ends;
@@ -45,6 +46,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         changes::TESTS,
         chart_updates::TESTS,
         further_nodes::TESTS,
+        handlers::TESTS,
         hooks::TESTS,
         hosts::TESTS,
         line_ends::TESTS,

@@ -318,7 +318,10 @@ fn spoken_of(file: &File, start: u32) -> usize {
     // There may be several comments above one line.
     let comment = String::from_utf8_lossy(line(own).unwrap_or_default().1);
     let sign = comment_signs::split(&comment).map_or("#", |(signs, _)| signs.open);
-    let is_comment = |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(sign.as_bytes()));
+    // A template may have ours in two forms.
+    let is_ours = |text: &[u8]| comment_signs::split(&String::from_utf8_lossy(text)).is_some();
+    let is_comment =
+        |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(sign.as_bytes()) || is_ours(text));
     own + 1 + (own + 1..).take(MOST_BETWEEN).take_while(is_comment).count()
 }
 

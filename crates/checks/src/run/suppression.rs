@@ -7,6 +7,7 @@ use crate::base::diagnostic::code::Code;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
+use reading::comments::template;
 use reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
@@ -78,7 +79,9 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                 } else {
                     None
                 };
-                add(unused(&name, named.span, edit));
+                let safety =
+                    if template::shows(file, suppression.comment) { Safety::Unsafe } else { Safety::Safe };
+                add(unused(&name, named.span, edit, safety));
             }
         }
     }
@@ -122,7 +125,7 @@ fn shown(name: &str) -> String {
     name.chars().take(LONGEST_SHOWN).collect()
 }
 
-fn unused(name: &str, span: Span, edit: Option<Span>) -> Finding {
+fn unused(name: &str, span: Span, edit: Option<Span>, safety: Safety) -> Finding {
     let finding =
         Finding::new(Code::KL901, span, format!("this comment ignores `{name}`, which finds nothing here"))
             .label("ignores nothing")
@@ -132,7 +135,7 @@ fn unused(name: &str, span: Span, edit: Option<Span>) -> Finding {
             );
     let Some(span) = edit else { return finding };
     let edits = vec![Edit { span, replacement: String::new() }];
-    finding.fix(Fix { safety: Safety::Safe, message: "remove it".to_owned(), edits })
+    finding.fix(Fix { safety, message: "remove it".to_owned(), edits })
 }
 
 /// A comment with the spaces before it, or its whole line if that contains nothing else.

@@ -9,6 +9,7 @@ use crate::shared::rendered::Rendered;
 use knowledge::kafka::jaas;
 use model::Document;
 use model::firewall::{Firewall, former};
+use model::handlers::Outcome;
 use model::inferred::Inferred;
 
 #[derive(Default)]
@@ -28,6 +29,8 @@ pub(crate) struct Machines {
     pub(crate) tool_folders: HashMap<String, String>,
     /// All that a host gets, with its folder.
     pub(crate) deliveries: Vec<(String, Vec<Delivery>)>,
+    /// The same for what its handlers depend on.
+    pub(crate) outcomes: Vec<(String, Vec<Outcome>)>,
 }
 
 impl Machines {
@@ -42,6 +45,7 @@ impl Machines {
         self.firewalls.extend(other.firewalls);
         self.tool_folders.extend(other.tool_folders);
         self.deliveries.append(&mut other.deliveries);
+        self.outcomes.append(&mut other.outcomes);
     }
 
     /// About the memory that they take until the end of the checks.
@@ -101,6 +105,9 @@ impl Machines {
         }
         Inferred::of_mut(model).firewalls = self.firewalls;
         Inferred::of_mut(model).tool_folders.extend(self.tool_folders);
+        for (host, outcomes) in self.outcomes {
+            Inferred::of_mut(model).outcomes.entry(host).or_default().extend(outcomes);
+        }
         for (host, deliveries) in self.deliveries {
             reader.deliveries.entry(host).or_default().extend(deliveries);
         }

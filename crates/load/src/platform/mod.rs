@@ -89,6 +89,7 @@ fn note(reader: &mut Reader<'_>, file: FileId, what: &str) {
     };
     reader.log.note(source.name(), true, what);
     reader.log.comments.extend(comments);
+    reader.log.comments.extend(reading::comments::template::find(file, source));
 }
 
 /// Adds the images that no deployment builds and no node may run, and returns the number of the first one. `named`: the Dockerfiles that the

@@ -3,7 +3,7 @@
 use crate::shared::directives::directives;
 use crate::shared::prelude::*;
 use model::inferred::Inferred;
-use reading::comments::directive;
+use reading::comments::{directive, template};
 use reading::compose::Problem;
 use reading::source::role_of;
 
@@ -36,7 +36,8 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
             continue;
         }
 
-        let comments = in_file(reader, file);
+        let mut comments = in_file(reader, file);
+        comments.extend(template::find(file, source));
         if with_limit.contains(&file) && by_name::is_program(source.name()) {
             reader.log.comments.extend(comments);
         } else {

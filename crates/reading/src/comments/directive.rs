@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use super::template::is_jinja;
 use super::{C, CONFIG, PHP, PYTHON, Syntax, XML, scan};
 use crate::by_name;
 use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, is_hcl, split};
@@ -9,10 +10,15 @@ use crate::source::{File, FileId, Role, Span, path, role_of};
 
 /// The signs of a new comment in `file`. JSON has none.
 pub fn signs_for(file: &File) -> Option<Signs> {
+    if is_jinja(file) { Some(JINJA) } else { signs_of_language(file) }
+}
+
+/// For a template, those of the file that it becomes.
+fn signs_of_language(file: &File) -> Option<Signs> {
     let name = plain_name(file);
     let start = file.bytes().strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes()).trim_ascii_start();
     Some(match by_name::extension(name) {
-        "json" => return is_jinja(file).then_some(JINJA),
+        "json" => return None,
         "py" | "rb" | "ex" | "exs" => HASH,
         "sql" | "ksql" => DASHES,
         "bat" | "cmd" => REM,
@@ -37,10 +43,10 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
     });
 
     // These only count on a line of their own.
-    let is_batch = signs_for(file) == Some(REM);
+    let is_batch = signs_of_language(file) == Some(REM);
     let mut at = 0;
     for line in text.split_inclusive('\n') {
-        if is_batch || is_jinja(file) && line.trim_start().starts_with(JINJA.open) {
+        if is_batch {
             found.push(at + line.len() - line.trim_start().len()..at + line.trim_end().len());
         }
         at += line.len();
@@ -115,7 +121,7 @@ pub fn fits(file: &File, at: usize) -> bool {
     }
 
     let code = scan(&syntax(file), before, &mut |_| {});
-    if signs_for(file) == Some(MARKUP) {
+    if signs_of_language(file) == Some(MARKUP) {
         return code.rfind('<') <= code.rfind('>') && code.rfind("<![CDATA[") <= code.rfind("]]>");
     }
 
@@ -155,7 +161,7 @@ fn ends_in_here_document(code: &str) -> bool {
 
 fn syntax(file: &File) -> Syntax {
     let name = plain_name(file);
-    match (by_name::extension(name), signs_for(file)) {
+    match (by_name::extension(name), signs_of_language(file)) {
         ("php" | "jsonnet" | "libsonnet" | "tfvars" | "nomad", _) => PHP,
         ("toml", _) => PYTHON,
         (_, Some(MARKUP)) => XML,
@@ -172,10 +178,6 @@ fn syntax(file: &File) -> Syntax {
 fn plain_name(file: &File) -> &str {
     let name = path::file_name(file.name());
     name.rsplit_once('.').filter(|_| by_name::is_template(name)).map_or(name, |(stem, _)| stem)
-}
-
-fn is_jinja(file: &File) -> bool {
-    matches!(by_name::extension(file.name()), "j2" | "jinja" | "jinja2")
 }
 
 /// It begins with a section such as `KafkaServer {`, or has only the entry for one.

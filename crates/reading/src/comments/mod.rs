@@ -1,6 +1,7 @@
 //! The comments of any file, for readers that look into a format which has no parser here.
 
 pub mod directive;
+pub mod template;
 
 use std::borrow::Cow;
 use std::ops::Range;

@@ -218,6 +218,29 @@ pub struct File {
     hidden: Vec<Range<usize>>,
     rendering: Option<Box<render::Rendering>>,
     is_rendered_from: bool,
+    /// Set if a task of Ansible fills it in, whatever its name is.
+    pub(crate) template: Option<TemplateOptions>,
+}
+
+/// How a task of Ansible deviates from the usual way to fill in a template.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct TemplateOptions {
+    /// `trim_blocks` may be off.
+    pub keeps_line_ends: bool,
+    /// `lstrip_blocks` may be on.
+    pub strips_indents: bool,
+    /// `comment_start_string` or `comment_end_string` is set.
+    pub has_other_signs: bool,
+}
+
+/// Records that a task of Ansible fills in this file.
+pub fn mark_template(sources: &mut Sources, id: FileId, options: TemplateOptions) {
+    let Some(file) = sources.files.get_mut(id.0 as usize) else { return };
+    // Several tasks may use it.
+    let known = file.template.get_or_insert_default();
+    known.keeps_line_ends |= options.keeps_line_ends;
+    known.strips_indents |= options.strips_indents;
+    known.has_other_signs |= options.has_other_signs;
 }
 
 impl File {
@@ -229,6 +252,7 @@ impl File {
             hidden: Vec::new(),
             rendering: None,
             is_rendered_from: false,
+            template: None,
         }
     }
 

@@ -87,7 +87,7 @@ fn gone<'m>(
 ) -> Option<Removal<'m>> {
     let mut pods = cx.before.model.siblings(old);
     let Some(kept_pod) = pods.iter().find_map(|pod| successors.get(&pod.at)) else {
-        return Some(deleted(old, survivor));
+        return Some(deleted(cx, old, survivor));
     };
 
     // The finding about the first pod that goes names them all.
@@ -102,10 +102,18 @@ fn gone<'m>(
 }
 
 /// Nothing of `old` is left to point at, so the finding is at a node that stays.
-fn deleted<'m>(old: &'m Node, survivor: &Node) -> Removal<'m> {
+fn deleted<'m>(cx: &OneChange<'_>, old: &'m Node, survivor: &Node) -> Removal<'m> {
     let message = format!("the broker {} is removed, with the partitions that it has", old.title());
-    let mut finding =
-        Finding::new(Code::KL958, survivor.anchor, message).label(format!("{old} was in this cluster"));
+    let template = cx.sources.origin(survivor.anchor).file;
+    let in_inventory =
+        survivor.host.as_ref().and_then(|host| host.place).filter(|place| place.file != template);
+    let mut finding = Finding::new(Code::KL958, in_inventory.unwrap_or(survivor.anchor), message)
+        .label(format!("{old} was in this cluster"));
+    if in_inventory.is_some() {
+        // Baselines and comments may know the finding by this place.
+        finding = finding.related(survivor.anchor, "the settings of the hosts that stay");
+        finding.fingerprint_file = Some(template);
+    }
     // In the later revision, its ref would mean another node.
     finding.program = Some(old.name.clone());
     Removal { finding, brokers: vec![old] }

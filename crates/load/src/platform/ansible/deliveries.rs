@@ -1,7 +1,9 @@
 //! Records each task that may concern Kafka, whatever its module is, so that a plan can compare it.
 
+use super::handlers::Payload;
 use super::marks::{Marker, leaves};
 use super::repository::Goal;
+use super::restarts::NEIGHBOURS;
 use super::run::{Context, Hosts, Run};
 use super::task::{self, Chance, Module, Task};
 use super::{followed, nodes};
@@ -50,20 +52,6 @@ const WORDS_AT_ONCE: [&str; 7] = [
 
 /// A task of any role concerns Kafka if it, or the name of its role, has one of these.
 const FOR_KAFKA: [&str; 6] = ["kafka", "kraft", "java", "jdk", "jre", "jmx"];
-
-/// Words in the names of roles for the programs beside Kafka.
-const NEIGHBOURS: [&str; 10] = [
-    "client",
-    "connect",
-    "exporter",
-    "manager",
-    "mirror",
-    "mirrormaker",
-    "registry",
-    "rest",
-    "ui",
-    "zookeeper",
-];
 
 /// Such a task may write a file that the settings of a node name.
 const FOR_KEYS: [&str; 8] = ["cert", "jks", "key", "p12", "pem", "ssl", "store", "tls"];
@@ -123,15 +111,6 @@ impl<'t> AnyTask<'t> {
     }
 }
 
-/// What a task puts at its `dest`.
-enum Payload {
-    Nothing,
-    /// `None` if it cannot be filled in.
-    Template(FileId, Option<Filled>),
-    Content(Filled),
-    Files(Vec<String>),
-}
-
 impl Run<'_, '_, '_> {
     /// `known` has the parts of the task if its module matters for the model.
     pub(super) fn record(
@@ -159,7 +138,7 @@ impl Run<'_, '_, '_> {
             || role.is_empty()
             || says(&FOR_KEYS)
             || self.repository.role_leads_to(Goal::Server, role, &self.home, 0);
-        if !may_count || !self.may_begin(written, hosts, context) {
+        if (!may_count && context.notifies.is_empty()) || !self.may_begin(written, hosts, context) {
             return;
         }
 
@@ -172,8 +151,11 @@ impl Run<'_, '_, '_> {
             self.each_round(written, (host, chance), context, |run, context, chance| {
                 let payload = run.payload(&task, host, context).unwrap_or(Payload::Nothing);
                 let source = if let Payload::Template(file, _) = payload { file } else { task.place.file };
+                let outcome = run.outcome(task.place, task.options, &payload, host, context);
                 let items = run.items(&task, payload, (host, chance), context);
-                if run.budget.keep(items.iter().map(Item::bytes).sum())
+                run.keep_outcome(outcome, &items, (written, task.options), host, context);
+                if may_count
+                    && run.budget.keep(items.iter().map(Item::bytes).sum())
                     && let Some(setup) = run.setups.get_mut(host)
                 {
                     setup.deliveries.push(Delivery {

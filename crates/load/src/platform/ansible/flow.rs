@@ -92,9 +92,10 @@ impl Run<'_, '_, '_> {
 
         let hosts = at_most(Chance::Unfollowed, hosts);
         for (handlers, mut inner) in lists {
-            inner.is_handler = true;
+            (inner.is_handler, inner.is_throttled) = (true, context.is_throttled);
             for handler in handlers.listed() {
                 if self.spend(self.progress.notified.len()) && self.progress.may_notify(handler) {
+                    inner.handler = Some(handler.clone());
                     self.tasks(Some(handler), &hosts, &inner);
                 }
             }

@@ -163,6 +163,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
 
 fn is_comment(line: &str) -> bool {
     ["#", "//", "/*"].iter().any(|sign| line.trim_start().starts_with(sign))
+        || reading::comment_signs::split(line.trim()).is_some()
 }
 
 /// The scalars of a value, each with the keys that lead to it. The order of a dictionary does not count.

@@ -20,12 +20,14 @@ mod words;
 mod deliveries;
 mod facts;
 mod flow;
+mod handlers;
 mod marks;
 mod modules;
 mod plays;
 mod progress;
 mod regroup;
 mod repository;
+mod restarts;
 mod results;
 mod roles;
 mod run;
@@ -349,6 +351,7 @@ fn play(
             let mut found =
                 budget.spend(setup.steps()).then(|| nodes::read(repository.reader, host, setup))?;
             found.deliveries.push((host.folder.clone(), std::mem::take(&mut setup.deliveries)));
+            found.outcomes.push((host.folder.clone(), std::mem::take(&mut setup.outcomes)));
             budget.keep(found.bytes()).then_some(found)
         });
         let each = each.collect();

@@ -13,6 +13,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use knowledge::kafka::mention;
 use reading::jinja::{Filled, Traced, Value};
+use reading::source::{TemplateOptions, mark_template};
 use reading::text::HOLE;
 
 /// About the memory of a task, a command or a file that is kept for a host, without its text.
@@ -73,6 +74,7 @@ impl Run<'_, '_, '_> {
             });
         }
 
+        self.answer_signals(written, hosts, context);
         let acting =
             &Vec::from_iter(acting.iter().copied().filter(|(_, chance)| *chance > Chance::Unfollowed));
         let mut results = HashMap::default();
@@ -177,6 +179,9 @@ impl Run<'_, '_, '_> {
                 }
 
                 let file = self.repository.reader.open(name).ok()?;
+                if is_template {
+                    self.mark_template(step, file);
+                }
                 let source = self.repository.reader.sources.file(file);
                 if !self.spend(source.bytes().len() / 64) {
                     return None;
@@ -216,6 +221,15 @@ impl Run<'_, '_, '_> {
         let is_copy = !is_template && step.task.option(&["content"]).is_none();
         setup.write(Written { path, contents, template, place, is_template, is_copy, chance: step.chance });
         Some(())
+    }
+
+    fn mark_template(&mut self, step: Step<'_>, file: FileId) {
+        let options = TemplateOptions {
+            keeps_line_ends: self.switch(step, "trim_blocks", true) != Some(true),
+            strips_indents: self.switch(step, "lstrip_blocks", false) != Some(false),
+            has_other_signs: step.task.option(&["comment_start_string", "comment_end_string"]).is_some(),
+        };
+        mark_template(&mut self.repository.reader.sources, file, options);
     }
 
     /// Something of unknown contents is at `path` from now on.

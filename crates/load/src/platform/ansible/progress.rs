@@ -20,6 +20,15 @@ pub(super) struct Progress {
     pub(super) with_handlers: Vec<Role>,
     /// The names in `notify` since the handlers last ran, as they are written.
     pub(super) notified: HashSet<String>,
+    /// By host. Only kept for a plan.
+    pub(super) signals: HashMap<usize, Vec<Signal>>,
+}
+
+/// A name under which later tasks learn that one has changed something: that of a handler, or of its result.
+pub(super) struct Signal {
+    pub(super) name: String,
+    /// The number of that task among the outcomes of its host.
+    pub(super) outcome: usize,
 }
 
 /// Where a host may have left a play or a role.

@@ -45,6 +45,8 @@ pub(super) struct Run<'u, 'r, 'a> {
     pub(super) home: String,
     /// What templates have met since somebody took this.
     pub(super) failures: RefCell<Failures>,
+    /// Those of the files that are copied, so that each is read once.
+    pub(super) digests: RefCell<HashMap<String, u64>>,
     /// The positions in `repository.used` of the files that Ansible may never open.
     guesses: HashSet<usize>,
 }
@@ -78,6 +80,10 @@ pub(super) struct Context {
     pub(super) is_dry: bool,
     pub(super) is_handler: bool,
     pub(super) notifies: Vec<Value>,
+    /// The handler that it is a part of.
+    pub(super) handler: Option<Value>,
+    /// `throttle`
+    pub(super) is_throttled: bool,
     /// That of the innermost role in [`Progress`].
     pub(super) role_number: Option<usize>,
     tags: Vec<Value>,
@@ -106,6 +112,7 @@ impl Context {
                 "run_once" => inner.runs_once = value.truth() != Some(false),
                 "delegate_to" => inner.delegate = Some(value.clone()),
                 "delegate_facts" => inner.delegates_facts = value.truth() != Some(false),
+                "throttle" => inner.is_throttled = true,
                 "check_mode" => inner.is_dry = is_on,
                 _ => {}
             }
@@ -196,6 +203,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             budget,
             home,
             failures: RefCell::default(),
+            digests: RefCell::default(),
             guesses: HashSet::default(),
         };
         run.read_written_variables();

@@ -4,6 +4,7 @@ use super::task::Chance;
 use crate::shared::delivery::Delivery;
 use crate::shared::firewall::changes::Step;
 use crate::shared::prelude::*;
+use model::handlers::Outcome;
 use reading::jinja::{Filled, Missing, Traced, Value};
 
 #[derive(Default)]
@@ -25,6 +26,7 @@ pub(super) struct Setup {
     pub(super) missing: Vec<Missing>,
     /// All of it, for a plan.
     pub(super) deliveries: Vec<Delivery>,
+    pub(super) outcomes: Vec<Outcome>,
 }
 
 /// A file that a task writes.

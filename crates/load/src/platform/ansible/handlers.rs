@@ -1,0 +1,191 @@
+//! Follows each task to the handlers that run if it changes something, so that a plan knows of their restarts.
+
+use super::config;
+use super::progress::Signal;
+use super::restarts::Effect;
+use super::run::{Context, Hosts, Run};
+use crate::shared::delivery::{Item, Mark};
+use crate::shared::prelude::*;
+use model::handlers::{Outcome, Restart};
+use reading::jinja::{Filled, Value};
+use reading::text::HOLE;
+
+/// What a task puts at its `dest`.
+pub(super) enum Payload {
+    Nothing,
+    /// `None` if it cannot be filled in.
+    Template(FileId, Option<Filled>),
+    Content(Filled),
+    Files(Vec<String>),
+}
+
+impl Run<'_, '_, '_> {
+    /// What the task at this place writes. [`Run::keep_outcome`] adds its options.
+    pub(super) fn outcome(
+        &self,
+        task: Span,
+        options: &Value,
+        payload: &Payload,
+        host: usize,
+        context: &Context,
+    ) -> Outcome {
+        let reader = &self.repository.reader;
+        let (text, mark) = match payload {
+            Payload::Nothing => (None, Mark::new("", task)),
+            Payload::Template(_, Some(filled)) | Payload::Content(filled) => {
+                (Some(filled.text.to_text()), Mark::new((filled.text.as_str(), &filled.uncertain), task))
+            }
+            Payload::Template(file, None) => {
+                let text = script::text_of(*file, reader.sources.file(*file).bytes());
+                let mark = Mark::new(
+                    Vec::from_iter(text.as_str().lines().filter(|line| !is_jinja_comment(line))),
+                    task,
+                );
+                (Some(text), mark)
+            }
+            Payload::Files(names) => {
+                let mut digests = self.digests.borrow_mut();
+                let read = |name: &String| Mark::new(reader.files.read(name).ok(), task).digest;
+                let all = names.iter().map(|name| *digests.entry(name.clone()).or_insert_with_key(read));
+                (None, Mark::new(Vec::from_iter(all), task))
+            }
+        };
+
+        let path = options.get("dest").and_then(|dest| self.text(host, context, dest));
+        let path = path.map(|path| path.as_str().replace(HOLE, "…"));
+        Outcome { task, path, text, digest: mark.digest, restart: None }
+    }
+
+    /// The marks among the `items` stand for the options of the task, and for the unknown parts of its file.
+    pub(super) fn keep_outcome(
+        &mut self,
+        mut outcome: Outcome,
+        items: &[Item],
+        (written, options): (&Value, &Value),
+        host: usize,
+        context: &Context,
+    ) {
+        let mut digests = vec![outcome.digest];
+        for item in items {
+            if let Item::Marks { marks, .. } = item {
+                digests.extend(marks.iter().map(|mark| mark.digest));
+            }
+        }
+        outcome.digest = Mark::new((digests, &outcome.path), outcome.task).digest;
+
+        let force = options.get("force").and_then(|force| self.text(host, context, force));
+        let only_creates = force.is_some_and(|force| force.known().is_some_and(|word| !config::is_yes(word)));
+        let names = if only_creates { Vec::new() } else { self.signals_of(written, host, context) };
+        outcome.text.take_if(|_| names.is_empty());
+
+        let bytes = size_of::<Outcome>() + outcome.text.as_ref().map_or(0, |text| text.as_str().len());
+        if self.budget.keep(bytes)
+            && let Some(setup) = self.setups.get_mut(host)
+        {
+            let signals = names.into_iter().map(|name| Signal { name, outcome: setup.outcomes.len() });
+            self.progress.signals.entry(host).or_default().extend(signals);
+            setup.outcomes.push(outcome);
+        }
+    }
+
+    /// The handlers that a task notifies, and the variable for its result.
+    fn signals_of(&self, written: &Value, host: usize, context: &Context) -> Vec<String> {
+        if written.get("changed_when").and_then(Value::truth) == Some(false) {
+            return Vec::new();
+        }
+        let names = self.filled_names(context.notifies.iter().chain(written.get("register")), host, context);
+        // `ROLE : HANDLER`
+        names.iter().filter_map(|name| name.rsplit(" : ").next()).map(str::to_owned).collect()
+    }
+
+    /// The names for which a task runs: its own if it is a handler, and the results that it asks for a change.
+    fn awaited_by(&self, written: &Value, host: usize, context: &Context) -> Vec<String> {
+        let entries = context.handler.iter().flat_map(|handler| [handler, written]);
+        let own = entries.flat_map(|entry| [entry.get("name"), entry.get("listen")]).flatten();
+        let mut names = self.filled_names(own, host, context);
+
+        for condition in context.conditions.iter().map(Value::source).filter(|text| text.contains("changed"))
+        {
+            names.extend(condition.split(|c: char| !c.is_alphanumeric() && c != '_').map(str::to_owned));
+        }
+        names
+    }
+
+    fn filled_names<'v>(
+        &self,
+        written: impl Iterator<Item = &'v Value>,
+        host: usize,
+        context: &Context,
+    ) -> Vec<String> {
+        let mut names = Vec::new();
+        for one in written {
+            let value = self.evaluate(host, context, |evaluator| evaluator.value(one));
+            let Some(place) = one.listed().iter().find_map(Value::place) else { continue };
+            names.extend(value.listed().iter().map(|name| name.text(place).as_str().to_owned()));
+        }
+        names
+    }
+
+    /// If this task runs because earlier ones have changed something, records what it does to Kafka.
+    pub(super) fn answer_signals(&mut self, written: &Value, hosts: &Hosts, context: &Context) {
+        if self.progress.signals.is_empty() || context.is_dry {
+            return;
+        }
+        let takes_turns = context.is_throttled || context.runs_once || context.delegate.is_some();
+        let is_parallel = hosts.len() > 1 && self.play.is_exact_batch && !takes_turns;
+
+        for (host, chance) in hosts.iter().copied() {
+            let causes = self.causes(written, host, context);
+            if causes.is_empty() {
+                continue;
+            }
+            self.each_round(written, (host, chance), context, |run, context, _| {
+                if let Some((effect, place)) = run.effect(written, host, context) {
+                    run.blame(
+                        &causes,
+                        host,
+                        effect,
+                        Restart { is_certain: effect == Effect::RestartsKafka, is_parallel, place },
+                    );
+                }
+                // One handler may notify the next.
+                for name in run.signals_of(written, host, context) {
+                    let signals =
+                        causes.iter().map(|outcome| Signal { name: name.clone(), outcome: *outcome });
+                    run.progress.signals.entry(host).or_default().extend(signals);
+                }
+                run.spend(causes.len());
+            });
+        }
+    }
+
+    /// The numbers of the outcomes that make this task run.
+    fn causes(&self, written: &Value, host: usize, context: &Context) -> Vec<usize> {
+        let awaited = self.awaited_by(written, host, context);
+        let signals = self.progress.signals.get(&host).map_or(&[][..], Vec::as_slice);
+        if awaited.is_empty() || !self.spend(awaited.len() * signals.len() / 16) {
+            return Vec::new();
+        }
+        let is_awaited = |signal: &&Signal| {
+            awaited.iter().any(|name| script::fits(&signal.name, name) || script::fits(name, &signal.name))
+        };
+        reading::sort::distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
+    }
+
+    fn blame(&mut self, causes: &[usize], host: usize, effect: Effect, restart: Restart) {
+        let Some(setup) = self.setups.get_mut(host) else { return };
+        for number in causes {
+            let Some(outcome) = setup.outcomes.get_mut(*number) else { continue };
+            let is_for_kafka =
+                outcome.text.as_ref().is_some_and(|text| text.as_str().contains("PROCESS_ROLES"));
+            if effect != Effect::Unknown || is_for_kafka || outcome.roles().is_some() {
+                outcome.restart = outcome.restart.max(Some(restart));
+            }
+        }
+    }
+}
+
+fn is_jinja_comment(line: &str) -> bool {
+    let rest = line.trim().strip_prefix("{#").and_then(|rest| rest.split_once("#}"));
+    rest.is_some_and(|(_, behind)| behind.is_empty())
+}
