@@ -113,7 +113,7 @@ pub(crate) fn compare_runs(
     to: VersionSet,
 ) -> Upgrade {
     let (mut before, model) = run(settings);
-    let (mut after, new_model) = run(&with_release(settings, to));
+    let (mut after, new_model) = run(&nested::with_release(settings, Some(to)));
     let nodes = nodes((&before, &model), &after, settings, to);
     let defaults = defaults(&model, &new_model, &nodes);
     let refusals = stored_ids(&model, (&after, &new_model), settings);
@@ -132,14 +132,6 @@ pub(crate) fn compare_runs(
     (before.suppressed, after.suppressed) = (Suppressed::default(), Suppressed::default());
     let notes = notes(&nodes, to);
     Upgrade { to, nodes, findings, mended, defaults, notes, before, after }
-}
-
-fn with_release(settings: &Settings, to: VersionSet) -> Settings {
-    let mut settings = Settings { kafka_version: Some(to), ..settings.clone() };
-    for folder in nested::folders_mut(&mut settings).values_mut() {
-        folder.settings.kafka_version = Some(to);
-    }
-    settings
 }
 
 fn nodes(

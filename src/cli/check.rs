@@ -42,8 +42,12 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
 
     let progress = Progress::start(&input.reads, args.quiet);
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
-    let files = input.disk();
-    let (mut report, model) = input.lint_files(&files);
+    let mut files = input.disk();
+    let (mut report, mut model) = input.lint_files(&files);
+    if input.ask_last_commit(&report) {
+        files = input.disk();
+        (report, model) = input.lint_files(&files);
+    }
     drop(progress);
     let remarks = input.remarks(&files, &model, &report.sources)?;
     saved_state::require_use(&input, &model, &report)?;

@@ -66,15 +66,22 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
         }
     };
     let releases = releases(report);
-    let example = release_to_offer(report).unwrap_or("4.1");
     let found =
         if releases.is_empty() { String::new() } else { format!("\nFound here: {}.", releases.join("; ")) };
-    part(
-        &format!(
-            "The Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1.{found}"
+    match release_to_offer(report) {
+        Some(release) => part(
+            &format!(
+                "The Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1.{found}"
+            ),
+            &[format!("kafka-version = {}", quoted(release))],
         ),
-        &[format!("kafka-version = {}", quoted(example))],
-    );
+        None => part(
+            &format!(
+                "The files name different Kafka releases, so one kafka-version would not fit all nodes.{found}"
+            ),
+            &[],
+        ),
+    }
     part("What the cluster is for: dev or prod.", &["deployment = \"prod\"".to_owned()]);
     part(
         "The lowest severity that makes the exit code 1: error, warning, info, never.",
@@ -183,21 +190,25 @@ fn releases(report: &Report) -> Vec<String> {
     all.into_iter().take(5).map(shown).collect()
 }
 
-/// The release that the files name for most nodes. If they name none, the newest one that most nodes may run.
+/// The release that the files name; `None` if they name several. If they name none, the newest one that most nodes may run.
 fn release_to_offer(report: &Report) -> Option<&'static str> {
     let series = |release: Release| release.name().rsplit_once('.').map(|(series, _)| series);
-    let (mut named, mut possible) = (Groups::default(), Groups::default());
+    let (mut named, mut possible) = (BTreeSet::new(), Groups::default());
     for node in report.nodes() {
         let (Some(oldest), Some(newest)) = (node.versions.oldest(), node.versions.newest()) else { continue };
         let offer = if node.versions.is_single() { newest.name() } else { series(newest)? };
-        let offers = if series(oldest) == series(newest) { &mut named } else { &mut possible };
-        offers.add(offer, node.name.as_str());
+        if series(oldest) == series(newest) {
+            named.insert(offer);
+        } else {
+            possible.add(offer, node.name.as_str());
+        }
+    }
+    if named.len() > 1 {
+        return None;
     }
 
-    let most_frequent = [named, possible]
-        .into_iter()
-        .find_map(|offers| offers.into_iter().max_by_key(|(_, nodes)| nodes.len()));
-    most_frequent.map(|(offer, _)| offer)
+    let most_frequent = possible.into_iter().max_by_key(|(_, nodes)| nodes.len()).map(|(offer, _)| offer);
+    named.pop_first().or(most_frequent).or(Some("4.1"))
 }
 
 /// `host1/kafka` of `deploy/host1/kafka`.

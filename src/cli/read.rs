@@ -41,14 +41,18 @@ pub(super) struct Git {
 pub(super) fn top(args: &Reading, rules: &RuleArgs, git: Git) -> Result<Input, Failure> {
     let mut roots = if args.paths.is_empty() { vec![".".to_owned()] } else { expanded(&args.paths)? };
     let stdin = stdin::read(args, &mut roots)?;
+    let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
+    let mut left_out = Vec::new();
     for root in roots.iter().filter(|root| stdin.as_ref().is_none_or(|stdin| stdin.name != **root)) {
-        if !git.compares || Path::new(root).try_exists().unwrap_or(true) {
+        if untracked.as_ref().is_some_and(|untracked| untracked.is_left_out(root)) {
+            left_out.push(root.clone());
+        } else if !git.compares || Path::new(root).try_exists().unwrap_or(true) {
             open::openable(root)?;
         }
     }
 
-    let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
     let mut input = open::top(roots, &overrides(args, rules), stdin, untracked)?;
+    input.known.deleted_roots = left_out;
     input.invocation = invocation::with_rules(args, rules, git.only_tracked);
     split_texts(&mut input, args)?;
     Ok(input)

@@ -41,3 +41,9 @@ pub(crate) fn target(text: &str) -> Result<VersionSet, Failure> {
         _ => Err(failure),
     })
 }
+
+/// The `kafka-version` in the text of a settings file, whatever else is wrong with it.
+pub(crate) fn in_file(text: &str) -> Option<VersionSet> {
+    let settings: toml::Table = toml::from_str(text).ok()?;
+    Some(VersionSet::parse_range(settings.get("kafka-version")?.as_str()?)).filter(|set| !set.is_empty())
+}

@@ -37,7 +37,9 @@ impl Input {
         }
         let roots = files.follow(&self.roots);
         self.find_unchanged(&files);
-        self.compare_with(&files, &roots);
+        let files = Arc::new(files);
+        self.known.git = Some(Arc::clone(&files));
+        self.compare_with(&*files, &roots);
         self.known.since = Some(Since { revision: revision.to_owned(), files });
         Ok(())
     }
@@ -80,6 +82,7 @@ impl Input {
     }
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {
+        self.follow_releases(files, roots);
         let before = step::earlier(&self.texts, files, roots, &mut self.settings);
         self.known.old =
             Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);

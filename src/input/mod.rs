@@ -2,6 +2,7 @@
 
 pub(crate) mod baseline;
 mod earlier;
+mod last_commit;
 mod merge;
 mod moved;
 pub(crate) mod nested;
@@ -10,9 +11,11 @@ pub(crate) mod open;
 mod outer;
 mod overrides;
 pub(crate) mod pasted;
+mod releases;
 mod remarks;
 mod stdin;
 pub(crate) mod step;
+mod unfetched;
 mod unreadable;
 
 use std::path::Path;
@@ -29,7 +32,9 @@ use engine::rules::{Health, Revision};
 use engine::settings::Settings;
 use pasted::Texts;
 use reading::hash::HashSet;
-use reading::source::{DiskFiles, Excluded, Files, Sources, Unreadable, Untracked, path, without_untracked};
+use reading::source::{
+    DiskFiles, Excluded, Files, GitFiles, Sources, Unreadable, Untracked, path, without_untracked,
+};
 use remarks::{Remarks, Since};
 
 pub(crate) use overrides::Overrides;
@@ -74,12 +79,16 @@ pub(crate) struct Known {
     pub(crate) before: Option<Revision>,
     /// During a merge, the other parents of the commit.
     pub(crate) merged: Vec<Revision>,
-    /// The roots that only exist there.
+    /// The roots that only exist in git.
     pub(crate) deleted_roots: Vec<String>,
     /// Where git has it from.
     since: Option<Since>,
     /// What could not be read of it, if it is a copy.
     unreadable_in_copy: Unreadable,
+    /// The changes of a release that `kafka-version` hides, one line for each.
+    hidden_releases: Vec<String>,
+    /// It has the files that a sparse checkout leaves out.
+    git: Option<Arc<GitFiles>>,
 }
 
 impl Input {
@@ -174,7 +183,8 @@ impl Input {
             remarks = since.remarks(&self.roots, &earlier, &node_files::of(model, sources));
         }
 
-        let doubts = self.require_readable(files, model, sources)?;
+        let mut doubts = self.require_readable(files, model, sources)?;
+        doubts.extend_from_slice(&self.known.hidden_releases);
         remarks.has_news |= !doubts.is_empty();
         remarks.unknown.extend(doubts);
         Ok(remarks)
@@ -187,7 +197,12 @@ impl Input {
     }
 
     fn given(&self, disk: DiskFiles) -> Given {
-        Given { disk, stdin: self.stdin.clone(), deleted: self.known.deleted_roots.clone() }
+        Given {
+            disk,
+            stdin: self.stdin.clone(),
+            deleted: self.known.deleted_roots.clone(),
+            git: self.known.git.clone(),
+        }
     }
 
     /// The disk, with all folders below the roots listed.

@@ -1,16 +1,17 @@
 //! Why a comparison with a revision of git may not be the one that the user has in mind.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use engine::rules::join_names;
-use reading::source::GitFiles;
+use reading::source::{GitFiles, path, sparse};
 
 /// The revision of `--since`.
 #[derive(Debug)]
 pub(super) struct Since {
     /// As the user wrote it.
     pub(super) revision: String,
-    pub(super) files: GitFiles,
+    pub(super) files: Arc<GitFiles>,
 }
 
 /// Each is one line.
@@ -66,7 +67,13 @@ impl Since {
         let (ignored, untracked): (Vec<_>, Vec<_>) =
             not_in_git.partition(|name| self.files.has_no_history(name));
 
+        let left_out = roots.iter().flat_map(|root| sparse::changed(&self.files, &path::normalise(root)));
+
         let lines = [
+            about(
+                left_out.filter(|name| !later.contains(name)),
+                "changed outside this sparse checkout; to compare it, add its folder with `git sparse-checkout add`",
+            ),
             about(
                 ignored,
                 "not in git, so an edit there cannot be seen; `--before DIR` compares with a copy",

@@ -1,7 +1,9 @@
 //! Standard input in place of a file. The files next to that file are read from the disk as always.
 
+use std::sync::Arc;
+
 use reading::sort::Order as _;
-use reading::source::{Candidate, DiskFiles, Files, Kind, ReadError, path};
+use reading::source::{Candidate, DiskFiles, Files, GitFiles, Kind, ReadError, path, sparse};
 
 /// What standard input held, and the file that it is read as.
 #[derive(Debug, Clone)]
@@ -24,9 +26,15 @@ pub(crate) struct Given {
     pub(super) stdin: Option<Stdin>,
     /// Roots that only an earlier revision has. They count as empty folders.
     pub(super) deleted: Vec<String>,
+    /// It has the files that a sparse checkout leaves out.
+    pub(super) git: Option<Arc<GitFiles>>,
 }
 
 impl Given {
+    fn left_out<T>(&self, name: &str, ask: fn(&GitFiles, &str) -> Option<T>) -> Option<T> {
+        ask(self.git.as_ref()?, name)
+    }
+
     fn replaced(&self, name: &str) -> Option<&Stdin> {
         self.stdin.as_ref().filter(|stdin| stdin.name == name)
     }
@@ -36,20 +44,23 @@ impl Files for Given {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
         match self.replaced(name) {
             Some(stdin) => Ok(stdin.text.clone()),
-            None => self.disk.read(name),
+            None => self.left_out(name, sparse::read).unwrap_or_else(|| self.disk.read(name)),
         }
     }
 
     fn is_executable(&self, name: &str) -> bool {
-        self.disk.is_executable(name)
+        self.left_out(name, sparse::is_executable).unwrap_or_else(|| self.disk.is_executable(name))
     }
 
     fn kind(&self, name: &str) -> Kind {
-        if self.replaced(name).is_some() { Kind::File } else { self.disk.kind(name) }
+        if self.replaced(name).is_some() {
+            return Kind::File;
+        }
+        self.left_out(name, sparse::kind).unwrap_or_else(|| self.disk.kind(name))
     }
 
     fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
-        if self.deleted.iter().any(|deleted| deleted == root) {
+        if self.deleted.iter().any(|deleted| deleted == root) || self.left_out(root, sparse::kind).is_some() {
             Default::default()
         } else {
             self.disk.discover(root)
@@ -60,7 +71,11 @@ impl Files for Given {
         let is_one = |stdin: &Stdin| {
             path::parent(&stdin.name) == folder && names.contains(&path::file_name(&stdin.name))
         };
-        !self.stdin.as_ref().is_some_and(is_one) && self.disk.lacks(folder, names)
+        let leaves_out =
+            |git: &GitFiles| names.iter().any(|name| sparse::kind(git, &path::child(folder, name)).is_some());
+        !self.stdin.as_ref().is_some_and(is_one)
+            && self.disk.lacks(folder, names)
+            && !self.git.as_deref().is_some_and(leaves_out)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

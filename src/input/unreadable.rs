@@ -2,9 +2,11 @@
 //!
 //! So the comparison is refused: a plan that is only uncertain passes the hook.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use super::remarks::{Since, about};
+use super::unfetched::Edits;
 use super::{Given, Input, node_files};
 use crate::failure::Failure;
 use crate::output::count;
@@ -13,7 +15,7 @@ use engine::cluster::applied::Applied;
 use engine::rules::save_state::quoted;
 use reading::by_name;
 use reading::source::{
-    Lacking, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, unreadable_on,
+    Lacking, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, sparse, unreadable_on,
 };
 
 const USE_COPY: &str = "compare with a copy of the earlier files: --before DIR";
@@ -36,8 +38,8 @@ impl Unread {
         Unread { name, when: String::new(), why, remedy: remedy.to_owned() }
     }
 
-    fn in_git(Lacking { path, why, repository, fetch }: Lacking, revision: &str) -> Unread {
-        let mut unread = Unread { when: format!(" at {revision}"), ..Unread::on_disk(path, why) };
+    fn in_git(Lacking { path, why, repository, fetch }: Lacking, when: String) -> Unread {
+        let mut unread = Unread { when, ..Unread::on_disk(path, why) };
         if !unread.is_too_large() {
             let git = match repository.as_str() {
                 "" | "." => "git".to_owned(),
@@ -75,8 +77,18 @@ impl Input {
         }
 
         let (mut needed, mut others) = (Vec::new(), Vec::new());
+        let edits = LazyCell::new(|| Edits::of(&self.known, files, model, sources));
         for file in self.unread(files)? {
-            let list = if self.may_matter(&file, model, &of_nodes) { &mut needed } else { &mut others };
+            let is_left_out = since.is_some_and(|since| sparse::is_unchanged(&since.files, &file.name));
+            if is_left_out && edits.is_empty() {
+                continue;
+            }
+            let is_beside = is_left_out && edits.leave_alone(&file.name, &self.settings.path_base);
+            let list = if !is_beside && self.may_matter(&file, model, &of_nodes) {
+                &mut needed
+            } else {
+                &mut others
+            };
             list.push(file);
         }
         if let Some((Unread { name, when, why, remedy }, more)) = needed.split_first() {
@@ -102,7 +114,10 @@ impl Input {
 
         if let Some(Since { revision, files }) = &self.known.since {
             let lacking = lacking_in(files).map_err(|why| Failure(format!("--since: {why}")))?;
-            earlier.extend(lacking.into_iter().map(|one| Unread::in_git(one, revision)));
+            let mut left_out = sparse::lacking(files);
+            left_out.retain(|one| lacking.iter().all(|earlier| earlier.path != one.path));
+            later.extend(left_out.into_iter().map(|one| Unread::in_git(one, String::new())));
+            earlier.extend(lacking.into_iter().map(|one| Unread::in_git(one, format!(" at {revision}"))));
             // No commit changes what git does not have, such as the data that a container has written as root.
             later.retain(|one| is_in_git(files, &one.name) || is_configuration(&one.name));
         }

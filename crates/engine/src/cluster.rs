@@ -36,9 +36,11 @@ pub(crate) fn load_since(
     let Declared { clusters, projects, releases } = Declared::by(settings);
     let compose =
         compose::Options { keeps_other_options: settings.is_for_plan, projects, ..settings.compose.clone() };
+    let history = checks::settings::history(settings);
     let options = ::load::Options {
         top: local(settings),
         nested: &nested::folders(settings).map(|folder| local(&folder.settings)),
+        own_releases: if earlier.is_some() { &history.later_releases } else { &history.earlier_releases },
         caveats: checks::settings::caveats(settings),
         unchanged: checks::settings::unchanged(settings),
         compose: &compose,

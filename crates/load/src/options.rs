@@ -1,5 +1,7 @@
 //! What the user can say about loading.
 
+use std::collections::BTreeSet;
+
 use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterGroup;
@@ -16,6 +18,8 @@ pub struct Options<'s> {
     pub top: Local<'s>,
     /// The folders with a settings file of their own.
     pub nested: &'s Nearest<Local<'s>>,
+    /// The homes of the nodes for which the release in the files counts, and not `kafka_version`.
+    pub own_releases: &'s BTreeSet<String>,
     /// What is known about files that are not on a disk.
     pub caveats: &'s Caveats,
     /// The source files that are known to be the same in both revisions.
@@ -56,7 +60,14 @@ pub struct Local<'s> {
 impl<'s> Options<'s> {
     /// The options for something with these [homes](model::homes).
     pub(crate) fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> Local<'s> {
-        *self.nested.among(places).unwrap_or(&self.top)
+        if self.own_releases.is_empty() {
+            return *self.nested.among(places).unwrap_or(&self.top);
+        }
+
+        let places = Vec::from_iter(places);
+        let has_own_release = places.iter().any(|place| self.own_releases.contains(*place));
+        let local = *self.nested.among(places).unwrap_or(&self.top);
+        if has_own_release { Local { kafka_version: None, ..local } } else { local }
     }
 }
 

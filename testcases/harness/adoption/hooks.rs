@@ -27,8 +27,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("hooks, the guide begins with local copies of them", guide),
 ];
 
-const CHECK: usize = 0;
-const CHANGES: usize = 1;
+pub(super) const CHECK: usize = 0;
+pub(super) const CHANGES: usize = 1;
 
 fn compose(host: usize) -> String {
     format!(
@@ -59,7 +59,7 @@ fn write(folder: &Path, name: &str, text: &str) {
 }
 
 /// A healthy cluster on three hosts, committed.
-fn three_hosts(name: &str) -> PathBuf {
+pub(super) fn three_hosts(name: &str) -> PathBuf {
     let folder = empty(name);
     (1..=3).for_each(|host| write(&folder, &format!("vm{host}/compose.yml"), &compose(host)));
     git(&folder, &["init", "--quiet"]);
@@ -76,11 +76,11 @@ fn arguments(hook: usize) -> Vec<String> {
     published(hook)["entry"].as_str().unwrap().split(' ').skip(1).map(str::to_owned).collect()
 }
 
-fn run_hook(folder: &Path, hook: usize) -> Ran {
+pub(super) fn run_hook(folder: &Path, hook: usize) -> Ran {
     run::run(folder, &Vec::from_iter(arguments(hook).iter().map(String::as_str)))
 }
 
-fn exit_codes(folder: &Path) -> [i32; 2] {
+pub(super) fn exit_codes(folder: &Path) -> [i32; 2] {
     [CHECK, CHANGES].map(|hook| run_hook(folder, hook).code)
 }
 

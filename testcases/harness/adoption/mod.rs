@@ -19,11 +19,13 @@ mod operators;
 mod outputs;
 mod own_commands;
 mod own_images;
+mod releases;
 mod repositories;
 mod review;
 mod second_faults;
 mod settings;
 mod since;
+mod sparse;
 mod steps;
 mod understanding;
 mod unreadable;
@@ -48,6 +50,8 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         further_nodes::TESTS,
         handlers::TESTS,
         hooks::TESTS,
+        releases::TESTS,
+        sparse::TESTS,
         hosts::TESTS,
         line_ends::TESTS,
         operators::TESTS,

@@ -8,6 +8,7 @@ use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Diagnostic, Fingerprints};
 pub use crate::base::settings::{Extended, Folder, Surroundings};
 use crate::base::settings::{Settings, SettingsFile};
+use knowledge::kafka::version::VersionSet;
 use model::{Model, Node, homes};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Nearest, Sources, path};
@@ -25,6 +26,15 @@ pub fn folders_mut(top: &mut Settings) -> &mut Nearest<Folder> {
 /// The settings of the top, then those of each folder.
 pub fn all(top: &Settings) -> impl Iterator<Item = &Settings> {
     [top].into_iter().chain(folders(top).values().iter().map(|folder| &folder.settings))
+}
+
+/// `top` with this `kafka-version` in all folders.
+pub fn with_release(top: &Settings, release: Option<VersionSet>) -> Settings {
+    let mut settings = Settings { kafka_version: release, ..top.clone() };
+    for folder in folders_mut(&mut settings).values_mut() {
+        folder.settings.kafka_version = release;
+    }
+    settings
 }
 
 /// See [`Surroundings`].
@@ -136,9 +146,11 @@ impl<'r> Owners<'r> {
                 for (baseline, base, fingerprints) in by_folder.get_mut(folder).into_iter().flatten() {
                     for one in with_notes(finding) {
                         let path = Fingerprints::path(one, self.sources, base);
+                        let former_fingerprint =
+                            fingerprints.with_former_key(one, &path).or(one.former_fingerprint);
                         let fingerprint = fingerprints.next(one, &path, &one.keys);
                         if one.severity >= finding.severity
-                            && baseline.has(&Diagnostic { fingerprint, ..one.clone() })
+                            && baseline.has(&Diagnostic { fingerprint, former_fingerprint, ..one.clone() })
                         {
                             known.push(finding.fingerprint);
                         }

@@ -200,6 +200,28 @@ pub struct Selection {
     pub(crate) surroundings: Arc<Surroundings>,
     caveats: Arc<Caveats>,
     unchanged: Arc<Unchanged>,
+    history: Arc<History>,
+}
+
+/// What the caller has learnt from another revision before the run.
+#[derive(Debug, Clone, Default)]
+pub struct History {
+    /// The [homes](model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
+    pub earlier_releases: BTreeSet<String>,
+    /// The same for the later revision.
+    pub later_releases: BTreeSet<String>,
+    /// What the last commit defines, in a run that does not compare with it.
+    pub committed: Option<Arc<model::Model>>,
+}
+
+/// See [`History`].
+pub fn history(settings: &Settings) -> &History {
+    &settings.selection.history
+}
+
+/// The same, to change it.
+pub fn history_mut(settings: &mut Settings) -> &mut History {
+    Arc::make_mut(&mut settings.selection.history)
 }
 
 /// The source files that git knows to be the same in both revisions of this run.

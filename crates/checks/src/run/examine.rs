@@ -17,8 +17,9 @@ use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code};
 use crate::base::finding::Sink;
 use crate::base::report::{self, Report, Suppressed};
-use crate::base::settings::{Detail, Settings};
+use crate::base::settings::{Detail, Settings, history};
 use crate::rules::changes;
+use crate::rules::keys::mixed_versions;
 use crate::rules::platform::kubernetes::changes::leave_to_strimzi;
 use model::mention::marking;
 use model::{ClusterRef, Loaded, Model, Table};
@@ -45,6 +46,9 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Settings) -> Revision {
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
+    if let Some(earlier) = before.map(|before| &before.model).or(history(settings).committed.as_deref()) {
+        mixed_versions::allow_upgrades(&mut run.found, earlier, &run.loaded);
+    }
 
     let cx = Context::new(&run.loaded, settings);
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use super::path;
+use super::{fs, path};
 
 /// What a work tree has beside the files in its index. All paths are absolute, and one of a folder covers all that is in it.
 #[derive(Debug)]
@@ -15,6 +15,8 @@ pub struct Untracked {
     /// What `git add` would add, even after `git add -N`.
     pub(super) new: BTreeSet<String>,
     pub(super) ignored: BTreeSet<String>,
+    /// The other way round: the files of the commit that a sparse checkout may leave out.
+    pub(super) skipped: BTreeSet<String>,
 }
 
 impl Untracked {
@@ -25,6 +27,17 @@ impl Untracked {
         }
         let whole = self.whole(name);
         covers(&self.new, &whole) && !covers(&self.ignored, &whole) && !has_any_below(&self.ignored, &whole)
+    }
+
+    /// Does the commit have files that are not checked out?
+    pub fn is_sparse(&self) -> bool {
+        self.skipped.iter().any(|file| !fs::exists(file))
+    }
+
+    /// Is this such a file, or a folder of which nothing is checked out?
+    pub fn is_left_out(&self, name: &str) -> bool {
+        let whole = self.whole(name);
+        (covers(&self.skipped, &whole) || has_any_below(&self.skipped, &whole)) && !fs::exists(&whole)
     }
 
     /// Does discovery skip this entry below `root`? git knows more ignore files than discovery, such as the user's own.

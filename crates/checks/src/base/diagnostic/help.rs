@@ -68,6 +68,8 @@ pub struct HelpLayout {
     pub(crate) blamed: Option<Box<Blamed>>,
     /// The node and the file by which older baselines know the finding.
     pub(crate) former_owner: Option<(String, reading::source::FileId)>,
+    /// The first key as they have it. It may be a part of a secret.
+    pub(crate) former_key: Option<String>,
     /// The other findings of the same slip.
     pub(crate) notes: Vec<super::Diagnostic>,
 }

@@ -445,8 +445,8 @@ impl Fingerprints {
     /// Also hides the secrets, because a key may be part of one.
     fn give(&mut self, d: &mut Diagnostic, secrets: &Secrets<'_>, sources: &Sources, path_base: &PathBase) {
         let path = Fingerprints::path(d, sources, path_base);
-        let former = secrets::clean(d, secrets);
-        d.former_fingerprint = former.map(|key| self.next(d, &path, &[key]));
+        d.help_layout.former_key = secrets::clean(d, secrets);
+        d.former_fingerprint = self.with_former_key(d, &path);
         if let Some((owner, file)) = &d.help_layout.former_owner {
             let base = fingerprint(d.rule(), &path_base.path(sources.name(*file)), Some(owner), &d.keys);
             d.former_fingerprint = Some(mix(base, &0u64.to_le_bytes()));
@@ -459,6 +459,10 @@ impl Fingerprints {
 
     pub(crate) fn path<'s>(d: &Diagnostic, sources: &'s Sources, path_base: &PathBase) -> Cow<'s, str> {
         path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)))
+    }
+
+    pub(crate) fn with_former_key(&mut self, d: &Diagnostic, path: &str) -> Option<u64> {
+        Some(self.next(d, path, std::slice::from_ref(d.help_layout.former_key.as_ref()?)))
     }
 
     pub(crate) fn next(&mut self, d: &Diagnostic, path: &str, keys: &[String]) -> u64 {

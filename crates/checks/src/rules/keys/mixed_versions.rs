@@ -1,6 +1,8 @@
 //! KL508: brokers that are too old for the metadata version of their controllers.
 
+use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
+use model::Loaded;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_early());
@@ -34,6 +36,42 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .node(controller);
         out.push(finding);
     }
+}
+
+/// Makes hints of the findings about clusters that were formatted with the `earlier` files, and are being upgraded.
+pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loaded) {
+    let pairs = std::cell::LazyCell::new(|| model::change::pair(earlier, &now.model));
+    for finding in found.iter_mut().filter(|finding| finding.code == Code::KL508) {
+        let Some(cluster) = finding.cluster.and_then(|at| now.clusters.get(at)) else { continue };
+        let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| now.model.node(*at)));
+        let [node, controller] = *nodes.as_slice() else { continue };
+        let Some(release) = MinorRelease::of(node) else { continue };
+
+        let members = || cluster.nodes.iter().filter_map(|at| pairs.get(at));
+        let is_formatted = members().any(|old| old.is_controller() && earlier.keeps_data(old));
+        // No node runs with a metadata version above its own release.
+        let is_readable =
+            members().any(|old| old.is_kraft() && MinorRelease::of(old).is_some_and(|was| was <= release));
+        if is_formatted && is_readable {
+            *finding =
+                Finding { cluster: finding.cluster, ..not_upgraded_yet(finding, node, controller, release) };
+        }
+    }
+}
+
+/// It keeps the places of the warning, at which there may be a comment that ignores it.
+fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: MinorRelease) -> Finding {
+    let message = format!("{node} still runs Kafka {release}, while {controller} has a newer release");
+    let hint = Finding::new(Code::KL508, warning.primary.span, message)
+        .severity(Severity::Info)
+        .label("not upgraded yet")
+        .help(
+            "This is only a hint because the cluster was already in the earlier files, and its disks keep their \
+             metadata version. Upgrade all nodes before you finalize the upgrade.",
+        )
+        .node(node)
+        .node(controller);
+    Finding { related: warning.related.clone(), ..hint }
 }
 
 /// The lowest release for which a controller may format its storage. `None` if that is unknown.

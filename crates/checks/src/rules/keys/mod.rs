@@ -6,7 +6,7 @@ mod finding;
 mod listener_prefix;
 mod loss;
 mod misplaced_key;
-mod mixed_versions;
+pub(crate) mod mixed_versions;
 mod owner;
 mod policy_violation;
 mod releases;

@@ -20,12 +20,14 @@ const FILTERED: [&[u8]; 2] = [b"version https://git-lfs.github.com/spec/", b"\0G
 /// The files of one commit.
 #[derive(Debug)]
 pub struct GitFiles {
-    disk: DiskFiles,
+    pub(super) disk: DiskFiles,
     /// The working directory, as an absolute real path.
     here: String,
     revision: Revision,
-    then: Tree,
-    now: WorkTree,
+    pub(super) then: Tree,
+    pub(super) now: WorkTree,
+    /// Discovery also lists what a sparse checkout leaves out.
+    pub(super) is_whole: bool,
     moves: OnceLock<Moves>,
     /// The paths at the earlier place of a root that are outside of today's roots.
     left_out: HashSet<String>,
@@ -56,6 +58,7 @@ impl GitFiles {
         Ok(GitFiles {
             then,
             now: WorkTree::at(&revision.top, index_file)?,
+            is_whole: false,
             disk,
             here,
             revision,
@@ -74,7 +77,7 @@ impl GitFiles {
     }
 
     /// `None` if `name` is outside the work tree.
-    fn path_of(&self, name: &str) -> Option<String> {
+    pub(super) fn path_of(&self, name: &str) -> Option<String> {
         let whole = path::join(&self.here, name);
         if whole == self.revision.top {
             return Some(String::new());
@@ -86,7 +89,7 @@ impl GitFiles {
         names.iter().filter_map(|name| self.path_of(name)).collect()
     }
 
-    fn name_of(&self, path: &str) -> String {
+    pub(super) fn name_of(&self, path: &str) -> String {
         path::relative(&path::join(&self.revision.top, path), &self.here)
     }
 
@@ -105,6 +108,21 @@ impl GitFiles {
             Some(path) if self.then.has_plain_file(&path) => true,
             _ => self.kind(name) != Kind::Missing,
         }
+    }
+
+    /// Is discovery to pass over this file, which is not on the disk?
+    fn is_out_of_sight(&self, path: &str) -> bool {
+        !self.is_whole && self.now.is_skipped(path)
+    }
+
+    /// What could not be read of `tree` so far, with paths that start at the working directory.
+    pub(super) fn lacking_of(&self, tree: &Tree) -> Vec<Lacking> {
+        let from_here = |one: Lacking| Lacking {
+            path: self.name_of(&one.path),
+            repository: path::relative(&one.repository, &self.here),
+            ..one
+        };
+        tree.lacking(&|path| self.now.is_skipped(path)).into_iter().map(from_here).collect()
     }
 
     fn is_gone(&self, path: &str) -> bool {
@@ -291,6 +309,7 @@ impl GitFiles {
                 && self.then.entry(path).is_none()
                 && discovery::role_of(path).is_some()
                 && self.is_gone(path)
+                && !self.now.is_skipped(path)
         };
         self.now.in_index().filter(is_wanted).map(|path| self.name_of(path)).collect()
     }
@@ -332,12 +351,7 @@ pub fn is_in_git(git: &GitFiles, name: &str) -> bool {
 /// If git has failed to say which files there are.
 pub fn lacking_in(git: &GitFiles) -> Result<Vec<Lacking>, String> {
     git.now.has_answered()?;
-    let from_here = |one: Lacking| Lacking {
-        path: git.name_of(&one.path),
-        repository: path::relative(&one.repository, &git.here),
-        ..one
-    };
-    Ok(git.then.lacking(&|path| git.now.is_skipped(path)).into_iter().map(from_here).collect())
+    Ok(git.lacking_of(&git.then))
 }
 
 fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -410,6 +424,9 @@ impl Files for GitFiles {
         let Some(folder) = self.path_of(&root) else { return self.disk.discover(&root) };
         if let Found::File(_) = self.then.find(&folder) {
             if self.is_gone(&folder) {
+                if self.is_out_of_sight(&folder) {
+                    return Default::default();
+                }
                 self.deleted().push(root.clone());
             }
             return (discovery::candidate(&root, true).into_iter().collect(), Vec::new());
@@ -429,7 +446,7 @@ impl Files for GitFiles {
             }
             let skipped_now = (!now.contains(name.as_str())).then(|| self.disk.kind(&name));
             if skipped_now == Some(Kind::Missing) {
-                if self.now.is_skipped(&tree_path) {
+                if self.is_out_of_sight(&tree_path) {
                     continue;
                 }
                 self.deleted().push(name.clone());

@@ -13,6 +13,7 @@ mod moves;
 mod next_commit;
 mod objects;
 mod revision;
+pub mod sparse;
 mod tree;
 mod work_tree;
 

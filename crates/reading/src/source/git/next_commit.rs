@@ -22,5 +22,7 @@ pub fn untracked_around(folder: &str, index_of_hook: Option<PathBuf>) -> Result<
     let (mut new, ignored) = (tree.list_all(NEW), tree.list_all(IGNORED));
     new.extend(tree.only_announced()?.into_iter().map(|file| path::child(&top, file)));
     tree.has_answered()?;
-    Ok(Untracked { working_directory: real(".")?, top, index_file, new, ignored })
+    let skipped = tree.in_index().filter(|file| tree.skipped.is_some() && tree.is_skipped(file));
+    let skipped = skipped.map(|file| path::child(&top, file)).collect();
+    Ok(Untracked { working_directory: real(".")?, top, index_file, new, ignored, skipped })
 }

@@ -36,6 +36,13 @@ pub(super) struct Tree {
     failures: Failures,
 }
 
+/// A file, a link or a submodule, as git lists it.
+pub(super) struct Listed<'l> {
+    pub(super) path: &'l str,
+    pub(super) mode: &'l str,
+    pub(super) id: &'l str,
+}
+
 /// One file or link.
 #[derive(Debug)]
 pub(super) struct Object {
@@ -102,6 +109,11 @@ impl Repository {
 }
 
 impl Entry<'_> {
+    /// Its content, for a caller that can do without it.
+    pub(super) fn peek(self) -> Option<Vec<u8>> {
+        self.tree.reader().read(&self.object.id).ok()
+    }
+
     pub(super) fn content(self) -> Result<Vec<u8>, ReadError> {
         self.tree.reader().read(&self.object.id).inspect_err(|why| self.tree.failures.add(self.path, why))
     }
@@ -110,21 +122,27 @@ impl Entry<'_> {
 impl Tree {
     /// Without a `commit`, it is empty.
     pub(super) fn of(repository: Repository, commit: Option<&str>) -> Result<Tree, String> {
-        let reader = Mutex::new(CatFile::new(repository.git()));
         let list = match commit {
             Some(commit) => output(repository.git(), &["ls-tree", "-r", "-z", "--full-tree", commit])?,
             None => Vec::new(),
         };
 
-        let (mut files, mut submodules) = (Vec::new(), BTreeMap::new());
+        let mut entries = Vec::new();
         // `MODE TYPE ID<TAB>PATH`
         for (head, path) in records(&list).filter_map(|record| record.split_once('\t')) {
             let mut words = head.split(' ');
-            let (Some(mode), Some(kind), Some(id)) = (words.next(), words.next(), words.next()) else {
-                continue;
-            };
+            entries.extend(words.next().zip(words.nth(1)).map(|(mode, id)| Listed { path, mode, id }));
+        }
+        Ok(Tree::with(repository, commit, entries))
+    }
+
+    /// The `entries` are sorted by their paths.
+    pub(super) fn with(repository: Repository, commit: Option<&str>, entries: Vec<Listed<'_>>) -> Tree {
+        let reader = Mutex::new(CatFile::new(repository.git()));
+        let (mut files, mut submodules) = (Vec::new(), BTreeMap::new());
+        for Listed { path, mode, id } in entries {
             let (path, id) = (path.to_owned(), id.to_owned());
-            if kind == "commit" {
+            if mode == "160000" {
                 submodules.insert(path, Submodule { commit: id, tree: OnceLock::new() });
             } else {
                 files.push((path, Object { id, is_executable: mode == "100755", is_link: mode == "120000" }));
@@ -132,7 +150,7 @@ impl Tree {
         }
         let paths = files.iter().map(|(path, _)| path.clone()).collect();
         let (files, commit) = (HashMap::from_iter(files), commit.unwrap_or_default().to_owned());
-        Ok(Tree { repository, files, paths, submodules, reader, commit, failures: Failures::default() })
+        Tree { repository, files, paths, submodules, reader, commit, failures: Failures::default() }
     }
 
     /// A quick test for the usual case: neither a link nor in a submodule.

@@ -6,6 +6,7 @@ use std::sync::{Mutex, OnceLock};
 
 use super::command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
+use super::tree::{Listed, Repository, Tree};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
 use crate::source::path;
@@ -40,6 +41,8 @@ pub(super) struct WorkTree {
     /// `None` for the usual one.
     index_file: Option<PathBuf>,
     index: HashMap<String, Tracked>,
+    /// What a sparse checkout leaves out, if anything.
+    pub(super) skipped: Option<Tree>,
     /// `None` for one that is not checked out.
     submodules: HashMap<String, OnceLock<Option<WorkTree>>>,
     /// Files and whole folders.
@@ -67,6 +70,7 @@ impl WorkTree {
         let index_file = index_file.map(Path::to_owned);
         let mut tree = WorkTree { top: top.to_owned(), index_file, ..WorkTree::default() };
         let list = tree.git(&["ls-files", "-z", "-v", "--stage"])?;
+        let mut skipped = Vec::new();
         // `TAG MODE ID STAGE<TAB>PATH`
         for (head, path) in records(&list).filter_map(|record| record.split_once('\t')) {
             let mut words = head.split(' ');
@@ -78,6 +82,10 @@ impl WorkTree {
             }
             let (is_skipped, is_watched) = (matches!(tag, "S" | "s"), tag == "H");
             tree.index.insert(path.to_owned(), Tracked { id: id.to_owned(), is_skipped, is_watched });
+            skipped.extend(is_skipped.then_some(Listed { path, mode, id }));
+        }
+        if !skipped.is_empty() {
+            tree.skipped = Some(Tree::with(Repository::CheckedOut(top.to_owned()), None, skipped));
         }
         Ok(tree)
     }
@@ -129,6 +137,11 @@ impl WorkTree {
             tree.list(&[&all, text, &[":(exclude,attr:-text)"]].concat())
         });
         converted.contains(path)
+    }
+
+    /// Was it cloned with a filter, so that it lacks files that were never checked out?
+    pub(super) fn is_partial(&self) -> bool {
+        self.git(&["config", "--get-regexp", r"^(remote\..*\.promisor|extensions\.partialclone)$"]).is_ok()
     }
 
     fn has_autocrlf(&self) -> bool {

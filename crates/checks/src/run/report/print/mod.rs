@@ -140,6 +140,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             is_fix_withheld: false,
             blamed,
             former_owner: finding.former_owner,
+            former_key: None,
             notes: Vec::new(),
         },
         primary: finding.primary,

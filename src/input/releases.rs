@@ -1,0 +1,130 @@
+//! Today's `kafka-version` would give both revisions one release, and so hide an upgrade or a downgrade.
+//!
+//! So both are first read without it. Where the files change a release, they count.
+
+use std::collections::BTreeSet;
+
+use super::Input;
+use crate::config::releases;
+use engine::change::{ClusterChange, NodeChange, compare};
+use engine::cluster::{Node, Witness};
+use engine::kafka::version::VersionSet;
+use engine::rules::Revision;
+use engine::settings::{self, Settings};
+use engine::{homes, nested};
+use reading::hash::HashMap;
+use reading::source::Files;
+
+const SET_ASIDE: &str = "kafka-version does not count for a cluster whose release changes in the files";
+
+impl Input {
+    /// Prepares the settings for a comparison with the `earlier` files below `roots`.
+    pub(super) fn follow_releases(&mut self, earlier: &dyn Files, roots: &[String]) {
+        if nested::all(&self.settings).all(|settings| settings.kafka_version.is_none()) {
+            return;
+        }
+        let before = self.without_setting(earlier, roots);
+        let after = self.without_setting(&self.disk(), &self.roots);
+
+        let mut history = settings::history(&self.settings).clone();
+        let (mut doubts, mut edits) = (BTreeSet::new(), HashMap::default());
+        for change in compare(before.side(), after.side()).iter().filter(|change| change.before.is_some()) {
+            let is_changed = changes_release(change);
+            for NodeChange { before: old, after: new } in change.nodes.iter().copied() {
+                let Some(new) = new else { continue };
+                let settings = nested::at(&self.settings, homes::of_node(&after.report.sources, new));
+                if settings.kafka_version.is_none() {
+                    continue;
+                }
+
+                if let Some(doubt) = old.and_then(|old| about_own_tags(old, new, settings)) {
+                    doubts.insert(doubt);
+                    continue;
+                }
+                if is_changed {
+                    history
+                        .earlier_releases
+                        .extend(old.into_iter().flat_map(|old| homes_if_named(&before, old)));
+                    history.later_releases.extend(homes_if_named(&after, new));
+                }
+                if old.is_some_and(|old| named(old).is_none() || named(new).is_none()) {
+                    edits
+                        .entry(&settings.path_base.folder)
+                        .or_insert_with(|| about_setting(settings, earlier));
+                }
+            }
+        }
+
+        doubts.extend(edits.into_values().flatten());
+        self.known.hidden_releases = doubts.into_iter().collect();
+        if !history.earlier_releases.is_empty() || !history.later_releases.is_empty() {
+            self.notes.push(SET_ASIDE.to_owned());
+        }
+        *settings::history_mut(&mut self.settings) = history;
+    }
+
+    fn without_setting(&self, files: &dyn Files, roots: &[String]) -> Revision {
+        let settings = Settings { is_for_plan: false, ..nested::with_release(&self.settings, None) };
+        self.texts.lint(files, &settings, |files, settings| engine::earlier(files, roots, settings))
+    }
+}
+
+/// The release that the files name for a node.
+fn named(node: &Node) -> Option<VersionSet> {
+    node.is_release_told().then_some(node.versions)
+}
+
+/// Does a node get another release, or does a new one bring a release that the cluster did not have?
+fn changes_release(change: &ClusterChange<'_>) -> bool {
+    let earlier = Vec::from_iter(change.nodes.iter().filter_map(|node| node.before).map(named));
+    change.nodes.iter().any(|node| match (node.before, node.after) {
+        (Some(old), Some(new)) => named(old) != named(new),
+        (None, Some(new)) => !earlier.contains(&named(new)),
+        (_, None) => false,
+    })
+}
+
+fn homes_if_named(revision: &Revision, node: &Node) -> Vec<String> {
+    if named(node).is_none() {
+        return Vec::new();
+    }
+    let sources = &revision.report.sources;
+    let of_container =
+        revision.model.process_of(node).into_iter().flat_map(|own| homes::of_file(sources, own.file));
+    homes::of_node(sources, node).chain(of_container).map(str::to_owned).collect()
+}
+
+/// The tags of the user's own image may only look like releases. They probably do if the setting fits neither.
+fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String> {
+    let (was, is, set) = (named(old)?, named(new)?, settings.kafka_version?);
+    let image = &new.evidence.first().filter(|evidence| evidence.witness == Witness::Tag)?.words;
+    let is_own = !new.image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
+    if !is_own || was == is || set.meets(was.or(is)) {
+        return None;
+    }
+
+    let [was, is, set] = [was, is, set].map(VersionSet::describe);
+    Some(format!(
+        "the tag of an image changes from {was} to {is}, but kafka-version says {set} for both; if the tags are \
+         releases of Kafka, remove that setting"
+    ))
+}
+
+/// Where only the setting names the release, a new value may be an upgrade, a downgrade or a correction.
+fn about_setting(settings: &Settings, earlier: &dyn Files) -> Option<String> {
+    let extended = nested::surroundings(settings).extended.iter().map(|extended| &extended.file);
+    let in_earlier = |name: &str| releases::in_file(&String::from_utf8(earlier.read(name).ok()?).ok()?);
+    let (file, was) =
+        settings.file.iter().chain(extended).find_map(|file| Some((file, in_earlier(&file.name)?)))?;
+    let is = settings.kafka_version?;
+    if was.meets(is) || releases::in_file(&file.text) == Some(was) {
+        return None;
+    }
+
+    let [was, is] = [was, is].map(VersionSet::describe);
+    Some(format!(
+        "{}: kafka-version changes from {was} to {is}, but no other file shows that; if the nodes get another \
+         release, review that step yourself",
+        file.name
+    ))
+}
