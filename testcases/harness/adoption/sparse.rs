@@ -23,12 +23,12 @@ const PARTIAL: [&str; 2] = ["--sparse", "--filter=blob:none"];
 fn origin(name: &str) -> PathBuf {
     let folder = three_hosts(&format!("sparse-{name}"));
     for host in 1..=3 {
-        let shared = "build: ../image\n    env_file: ../shared/kafka.env";
-        edit(&folder.join(format!("vm{host}/compose.yml")), "image: apache/kafka:3.9.0", shared);
+        let common = "build: ../image\n    env_file: ../common/kafka.env";
+        edit(&folder.join(format!("vm{host}/compose.yml")), "image: apache/kafka:3.9.0", common);
     }
     edit(&folder.join("vm3/compose.yml"), "services:\n", "services:\n  shop:\n    build: ../shop\n");
     run::write(&folder, "image/Dockerfile", "FROM apache/kafka:3.9.0\n");
-    run::write(&folder, "shared/kafka.env", "KAFKA_LOG_RETENTION_HOURS=500\n");
+    run::write(&folder, "common/kafka.env", "KAFKA_LOG_RETENTION_HOURS=500\n");
     run::write(&folder, "shop/Dockerfile", "FROM python:3\n");
     git(&folder, &["config", "uploadpack.allowFilter", "true"]);
     commit(&folder);
@@ -52,7 +52,7 @@ fn follow_advice(folder: &Path, refusal: &Ran) {
 fn unchanged(c: &mut Complaints) {
     let origin = origin("unchanged");
     for options in [&PARTIAL[..1], &PARTIAL] {
-        for folders in ["shop", "vm1", "vm1 vm2 image shared", "vm1 vm2 vm3"] {
+        for folders in ["shop", "vm1", "vm1 vm2 image common", "vm1 vm2 vm3"] {
             let clone = clone(&origin, options, folders);
             c.equal(&format!("{options:?} with {folders}"), &[0, 0], &exit_codes(&clone));
             c.equal("the plan", &"", &run_hook(&clone, CHANGES).out.as_str());
@@ -89,8 +89,8 @@ fn changed(c: &mut Complaints) {
 }
 
 fn partial(c: &mut Complaints) {
-    let clone = clone(&origin("partial"), &PARTIAL, "vm1 vm2 vm3 shared");
-    edit(&clone.join("shared/kafka.env"), "500", "600");
+    let clone = clone(&origin("partial"), &PARTIAL, "vm1 vm2 vm3 common");
+    edit(&clone.join("common/kafka.env"), "500", "600");
     let ran = run_hook(&clone, CHANGES);
     refused(&ran, "image/Dockerfile", c);
 
@@ -110,7 +110,7 @@ fn shallow(c: &mut Complaints) {
     let origin = origin("shallow");
     git(&origin, &["branch", "live"]);
     for (old, new) in [("500", "400"), ("400", "300")] {
-        edit(&origin.join("shared/kafka.env"), old, new);
+        edit(&origin.join("common/kafka.env"), old, new);
         commit(&origin);
     }
     for revision in ["HEAD~2", "HEAD^^", "origin/live", "main~2"] {

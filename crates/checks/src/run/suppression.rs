@@ -7,7 +7,7 @@ use crate::base::diagnostic::code::Code;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
-use reading::comments::template;
+use reading::comment_signs::reaches_hosts;
 use reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
@@ -80,7 +80,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                     None
                 };
                 let safety =
-                    if template::shows(file, suppression.comment) { Safety::Unsafe } else { Safety::Safe };
+                    if reaches_hosts(file, suppression.comment) { Safety::Unsafe } else { Safety::Safe };
                 add(unused(&name, named.span, edit, safety));
             }
         }

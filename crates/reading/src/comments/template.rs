@@ -33,12 +33,6 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
     found
 }
 
-/// May this comment or its indent be in what Ansible renders, so that removing it changes the file on each host?
-pub fn shows(file: &File, comment: Span) -> bool {
-    let is_hidden = file.text(comment.range()).starts_with(JINJA.open) && file.position(comment.start).1 == 1;
-    file.template.is_some() && !is_hidden
-}
-
 /// A comment that says `text`, to go above the line that starts at the byte `at`. `None` if any would change the result.
 pub fn line_above(file: &File, at: usize, text: &str) -> Option<String> {
     let (before, after) = (file.text(0..at), file.text(at..file.bytes().len()));

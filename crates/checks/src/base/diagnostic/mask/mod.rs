@@ -4,6 +4,7 @@
 //! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`, `remarks`). Only keys and the form of the text decide, so this works
 //! for files that could not be parsed. For secrets that findings quote, see `secrets`; for what other programs write, `message`.
 
+mod dollar;
 mod harmless;
 mod lines;
 mod manifests;
@@ -15,6 +16,7 @@ mod unknown;
 use std::borrow::Cow;
 use std::ops::Range;
 
+pub(crate) use dollar::has_stray_dollar;
 pub use harmless::is_ordinary;
 pub use knowledge::secret::is_secret_key;
 pub use lines::{merge, of_file, secrets, touching};
