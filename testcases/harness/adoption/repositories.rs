@@ -21,6 +21,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 ];
 
 const NOTHING: &str = "Verdict: nothing to do";
+const REVIEW: &str = "Verdict: needs review";
 const UNCERTAIN: &str = "not everything is known";
 
 /// One node with a volume, in a project that is named after its folder.
@@ -116,13 +117,13 @@ fn not_in_git(c: &mut Complaints) {
     edit(&folder.join("bus/compose.yml"), "    volumes:", key);
     run::write(&folder, "bus/.env", "HOURS=2\n");
     commit(&folder);
-    c.has(&plan(&folder, &[]), &[NOTHING, UNCERTAIN, "bus/.env and bus/keys/node.jks: not in git"]);
+    c.has(&plan(&folder, &[]), &[REVIEW, UNCERTAIN, "bus/.env and bus/keys/node.jks: not in git"]);
 
     run::write(&folder, "bus/keys/other.jks", "key");
     fs::create_dir(folder.join("deploy")).unwrap();
     git(&folder, &["mv", "bus", "deploy"]);
     for path in [".", "deploy/bus"] {
-        c.has(&plan(&folder, &[path]), &[NOTHING, "keys/other.jks: not in git"]);
+        c.has(&plan(&folder, &[path]), &[REVIEW, "keys/other.jks: not in git"]);
     }
 }
 
@@ -138,7 +139,7 @@ fn filtered(c: &mut Complaints) {
     unchanged(&plan(&folder, &[]), c);
 
     run::write(&folder, "bus/keys/node.pem", "unlocked");
-    c.has(&plan(&folder, &[]), &[NOTHING, UNCERTAIN, "git-crypt"]);
+    c.has(&plan(&folder, &[]), &[REVIEW, UNCERTAIN, "git-crypt"]);
     git(&folder, &["add", "--all"]);
     c.lacks(&plan(&folder, &[]), &[NOTHING, UNCERTAIN]);
 }
@@ -213,7 +214,7 @@ fn submodule(c: &mut Complaints) {
     unchanged(&plan(&inner, &[]), c);
 
     run::write(&inner, "bus/.env", "HOURS=2\n");
-    c.has(&plan(&folder, &[]), &[NOTHING, "infra/bus/.env: not in git"]);
+    c.has(&plan(&folder, &[]), &[REVIEW, "infra/bus/.env: not in git"]);
 }
 
 fn absent_submodule(c: &mut Complaints) {
