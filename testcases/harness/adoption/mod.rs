@@ -10,6 +10,7 @@ mod deployed;
 mod differences;
 mod first_week;
 mod further_nodes;
+mod handlers;
 mod hooks;
 mod hosts;
 mod line_ends;
@@ -19,11 +20,13 @@ mod outputs;
 mod own_commands;
 mod own_images;
 mod own_starts;
+mod releases;
 mod repositories;
 mod review;
 mod second_faults;
 mod settings;
 mod since;
+mod sparse;
 mod steps;
 mod understanding;
 mod unreadable;
@@ -46,7 +49,10 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         changes::TESTS,
         chart_updates::TESTS,
         further_nodes::TESTS,
+        handlers::TESTS,
         hooks::TESTS,
+        releases::TESTS,
+        sparse::TESTS,
         hosts::TESTS,
         line_ends::TESTS,
         operators::TESTS,

@@ -37,7 +37,7 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
     let mut keys = HashMap::default();
     let is_secret = |(key, value): &(&'m str, &Text)| {
         *keys.entry(*key).or_insert_with(|| mask::is_secret_key(key))
-            && value.known().is_some_and(|value| mask::value(key, value) != value)
+            && value.known().is_none_or(|value| mask::value(key, value) != value)
     };
     for (_, value) in values.filter(is_secret) {
         let text = value.as_str();
@@ -48,9 +48,13 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
             Vec::from_iter(Some(0..text.len()))
         };
         for secret in secrets {
-            // A name or a number that is only a part of it has other uses.
             let mut spans = value.slice().range(secret.clone()).spans();
-            spans.retain(|span| span.range().len() * 4 >= secret.len() * 3);
+            if value.known().is_some() {
+                // A name or a number that is only a part of it has other uses.
+                spans.retain(|span| span.range().len() * 4 >= secret.len() * 3);
+            } else {
+                spans.retain(|span| mask::has_stray_dollar(*span, sources));
+            }
             spans.into_iter().for_each(|span| sources.hide(span));
         }
     }
