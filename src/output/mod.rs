@@ -8,6 +8,7 @@
 
 mod changes;
 mod checkstyle;
+mod commands;
 pub mod compose;
 mod concise;
 pub(crate) mod diff;

@@ -1,5 +1,6 @@
 //! The parts of a help that people read better as a list, and the way to say that the steps of a change are done.
 
+use super::commands::{Block, blocks};
 use super::plain;
 use crate::invocation::Invocation;
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Severity};
@@ -14,13 +15,19 @@ pub(super) fn help_parts(finding: &Diagnostic) -> Vec<HelpPart> {
     parts
 }
 
-/// `parts` as HTML: `escape` writes the lines to paste, and `prose` the rest.
+/// `parts` as HTML: `escape` writes the lines and commands to paste, and `prose` the rest.
 pub(super) fn as_html(
     parts: &[HelpPart],
     line_break: &str,
     escape: impl Fn(&str) -> String,
     prose: impl Fn(&str) -> String,
 ) -> String {
+    let block = |block: Block<'_>| match block {
+        Block::Prose(text) => prose(&text),
+        Block::Command(command) => format!("<pre>{}</pre>", escape(command)),
+    };
+    let advice = |text: &str| String::from_iter(blocks(text).into_iter().map(block));
+
     let mut html = String::new();
     for part in parts {
         html += &match part {
@@ -31,10 +38,10 @@ pub(super) fn as_html(
                 )
             }
             HelpPart::Steps(steps) => {
-                let steps = Vec::from_iter(steps.iter().map(|step| prose(step)));
+                let steps = Vec::from_iter(steps.iter().map(|step| advice(step)));
                 format!("<ol><li>{}</li></ol>", steps.join("</li><li>"))
             }
-            other => prose(&HelpPart::join(std::slice::from_ref(other))),
+            other => advice(&HelpPart::join(std::slice::from_ref(other))),
         };
     }
     html
@@ -62,7 +69,7 @@ pub(super) fn how_to_accept<'d>(
     }
     if deletions.len() > 1 {
         let rules = distinct(deletions.iter().map(|finding| finding.code.id())).join(",");
-        sentences.push(format!("{} writes a line for each.", invocation.accept(&rules)));
+        sentences.push(format!("To write a line for each, run {}.", invocation.accept(&rules)));
     }
     if failing.iter().any(|d| d.code == Code::KL903 && d.severity == Severity::Error) {
         sentences.push(how_to_accept_gap(invocation));

@@ -6,13 +6,14 @@ use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 use unicode_width::UnicodeWidthChar as _;
 
+use super::commands::{Block, blocks, split_code};
 use super::text::is_control;
 
 /// Columns that a terminal gives to a text; escape sequences take none.
 pub(super) use textwrap::core::display_width as width;
 
-/// How a command of kraftlint begins in a sentence.
-const OWN_COMMAND: &str = "`kraftlint ";
+/// How a command or an option begins that a sentence only names.
+const NAMED: [&str; 6] = ["`kraftlint ", "`docker ", "`kubectl ", "`helm ", "`git ", "`-"];
 
 /// Columns between two tab stops.
 pub(super) const TAB: usize = 4;
@@ -31,7 +32,7 @@ pub(super) fn wrap(text: &str, room: usize) -> impl Iterator<Item = Cow<'_, str>
     // Paths, options and addresses must stay whole, so that they can be copied.
     let options = Options::new(room)
         .break_words(false)
-        .word_separator(if text.contains(OWN_COMMAND) {
+        .word_separator(if text.contains('`') {
             WordSeparator::Custom(words_and_commands)
         } else {
             WordSeparator::AsciiSpace
@@ -50,17 +51,25 @@ fn words_and_commands(mut rest: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_>
     }))
 }
 
-/// What follows the command with which `text` begins. A backtick in a quoted path does not end it.
+/// What follows the command with which `text` begins.
 fn behind_command(text: &str) -> Option<&str> {
-    let mut rest = text.trim_start_matches('(').strip_prefix(OWN_COMMAND)?.chars();
-    loop {
-        match rest.next()? {
-            '`' => return Some(rest.as_str()),
-            '\\' => _ = rest.next(),
-            '\'' => _ = rest.find(|c| *c == '\''),
-            _ => {}
+    let text = text.trim_start_matches('(');
+    if !NAMED.iter().any(|start| text.starts_with(start)) {
+        return None;
+    }
+    split_code(text).map(|(_, rest)| rest)
+}
+
+/// The lines of advice. Each command to run has one of its own, however long it is.
+pub(super) fn with_commands(text: &str, room: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    for block in blocks(text) {
+        match block {
+            Block::Prose(prose) => lines.extend(wrap(&prose, room).map(String::from)),
+            Block::Command(command) => lines.push(format!("  {command}")),
         }
     }
+    lines
 }
 
 /// Fits a table into `room` columns. Two blanks end a cell, and the cells that do not fit go below the first one.
@@ -106,7 +115,8 @@ fn row_break(row: &str, room: usize) -> usize {
 pub(super) fn numbered(number: usize, text: &str, room: usize) -> impl Iterator<Item = String> {
     let mut mark = format!("{number}. ");
     let indent = mark.len();
-    wrap(text, room.saturating_sub(indent))
+    with_commands(text, room.saturating_sub(indent))
+        .into_iter()
         .map(move |line| format!("{:indent$}{line}", std::mem::take(&mut mark)))
 }
 

@@ -106,21 +106,6 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
     notes
 }
 
-/// The files do not show who votes in a dynamic quorum.
-pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<String> {
-    let began_alone = |node: &&Node| node.formats.iter().any(|format| format.standalone.is_some());
-
-    let mut notes = Vec::new();
-    let knows_voters = cluster.state.is_some_and(|state| state.quorum.is_some());
-    if !knows_voters && cluster.has_voters_in_log() && nodes.restarts.iter().any(began_alone) {
-        notes.push(
-            "This quorum began with one voter: check with `kafka-metadata-quorum describe --status` that the \
-             other controllers vote too.",
-        );
-    }
-    notes.into_iter().map(str::to_owned).collect()
-}
-
 pub(super) fn on_temporary_data(cluster: Transition<'_>, steps: &[Step<'_>]) -> Option<String> {
     let mut names = Vec::new();
     let starts = steps.iter().filter(|step| matches!(step.action, Action::Restart | Action::Start));

@@ -154,7 +154,6 @@ impl Planner<'_> {
         rollout.notes.extend(notes::on_outages(self.nodes, &outages));
         rollout.notes.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
         rollout.notes.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
-        rollout.notes.extend(notes::on_voters(self.cluster, self.nodes));
         rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
         if self.locks_out_clients() {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());

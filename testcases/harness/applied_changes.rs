@@ -230,6 +230,10 @@ fn without_places(command: &str) -> String {
         } else {
             kept.push(word);
         }
+        // The recorder stops all workloads.
+        if word == "--replicas=0" {
+            break;
+        }
     }
     kept.join(" ")
 }

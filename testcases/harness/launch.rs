@@ -76,7 +76,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn steps(c: &mut Complaints) {
     for (file, text, options) in STEPS {
         let plan = plan(file, [text, text], &COMPOSE.replace("4.1.0", "4.1.1"));
-        let step = format!("`docker compose {}up -d --no-deps kafka`.", options.unwrap_or_default());
+        let step = format!(": docker compose {}up -d --no-deps kafka ", options.unwrap_or_default());
         let caveats = plan.matches("with the options that the cluster was started with").count();
         c.check(plan.contains(&step) && caveats == 1, || format!("{text:?}: {plan}"));
     }

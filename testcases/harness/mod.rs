@@ -48,6 +48,7 @@ mod order;
 mod own_images;
 mod page;
 mod pages;
+mod pasted_commands;
 #[cfg(target_os = "linux")]
 mod pastes;
 mod pipelines;
@@ -118,6 +119,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(pasted_commands::trials(&cases));
     trials.extend(unfollowed::trials());
     trials.extend(names::trials());
     trials.extend(kafka_steps::trials());

@@ -11,6 +11,7 @@ from .recording import FOLDER, Json, unpack
 
 PHRASES = dict(line.split("\t") for line in (FOLDER / "phrases.tsv").read_text().splitlines())
 ACTION = re.compile("|".join([r"`(kubectl [^`]*)`", *map(re.escape, PHRASES)]))
+PLACES = re.compile(r" -[nfk]\b( \S+)?|(?<=--replicas=0) .*")
 FOLLOWED = ("KL952", "KL961", "KL966")
 BY_HAND = ("rollout restart", "delete pod", "--force-recreate")
 
@@ -42,7 +43,7 @@ class Plan:
         for text in self.instructions or helps:
             for sentence in re.split(r" \d+\. ", text):
                 for found in ACTION.finditer(sentence):
-                    name = re.sub(r" -[nfk]\b( \S+)?", "", found[1]) if found[1] else PHRASES[found[0]]
+                    name = PLACES.sub("", found[1]) if found[1] else PHRASES[found[0]]
                     actions.append(Action(name, sentence))
         return actions
 

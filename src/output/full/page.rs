@@ -7,7 +7,7 @@ use std::fmt::Display;
 use std::io;
 
 use super::super::screen::NARROWEST;
-use super::super::wrap::{numbered, wrap};
+use super::super::wrap::{numbered, with_commands, wrap};
 use super::super::{BOLD, Options, RESET, Views, count, list, noun, paint, plain};
 use super::places::Places;
 use super::sections::Fault;
@@ -229,7 +229,7 @@ impl<'v, 'r> Page<'v, 'r> {
                         shown.extend(numbered(number, step, self.width - MARGIN));
                     }
                 }
-                prose => shown.extend(self.wrap(&HelpPart::join(&[prose])).map(String::from)),
+                prose => shown.extend(with_commands(&HelpPart::join(&[prose]), self.width - MARGIN)),
             }
         }
         shown

@@ -3,6 +3,7 @@
 use std::io;
 
 use super::{SECTIONS, heading, node_lists, on, quiet, remark, value, verdict};
+use crate::output::commands::{Block, blocks};
 use crate::output::markdown::{LONGEST, code, inline, item};
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tame};
@@ -40,8 +41,10 @@ fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
         verdict(rollout.verdict, cluster.unknown.is_empty())
     ));
     let steps: String =
-        rollout.instructions.iter().zip(1..).map(|(one, n)| format!("{n}. {}\n", safe(one))).collect();
-    for block in [steps, safe(&rollout.notes.join(" "))].iter().filter(|block| !block.is_empty()) {
+        rollout.instructions.iter().zip(1..).map(|(one, n)| advice(format!("{n}. "), one)).collect();
+    for block in
+        [steps, advice(String::new(), &rollout.notes.join(" "))].iter().filter(|block| !block.is_empty())
+    {
         out.push_str(&format!("\n{}\n", block.trim_end()));
     }
     list("Findings", cluster.findings.reported.iter().map(|d| item(d, views)), out);
@@ -56,6 +59,21 @@ fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
         list(title, all.map(|(one, nodes)| difference(one, &on(nodes, cluster))), out);
     }
     list("Unknown", cluster.unknown.iter().map(|gap| bullet(gap)), out);
+}
+
+/// `text` after the `mark` of a list, with a block of code for each command.
+fn advice(mut mark: String, text: &str) -> String {
+    let (indent, mut out) = (mark.len(), String::new());
+    for block in blocks(&plain(text)) {
+        let lines = match block {
+            Block::Prose(prose) => vec![inline(&prose)],
+            Block::Command(command) => vec!["```sh".to_owned(), command.to_owned(), "```".to_owned()],
+        };
+        for line in lines {
+            out += &format!("{:indent$}{line}\n", std::mem::take(&mut mark));
+        }
+    }
+    out
 }
 
 fn difference(difference: &Difference, on: &str) -> String {

@@ -120,7 +120,7 @@ fn shortened<'r>(
     let number = count(named.len(), "new finding");
     let has_hints = named.iter().any(|d| d.severity == Severity::Info);
     let check = plan.invocation.command(if has_hints { &["check", "--hints"] } else { &["check"] });
-    (printed, Some(format!("{number}: {}. {check} shows the details.", rules.join(", "))))
+    (printed, Some(format!("{number}: {}. For the details, run {check}.", rules.join(", "))))
 }
 
 /// What is said in place of the clusters that stay as they are.

@@ -10,7 +10,7 @@ use crate::output::full::sections::{Fault, alike_among};
 use crate::output::screen::NARROWEST;
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tamed};
-use crate::output::wrap::{numbered, width, wrap};
+use crate::output::wrap::{numbered, width, with_commands, wrap};
 use crate::output::{BOLD, Options, RESET, Views, paint, plain};
 use crate::plan::{Cluster, Difference, Plan, Values, Verdict};
 use engine::diagnostic::{Diagnostic, Severity};
@@ -77,7 +77,7 @@ impl<'r> Screen<'_, 'r> {
         }
         if let Some(how) = how_to_accept(plan.all_findings(), &plan.invocation) {
             self.gap()?;
-            self.lines(0, &how)?;
+            self.advice(&how)?;
         }
         Ok(())
     }
@@ -106,7 +106,8 @@ impl<'r> Screen<'_, 'r> {
             numbered(number, &plain(&names.shorten(one)), self.width - 2)
                 .try_for_each(|line| writeln!(self.out, "  {line}"))?;
         }
-        wrap(&plain(&names.shorten(&cluster.rollout.notes.join(" "))), self.width - 2)
+        with_commands(&plain(&names.shorten(&cluster.rollout.notes.join(" "))), self.width - 2)
+            .iter()
             .try_for_each(|line| writeln!(self.out, "  {line}"))
     }
 
@@ -132,7 +133,7 @@ impl<'r> Screen<'_, 'r> {
         let (printed, named) = shortened(findings.iter().copied(), self.plan);
         let faults: Vec<Fault<'_>> = alike_among(self.members, self.plan.report, printed.iter().copied());
         faults.iter().try_for_each(|fault| self.gap().and_then(|()| self.page.fault(fault, self.out)))?;
-        named.map_or(Ok(()), |named| self.gap().and_then(|()| self.lines(0, &named)))
+        named.map_or(Ok(()), |named| self.gap().and_then(|()| self.advice(&named)))
     }
 
     fn verdict(&mut self, title: &str, which: Verdict, is_certain: bool) -> io::Result<()> {
@@ -155,6 +156,10 @@ impl<'r> Screen<'_, 'r> {
         self.gap()?;
         let (on, off) = if self.color && !color.is_empty() { (color, RESET) } else { ("", "") };
         wrap(&plain(text), self.width).try_for_each(|line| writeln!(self.out, "{on}{line}{off}"))
+    }
+
+    fn advice(&mut self, text: &str) -> io::Result<()> {
+        with_commands(&plain(text), self.width).iter().try_for_each(|line| writeln!(self.out, "{line}"))
     }
 
     /// All lines but the first are indented further.

@@ -22,11 +22,14 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 /// A folder whose name needs quotes.
 const ODD: &str = "it's $my prod";
 
-/// Runs the first command in backticks that has `word`. It must be on one line.
+/// Runs the first command that has `word`. It must be on one line.
 fn paste(folder: &Path, ran: &Ran, word: &str) -> Ran {
     let text = format!("{}{}", ran.out, ran.err);
-    let mut commands =
-        text.split('`').filter(|part| part.starts_with("kraftlint ") || part.starts_with("gzip "));
+    let mut commands = text
+        .lines()
+        .map(str::trim)
+        .chain(text.split('`'))
+        .filter(|part| part.starts_with("kraftlint ") || part.starts_with("gzip "));
     let command =
         commands.find(|command| command.contains(word)).unwrap_or_else(|| panic!("no {word} in {text}"));
     assert!(!command.contains('\n'), "{command}");

@@ -108,6 +108,12 @@ impl<'m> Context<'m> {
         self.cluster_of.get(node.at).copied().flatten()
     }
 
+    /// All nodes of the cluster that `node` is in.
+    pub(crate) fn cluster_around(&self, node: &'m Node) -> Vec<&'m Node> {
+        let cluster = self.cluster_of(node).and_then(|at| self.all_clusters.get(at));
+        cluster.map_or_else(|| vec![node], |cluster| self.nodes(cluster).collect())
+    }
+
     /// The service of a node.
     pub(crate) fn process_of(&self, node: &Node) -> Option<&'m Process> {
         self.model.process_of(node)

@@ -40,13 +40,15 @@ impl<'m> Applier<'m> {
 
     /// The start of a sentence, in lower case.
     pub(super) fn apply(self) -> String {
-        let command = match self {
-            Applier::Kubectl => "`kubectl apply`",
-            Applier::Kustomize(_) => "`kubectl apply -k`",
-            Applier::Helm => "an upgrade of the release (`helm upgrade`)",
-            Applier::Deployer(name) => return format!("merge this change so that {name} applies it"),
-        };
-        format!("apply this change with {command}")
+        match self {
+            Applier::Kubectl => {
+                "apply this change: run `kubectl apply -f MANIFEST` with your usual options".to_owned()
+            }
+            Applier::Kustomize(_) => "apply this change: run `kubectl apply -k FOLDER`".to_owned(),
+            // A command that lacks one of the user's values would reset it.
+            Applier::Helm => "apply this change with your usual `helm upgrade`".to_owned(),
+            Applier::Deployer(name) => format!("merge this change so that {name} applies it"),
+        }
     }
 }
 

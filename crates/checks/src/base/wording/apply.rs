@@ -1,6 +1,6 @@
 //! How each platform brings changed files into effect.
 //!
-//! Commands name no files: people add their own options, and paths would depend on the working directory.
+//! A help has blanks for manifests, whose paths depend on the working directory, and for a node that the user chooses.
 //!
 //! A command is only printed if a real program has followed it, or if its vendor's manual gives it:
 //!
@@ -11,35 +11,48 @@
 //! - cp-ansible and the operators: the pages in `manuals`.
 
 use super::applier::Applier;
+use super::command::explained;
 use super::form::Form;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
-use super::target::AS_STARTED;
+use super::target::{AS_STARTED, compose_command, scale_to_zero};
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use model::handling::Handling;
 use reading::source::Sources;
 
-const STOP_CONTAINER: &str = "Stop the node's container with `docker stop`.";
+const STOP_CONTAINER: &str = "Stop the node's container: run `docker stop CONTAINER`.";
+pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
+pub(super) const DEPLOY_STACK: &str = "`docker stack deploy -c COMPOSE_FILE STACK`";
 const STOP_ON_HOST: &str = "Stop Kafka on the node's host.";
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
-    in_revision(cx.model, cx.sources, node, step)
+    let is_for_one_workload = step != Apply::AllAtOnce && cx.model.is_pod(node);
+    let nodes = if is_for_one_workload { vec![node] } else { cx.cluster_around(node) };
+    explained(in_revision(cx.model, cx.sources, node, &nodes, step))
 }
 
-/// The same for a node of any revision.
-pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: Apply) -> String {
+/// The same for a node of any revision. The step may be for any of `nodes`.
+pub(super) fn in_revision(
+    model: &Model,
+    sources: &Sources,
+    node: &Node,
+    nodes: &[&Node],
+    step: Apply,
+) -> String {
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
-        Form::Compose if is_in_swarm(model, node) => with_swarm(step).to_owned(),
-        Form::Compose => with_compose(step),
+        Form::Compose if is_in_swarm(model, node) => with_swarm(step),
+        Form::Compose => with_compose(step, &shared_command(model, sources, nodes)),
         Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
         Form::Host => on_hosts(step).to_owned(),
         Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
             with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
         }
         Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
-        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => on_kubernetes(step, applier),
+        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => {
+            on_kubernetes(step, applier, &scale_to_zero(model, nodes))
+        }
         Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
         Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
     }
@@ -49,13 +62,21 @@ pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
     model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
 }
 
+/// `docker compose` with its options, or with a blank if they differ between the nodes.
+fn shared_command(model: &Model, sources: &Sources, nodes: &[&Node]) -> String {
+    match distinct(nodes.iter().map(|node| compose_command(model, sources, node))).as_slice() {
+        [Some(only)] => only.clone(),
+        _ => "docker compose OPTIONS".to_owned(),
+    }
+}
+
 /// `docker compose restart` would keep the old settings.
-fn with_compose(step: Apply) -> String {
-    let up = format!("run `docker compose up -d --no-deps SERVICE` {AS_STARTED}");
+fn with_compose(step: Apply, compose: &str) -> String {
+    let up = format!("run `{compose} up -d --no-deps SERVICE` {AS_STARTED}");
     match step {
         Apply::AllAtOnce => format!(
-            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`, both \
-             {AS_STARTED}."
+            "Stop all nodes. On each host, run `{compose} stop` {AS_STARTED}. When all have stopped, run \
+             `{compose} up -d` in the same way."
         ),
         Apply::WithoutRestart => format!("Apply this change: {up}."),
         // Compose no longer finds the container if the change renames the project or the service.
@@ -64,14 +85,12 @@ fn with_compose(step: Apply) -> String {
     }
 }
 
-fn with_swarm(step: Apply) -> &'static str {
+fn with_swarm(step: Apply) -> String {
     match step {
-        Apply::AllAtOnce => {
-            "Stop all nodes with `docker service scale SERVICE=0`, and then run `docker stack deploy`."
-        }
-        Apply::WithoutRestart => "Apply this change with `docker stack deploy`.",
-        Apply::StopNode => "Stop the node with `docker service scale SERVICE=0`.",
-        Apply::StartNode => "Apply this change with `docker stack deploy`, and scale the service back up.",
+        Apply::AllAtOnce => format!("Stop all nodes: for each, run {STOP_SERVICE}. Then run {DEPLOY_STACK}."),
+        Apply::WithoutRestart => format!("Apply this change: run {DEPLOY_STACK}."),
+        Apply::StopNode => format!("Stop the node: run {STOP_SERVICE}."),
+        Apply::StartNode => format!("Apply this change: run {DEPLOY_STACK}. Then scale the service back up."),
     }
 }
 
@@ -120,27 +139,27 @@ pub(super) fn with_cp_ansible(roles: &[&str], skips_restarts: bool) -> String {
     run
 }
 
-fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
+pub(super) fn on_kubernetes(step: Apply, applier: Applier<'_>, scale: &str) -> String {
     let apply = applier.apply();
     let (stop, apply_stopped) = match applier {
         Applier::Deployer(name) => (
             format!("pause {name} for this cluster, or it may start the pods again. Stop"),
-            format!("merge this change, resume {name}"),
+            format!("merge this change, and resume {name}"),
         ),
         _ => ("stop".to_owned(), apply.clone()),
     };
 
     capitalized(&match step {
         Apply::AllAtOnce => format!(
-            "{stop} all pods with `kubectl scale --replicas=0`. When they are gone, {apply_stopped}, and scale \
+            "{stop} all pods: run `{scale}`. When they are gone, {apply_stopped}. Then scale \
              them back up."
         ),
         // Kubernetes replaces a single pod that is stopped.
         Apply::StopNode => format!(
-            "{stop} all pods of the workload with `kubectl scale --replicas=0`. Reach the volumes of each from \
+            "{stop} all pods of the workload: run `{scale}`. Reach the volumes of each from \
              a temporary pod."
         ),
-        Apply::StartNode => format!("{apply_stopped}, and scale the workload back up."),
+        Apply::StartNode => format!("{apply_stopped}. Then scale the workload back up."),
         Apply::WithoutRestart => format!("{apply}."),
     })
 }
@@ -150,7 +169,7 @@ fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
     let apply = applier.apply();
     capitalized(&match step {
         Apply::StartNode => {
-            format!("{apply}, and wait until the operator has rolled it out.")
+            format!("{apply}. Wait until the operator has rolled it out.")
         }
         Apply::WithoutRestart => format!("{apply}."),
         Apply::AllAtOnce | Apply::StopNode => format!(

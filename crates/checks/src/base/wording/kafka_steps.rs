@@ -2,6 +2,7 @@
 //!
 //! Real clusters have followed these commands; `testcases/harness/procedures.rs` names the recordings.
 
+use super::command::argument;
 use super::downgrade::pinned_metadata_version;
 use super::form::Form;
 use super::run_tool;
@@ -10,6 +11,7 @@ use crate::base::finding::task::ToolRun;
 use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
+use knowledge::kafka::cluster_id::IdValue;
 use knowledge::script::Format;
 use model::change::NodeChange;
 
@@ -49,7 +51,22 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// Before anything is applied.
     pub(super) fn at_start(&self) -> Vec<String> {
-        Vec::from_iter(self.finalized_by_strimzi())
+        self.finalized_by_strimzi().into_iter().chain(self.check_voters()).collect()
+    }
+
+    /// The files do not show who votes in a dynamic quorum.
+    fn check_voters(&self) -> Option<String> {
+        let began_alone = |node: &Node| node.formats.iter().any(|format| format.standalone.is_some());
+        let mut restarts =
+            self.steps.iter().filter(|step| step.action == Action::Restart).flat_map(Step::latest);
+        let knows_voters = self.cluster.state.is_some_and(|state| state.quorum.is_some());
+        if knows_voters || !self.cluster.has_voters_in_log() || !restarts.any(began_alone) {
+            return None;
+        }
+
+        let tools = tools_among(&self.cluster.before.model, self.cluster.earlier())?;
+        let lead = "This quorum began with one voter. To check that the other controllers vote too,";
+        Some(sentence(&tools, lead, Task::command("metadata-quorum", "describe --status")))
     }
 
     /// Before the platform's lines for `step`.
@@ -159,8 +176,16 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             ));
         }
 
-        let format = sentence(&Tools::in_revision(model, new), "", Task::Format { option: WITHOUT_VOTERS });
-        Some(format!("Format {title}. {format}"))
+        let id = self.cluster_id().map_or("CLUSTER_ID".into(), |id| argument(id, "CLUSTER_ID"));
+        let format = run_tool::format_storage(&Tools::in_revision(model, new), WITHOUT_VOTERS, &id);
+        Some(format!("Format {title}: {format}"))
+    }
+
+    /// The id of the cluster that runs, if its files agree on it.
+    fn cluster_id(&self) -> Option<&'m str> {
+        let ids = self.cluster.earlier().flat_map(|old| &old.cluster_ids);
+        let ids = ids.map(|id| if let IdValue::Known(text) = &id.value { text.known() } else { None });
+        if let [only] = distinct(ids).as_slice() { *only } else { None }
     }
 
     fn add_voters(&self, nodes: &[NodeChange<'m>], done: Option<&Step<'m>>) -> Vec<String> {

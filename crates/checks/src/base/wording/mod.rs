@@ -4,6 +4,7 @@ mod applier;
 mod apply;
 pub(crate) mod bitnami;
 pub(crate) mod bitnami_keys;
+pub(crate) mod command;
 pub(crate) mod container;
 pub(crate) mod downgrade;
 pub(crate) mod form;

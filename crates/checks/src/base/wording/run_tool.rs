@@ -7,9 +7,12 @@
 //! `testcases/harness/procedures.rs`. The others are from Kafka's manual: "Modifying topics" in
 //! `operations/basic-kafka-operations`, and the examples in `security/authorization-and-acls`.
 
+use super::command::{argument, explained};
+use super::save_state::preamble::{is_name, quoted};
 use crate::base::english::capitalized;
 use crate::base::finding::task::{Shell, Task, ToolRun, Tools};
 use model::Operator;
+use reading::source::path;
 
 pub(super) fn word(ToolRun { tools, lead, task }: &ToolRun) -> String {
     let words = match tools.operator {
@@ -58,6 +61,7 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
     match task {
         Task::Command { tool, arguments } => ask_broker(tools, tool, arguments),
         Task::SetTopic { key, value } => {
+            let value = quoted(value);
             let arguments =
                 format!("--alter --entity-type topics --entity-name TOPIC --add-config {key}={value}");
             ask_broker(tools, "configs", &arguments)
@@ -68,6 +72,7 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
         Task::SetReplicas(count) => reassign(tools, &format!("with {count} replicas for each partition")),
         Task::Reassign { plan } => reassign(tools, plan),
         Task::GrantRights { user } => {
+            let user = argument(user, "USER");
             let rights = "--producer --consumer --topic TOPIC --group GROUP";
             ask_broker(tools, "acls", &format!("--add --allow-principal User:{user} {rights}"))
         }
@@ -76,7 +81,7 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
             run(tools, "cluster", &format!("unregister {} --id {id}", connection(tools, "--config")))
         }
         Task::AddController => add_controller(tools),
-        Task::Format { option } => format_storage(tools, option),
+        Task::Format { option } => format_storage(tools, option, "CLUSTER_ID"),
     }
 }
 
@@ -93,7 +98,7 @@ fn add_controller(tools: &Tools) -> String {
     // A broker is not at the controller's localhost.
     let address = match tools.address.strip_prefix("localhost:") {
         Some(port) => format!("BROKER:{port}"),
-        None => tools.address.clone(),
+        None => bootstrap_server(tools),
     };
     let file = match secure_protocol(tools) {
         Some(protocol) => format!("its server.properties and an admin's client settings for {protocol}"),
@@ -101,22 +106,22 @@ fn add_controller(tools: &Tools) -> String {
     };
 
     let program = program(tools, "metadata-quorum");
-    format!(
+    explained(format!(
         "run `{program} --bootstrap-server {address} --command-config FILE add-controller` on that \
          controller, with {file} in FILE. The controller listener in FILE must have its host name."
-    )
+    ))
 }
 
-fn format_storage(tools: &Tools, option: &str) -> String {
+pub(super) fn format_storage(tools: &Tools, option: &str, cluster_id: &str) -> String {
     let place = match tools.shell {
         Shell::Host => "on its host, as Kafka's user",
         Shell::Container(_) => "in a temporary container with its image and volumes",
         Shell::Pod => "in a temporary pod with its image and volumes",
         Shell::Beside(_) => "in a temporary container of apache/kafka with its volumes",
     };
-    let program = tools.program("storage");
+    let program = path_of(tools, "storage");
     format!(
-        "run `{program} format {option} -t CLUSTER_ID -c FILE` {place}. FILE has the node's new settings."
+        "run `{program} format {option} -t {cluster_id} -c FILE` {place}. FILE has the node's new settings."
     )
 }
 
@@ -127,8 +132,8 @@ fn ask_broker(tools: &Tools, tool: &str, arguments: &str) -> String {
 /// The options that lead a tool to the cluster.
 fn connection(tools: &Tools, file_option: &str) -> String {
     match tools.protocol {
-        Some("PLAINTEXT") => format!("--bootstrap-server {}", tools.address),
-        _ => format!("--bootstrap-server {} {file_option} FILE", tools.address),
+        Some("PLAINTEXT") => format!("--bootstrap-server {}", bootstrap_server(tools)),
+        _ => format!("--bootstrap-server {} {file_option} FILE", bootstrap_server(tools)),
     }
 }
 
@@ -144,14 +149,31 @@ fn run(tools: &Tools, tool: &str, arguments: &str) -> String {
         Some(protocol) => format!(", with an admin's client settings for {protocol} in FILE"),
         None => ", with the client settings for that listener, if any, in FILE".to_owned(),
     };
-    format!("run `{} {arguments}` {place}{file}.", program(tools, tool))
+    let sentence = format!("run `{} {arguments}` {place}{file}.", program(tools, tool));
+    // Its step goes on to say where both ids are.
+    if arguments.contains("DIRECTORY_ID") && !tools.address.contains("HOST") {
+        sentence
+    } else {
+        explained(sentence)
+    }
 }
 
 /// `JMX_PORT= kafka-topics.sh`
 fn program(tools: &Tools, tool: &str) -> String {
     let mut words: Vec<String> = tools.cleared.iter().map(|name| format!("{name}=")).collect();
-    words.push(tools.program(tool));
+    words.push(path_of(tools, tool));
     words.join(" ")
+}
+
+/// Only its name, if its folder cannot be printed.
+fn path_of(tools: &Tools, tool: &str) -> String {
+    let program = tools.program(tool);
+    argument(&program, path::file_name(&program)).into_owned()
+}
+
+/// What is not a plain address may have a login in it.
+fn bootstrap_server(tools: &Tools) -> String {
+    if is_name(&tools.address) { quoted(&tools.address).into_owned() } else { "HOST:PORT".to_owned() }
 }
 
 fn secure_protocol(tools: &Tools) -> Option<&str> {

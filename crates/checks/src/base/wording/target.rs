@@ -1,5 +1,7 @@
 //! The options that lead `docker compose` and `kubectl` to a node.
 
+use super::command::{argument, kubectl, object_name};
+use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
 use model::deployer;
 use model::launch::Launch;
@@ -8,6 +10,22 @@ use reading::source::Sources;
 
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
+
+/// `docker compose`, with what it does not find by itself in the folder of the project.
+pub(super) fn compose_command(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
+    let project = model.deployment_of(node.process)?;
+    let mut command = "docker compose".to_owned();
+    for (option, value) in compose_options(model, sources, project, node, Some(&project.folder)) {
+        let blank = match option {
+            "-p" => "PROJECT",
+            "-f" => "COMPOSE_FILE",
+            "--env-file" => "ENV_FILE",
+            _ => "PATH",
+        };
+        command += &format!(" {option} {}", argument(&value, blank));
+    }
+    Some(command)
+}
 
 /// Each option with its value, for what Compose does not find by itself when it starts in `folder`, or else in
 /// the working directory.
@@ -47,6 +65,24 @@ pub(super) fn seen_from(folder: &str, target: &str) -> String {
         return if path::is_absolute(folder) { path::relative(target, folder) } else { target.to_owned() };
     }
     path::relative(&format!("./{target}"), &format!("./{folder}"))
+}
+
+/// `statefulset/kafka`, as a word of a command.
+pub(super) fn workload_argument(model: &Model, node: &Node) -> Option<String> {
+    let workload = workload(model, node)?;
+    let (kind, name) = workload.split_once('/')?;
+    Some(format!("{kind}/{}", object_name(name)))
+}
+
+/// The command that stops all pods of the workloads of `nodes`.
+pub(super) fn scale_to_zero(model: &Model, nodes: &[&Node]) -> String {
+    let mut commands = Vec::new();
+    for space in distinct(nodes.iter().map(|node| namespace(model, node))) {
+        let inside = nodes.iter().filter(|node| namespace(model, node) == space);
+        let workloads = distinct(inside.filter_map(|node| workload_argument(model, node)));
+        commands.push(format!("{} scale --replicas=0 {}", kubectl(space), workloads.join(" ")));
+    }
+    commands.join(" && ")
 }
 
 /// The namespace of a pod, if the files decide it.

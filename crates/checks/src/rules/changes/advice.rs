@@ -30,7 +30,7 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
 
 /// Only the plan knows the order of the restarts, and what to wait for.
 pub(super) fn roll_out() -> Advice {
-    format!("If this finding is left, accept it with {ACCEPT}. Then follow the plan of {PLAN}.").into()
+    format!("If this finding is left, accept it with {ACCEPT}. For the remaining steps, run {PLAN}.").into()
 }
 
 /// Stop all nodes, and start them with the change.

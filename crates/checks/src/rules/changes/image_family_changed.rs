@@ -32,7 +32,9 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         && is != ROOT
     {
         faults.push(format!("the files belong to the old user {was}, not to {is}"));
-        edits.push(format!("While the node is stopped, run `chown -R {is}` as root on {from}."));
+        edits.push(format!(
+            "While the node is stopped, run `chown -R {is} DIR` as root. DIR is the path of {from}."
+        ));
     }
     if faults.is_empty() {
         return None;

@@ -2,6 +2,7 @@
 
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
+use crate::base::wording::command::argument;
 
 const AUTOMATIC: &str = "auto.create.topics.enable";
 
@@ -84,12 +85,13 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
     if clients.any(|client| client.process != Some(at)) {
         return None;
     }
+    let create = format!("--create --topic {}", argument(topic.as_str(), "TOPIC"));
     let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner(tool));
     let finding = Finding::at(Code::KL828, topic.slice(), message)
         .label("no command creates it")
         .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
         .help(format!("Brokers with {AUTOMATIC}=false do not create it either."))
-        .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", "--create --topic TOPIC")))
+        .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", create)))
         .key("--topic");
     Some(finding)
 }

@@ -117,8 +117,8 @@ impl Safeguard<'_, '_> {
         };
         let stop = match step {
             Apply::AllAtOnce if self.cx.pairs().any(is_renamed) => Some(
-                "The containers get other names, so use the old files to stop them, and remove them with \
-                 `docker rm` before the new ones start."
+                "The containers get other names, so first remove the old ones. For the CONTAINER of each node in \
+                 `docker ps -a`, run `docker stop CONTAINER && docker rm CONTAINER`."
                     .to_owned(),
             ),
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),

@@ -1,15 +1,16 @@
 //! Steps for containers and hosts, which the user takes node by node.
 
-use super::{Instructions, argument};
+use super::Instructions;
 use crate::base::changes::transition::{Action, Step};
 use crate::base::context::revision::Revision;
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
-use crate::base::wording::apply::{is_in_swarm, with_cp_ansible};
+use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, with_cp_ansible};
+use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::has_format_step;
-use crate::base::wording::target::{AS_STARTED, compose_options};
+use crate::base::wording::target::{AS_STARTED, compose_command};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 
@@ -78,13 +79,13 @@ impl Instructions<'_> {
             }
             Form::Ansible => with_ansible(action, &nodes),
             Form::Compose if is_in_swarm(model, new) => {
-                "run `docker stack deploy` with the changes of no other service".to_owned()
+                format!("run {DEPLOY_STACK} with the changes of no other service")
             }
-            Form::Compose => self.with_compose(action, first, &nodes)?,
+            Form::Compose => self.with_compose(group, &nodes)?,
             Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
             Form::Workflow => return Some("Push the change: each run starts new containers.".to_owned()),
             _ if first.before.is_none() => "use its `docker run`".to_owned(),
-            _ => "run `docker stop` and `docker rm`, then the new `docker run`".to_owned(),
+            _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
         };
 
         let verb = match action {
@@ -119,20 +120,21 @@ impl Instructions<'_> {
     fn how_to_stop(&self, step: &Step<'_>, nodes: &[&Node]) -> Option<String> {
         let (model, first) = (&self.before.model, *nodes.first()?);
         if is_in_swarm(model, first) {
-            return Some(" with `docker service scale SERVICE=0`".to_owned());
+            return Some(format!(": for each, run {STOP_SERVICE}"));
         }
         if Form::in_revision(model, first) != Form::Compose {
-            return first.process.map(|_| " with `docker stop`".to_owned());
+            let containers = Vec::from_iter(nodes.iter().map(|old| self.container(old))).join(" ");
+            return first.process.map(|_| format!(": run `docker stop {containers}`"));
         }
 
-        let mut words = compose_command(self.before, first)?;
+        let mut words = vec![compose_command(model, &self.before.report.sources, first)?];
         words.push("stop".to_owned());
         for node in nodes {
-            words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
+            words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{files}", words.join(" ")))
+        Some(format!(": run `{}`{}{files}", words.join(" "), place(model, first)))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -142,9 +144,9 @@ impl Instructions<'_> {
     }
 
     /// `docker compose restart` would keep the old variables.
-    fn with_compose(&self, action: Action, first: &NodeChange<'_>, nodes: &[&Node]) -> Option<String> {
-        let (model, new) = (&self.after.model, first.after?);
-        let mut words = compose_command(self.after, new)?;
+    fn with_compose(&self, group: &[NodeChange<'_>], nodes: &[&Node]) -> Option<String> {
+        let (model, new) = (&self.after.model, *nodes.first()?);
+        let mut words = vec![compose_command(model, &self.after.report.sources, new)?];
         words.push("up -d --no-deps".to_owned());
         if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
@@ -153,23 +155,36 @@ impl Instructions<'_> {
             words.push("--force-recreate".to_owned());
         }
         for node in nodes {
-            words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
+            words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
 
-        let before = match action {
-            Action::Restart if self.is_renamed(first) => {
-                "remove its old container with `docker stop` and `docker rm`, then "
-            }
-            Action::Start if self.is_renamed(first) => "remove the old containers with `docker rm`, then ",
-            _ => "",
-        };
-        Some(format!("{before}run `{}`", words.join(" ")))
+        let start = format!("run `{}`{}", words.join(" "), place(model, new));
+        let renamed = group.iter().filter(|node| self.is_renamed(node)).filter_map(|node| node.before);
+        let removals = distinct(renamed.map(|old| self.remove_container(old))).join(" and run ");
+        if removals.is_empty() {
+            return Some(start);
+        }
+        let which = if group.len() == 1 { "its" } else { "each" };
+        Some(format!("to remove {which} old container, run {removals}. Then {start}"))
+    }
+
+    /// The command for that, in backticks. It leaves the volumes.
+    pub(super) fn remove_container(&self, old: &Node) -> String {
+        format!("`docker stop {0} && docker rm {0}`", self.container(old))
+    }
+
+    /// The name of an earlier node's container, if the files fix it.
+    fn container(&self, old: &Node) -> String {
+        let name = self.before.model.process_of(old).and_then(|process| process.instance.container_name());
+        argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
 
     fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
         let verb = if action == Action::Restart { "restart" } else { "start" };
         let start = match self.unit(new) {
-            Some(unit) => format!("run `systemctl daemon-reload && systemctl {verb} {}`", argument(unit)),
+            Some(unit) => {
+                format!("run `systemctl daemon-reload && systemctl {verb} {}`", argument(unit, "UNIT"))
+            }
             None => format!("{verb} Kafka"),
         };
 
@@ -192,20 +207,19 @@ fn titles(nodes: &[&Node]) -> String {
     Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
 }
 
-/// `docker compose`, with what it does not find by itself in the folder of the project.
-fn compose_command(revision: &Revision, node: &Node) -> Option<Vec<String>> {
-    let project = revision.model.deployment_of(node.process)?;
-    let mut words = vec!["docker compose".to_owned()];
-    for (option, file) in
-        compose_options(&revision.model, &revision.report.sources, project, node, Some(&project.folder))
-    {
-        words.push(format!("{option} {}", argument(&file)));
+/// Where to run Compose for `node`; nothing for the working directory.
+fn place(model: &Model, node: &Node) -> String {
+    match model.deployment_of(node.process).map_or("", |project| project.folder.as_str()) {
+        _ if node.host.is_some() => " on its host".to_owned(),
+        "" | "." => String::new(),
+        _ => " where its compose file is deployed".to_owned(),
     }
-    Some(words)
 }
 
 fn with_ansible(action: Action, nodes: &[&Node]) -> String {
-    let hosts = nodes.iter().map(|node| node.host.as_ref().map_or("HOST", |host| argument(&host.name)));
+    let hosts = nodes
+        .iter()
+        .map(|node| node.host.as_ref().map_or("HOST".into(), |host| argument(&host.name, "HOST")));
     let verb = if action == Action::Restart { "restarts" } else { "starts" };
     format!(
         "run the playbook with `--limit {}`, and check that Kafka {verb}",

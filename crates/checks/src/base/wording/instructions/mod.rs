@@ -6,6 +6,7 @@ mod pods;
 
 use super::applier::Applier;
 use super::apply;
+use super::command::{argument, explained, kubectl};
 use super::form::Form;
 use super::kafka_steps::KafkaSteps;
 use super::target::namespace;
@@ -50,7 +51,7 @@ impl Instructions<'_> {
                 cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
             );
         }
-        once_each(lines.into_iter().chain(kafka.at_end()))
+        once_each(lines.into_iter().chain(kafka.at_end()).map(explained))
     }
 
     /// For a node whose service, host or workload is no longer in the files.
@@ -58,9 +59,13 @@ impl Instructions<'_> {
         let model = &self.before.model;
         let how = match owner(model, old) {
             Some(owner) => return format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
-            None if old.process.is_none() => "Stop Kafka on the host that leaves, and disable its service.",
-            None if apply::is_in_swarm(model, old) => "Remove its service with `docker service rm`.",
-            None => "Remove the container of the node that leaves with `docker stop` and `docker rm`.",
+            None if old.process.is_none() => {
+                "Stop Kafka on the host that leaves, and disable its service.".to_owned()
+            }
+            None if apply::is_in_swarm(model, old) => {
+                "Remove its service: run `docker service rm STACK_SERVICE`.".to_owned()
+            }
+            None => format!("Remove its container: run {}.", self.remove_container(old)),
         };
         format!("Retire {}. {how}", old.title())
     }
@@ -72,12 +77,28 @@ impl Instructions<'_> {
     /// The command that applies the objects of a pod.
     fn apply(&self, node: &Node) -> String {
         match self.applier(node) {
-            Applier::Kustomize(Some("")) => "Apply this change with `kubectl apply -k .`.".to_owned(),
             Applier::Kustomize(Some(folder)) => {
-                format!("Apply this change with `kubectl apply -k .` in the folder {folder}.")
+                let folder = if folder.is_empty() { "." } else { folder };
+                format!("Apply this change: run `kubectl apply -k {}`.", argument(folder, "FOLDER"))
+            }
+            Applier::Kubectl => {
+                let file = argument(self.only_changed_file(node).unwrap_or_default(), "MANIFEST");
+                format!("Apply this change: run `kubectl apply -f {file}` with your usual options.")
             }
             _ => general(self.after, node, Apply::WithoutRestart),
         }
+    }
+
+    /// The manifest of `node`, if it has the whole change and nothing may have to be filled in first.
+    fn only_changed_file(&self, node: &Node) -> Option<&str> {
+        let (old, new) = (&self.before.report.sources, &self.after.report.sources);
+        let is_unchanged = |file: FileId| {
+            old.find(new.name(file)).is_some_and(|was| old.file(was).bytes() == new.file(file).bytes())
+        };
+        let own = new.file(node.anchor.file);
+        let is_template = own.bytes().windows(2).any(|pair| matches!(pair, b"${" | b"{{"));
+        let is_only = new.ids().all(|file| is_unchanged(file) != (file == node.anchor.file));
+        (is_only && !is_template).then(|| own.name())
     }
 
     fn applier(&self, node: &Node) -> Applier<'_> {
@@ -85,10 +106,7 @@ impl Instructions<'_> {
     }
 
     fn kubectl(&self, node: &Node) -> String {
-        match namespace(&self.after.model, node) {
-            Some(namespace) => format!("kubectl -n {}", argument(namespace)),
-            None => "kubectl".to_owned(),
-        }
+        kubectl(namespace(&self.after.model, node))
     }
 
     /// Is it up to the user to wait between two restarts?
@@ -114,16 +132,10 @@ fn nodes_for<'m>(action: Action, steps: &[Step<'m>]) -> Vec<&'m Node> {
 
 /// The words that a help has for it, which name no node.
 fn general(revision: &Revision, node: &Node, step: Apply) -> String {
-    apply::in_revision(&revision.model, &revision.report.sources, node, step)
+    apply::in_revision(&revision.model, &revision.report.sources, node, &[node], step)
 }
 
 fn once_each(lines: impl Iterator<Item = String>) -> Vec<String> {
     let mut seen = HashSet::default();
     lines.filter(|line| seen.insert(line.clone())).collect()
-}
-
-/// A name from the files as one word of a command. It must not run anything when it is pasted.
-fn argument(name: &str) -> &str {
-    let is_plain = name.chars().all(|c| c.is_alphanumeric() || "-_./@:".contains(c));
-    if is_plain && !name.starts_with('-') { name } else { "NAME" }
 }

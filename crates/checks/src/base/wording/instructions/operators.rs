@@ -1,9 +1,10 @@
 //! Steps for an operator, which restarts the pods itself.
 
-use super::{Instructions, argument};
+use super::Instructions;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::applying::Because;
 use crate::base::prelude::*;
+use crate::base::wording::command::object_name;
 use crate::base::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
 use model::handling::Handling;
 use model::{Member, Operator};
@@ -36,7 +37,10 @@ impl Instructions<'_> {
         let restarts = steps.iter().any(|step| step.action == Action::Restart);
         let work =
             if restarts { "restarts the pods that need it, one at a time" } else { "adds or removes pods" };
-        lines.push(format!("Wait while {name} {work}: `{} get pods --watch` shows it.", self.kubectl(first)));
+        lines.push(format!(
+            "Wait while {name} {work}. To watch it, run `{} get pods --watch`.",
+            self.kubectl(first)
+        ));
         if adds_voter_with_confluent(cluster) {
             lines.push(format!(
                 "Before Confluent Platform 8.2, a new controller only votes once you add it (see {CONFLUENT_QUORUM})."
@@ -50,7 +54,7 @@ impl Instructions<'_> {
             // Source: `proc-manual-rolling-update-strimzipodset` in Strimzi's guide to deploying.
             Operator::Strimzi => {
                 let set = format!("{}-{}", member.object.name, member.pool);
-                let set = if member.pool.is_empty() { "NAME" } else { argument(&set) };
+                let set = if member.pool.is_empty() { "NAME".into() } else { object_name(&set) };
                 format!(
                     "run `{} annotate strimzipodset {set} strimzi.io/manual-rolling-update=true`",
                     self.kubectl(node)

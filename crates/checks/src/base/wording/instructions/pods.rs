@@ -1,12 +1,15 @@
 //! Steps for Kubernetes, where the user applies the files and waits.
 
-use super::{Instructions, argument, general, nodes_for, owner};
+use super::{Instructions, general, nodes_for, owner};
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
 use crate::base::wording::applier::Applier;
+use crate::base::wording::apply::on_kubernetes;
+use crate::base::wording::command::object_name;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
+use crate::base::wording::target::{scale_to_zero, workload_argument};
 
 impl Instructions<'_> {
     pub(super) fn for_pods(&self, cluster: Transition<'_>, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
@@ -17,7 +20,7 @@ impl Instructions<'_> {
             _ if !kept.is_empty() => {
                 let retain = retain_claims(&self.before.model, cluster.earlier());
                 let lift = lift_partition(&self.after.model, cluster.later());
-                retain.into_iter().chain(lift).chain([general(self.after, first, Apply::AllAtOnce)]).collect()
+                retain.into_iter().chain(lift).chain([self.full_stop(cluster, first)]).collect()
             }
             Some(_) => self.for_operator(cluster, first, steps),
             None => self.roll(first, steps).into_iter().chain(self.held_back(cluster)).collect(),
@@ -32,6 +35,14 @@ impl Instructions<'_> {
         lines
     }
 
+    fn full_stop(&self, cluster: Transition<'_>, first: &Node) -> String {
+        if first.member.is_some() {
+            return general(self.after, first, Apply::AllAtOnce);
+        }
+        let scale = scale_to_zero(&self.before.model, &Vec::from_iter(cluster.earlier()));
+        on_kubernetes(Apply::AllAtOnce, self.applier(first), &scale)
+    }
+
     fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
         let model = &self.after.model;
         let restarts = nodes_for(Action::Restart, steps);
@@ -40,7 +51,10 @@ impl Instructions<'_> {
 
         let (verb, how) = match self.applier(first) {
             Applier::Deployer(_) => ("Merge", ""),
-            Applier::Kubectl => ("Apply", " with `kubectl apply`"),
+            Applier::Kubectl => (
+                "Apply",
+                ": run `kubectl apply -f MANIFEST` with your usual options. MANIFEST is a file with only that object",
+            ),
             Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
         };
 
@@ -54,7 +68,7 @@ impl Instructions<'_> {
                 if !is_one_command {
                     lines.push(format!("{verb} only {workload}{how}."));
                 }
-                lines.extend(self.replace(step.action, node, argument(&workload)));
+                lines.extend(self.replace(step.action, node));
             }
         }
         lines
@@ -74,27 +88,28 @@ impl Instructions<'_> {
     }
 
     /// What is left to do for a pod once its workload is applied.
-    fn replace(&self, action: Action, node: &Node, workload: &str) -> Option<String> {
+    fn replace(&self, action: Action, node: &Node) -> Option<String> {
         let model = &self.after.model;
         let (pod, kubectl) = (model.pod(node)?, self.kubectl(node));
+        let workload = workload_argument(model, node)?;
         let is_restart = action == Action::Restart;
 
         if pod.kind == "Pod" {
-            return is_restart.then(|| format!("Run `{kubectl} delete {workload}`, and apply it again."));
+            return is_restart.then(|| format!("Run `{kubectl} delete {workload}`. Then apply it again."));
         }
         if pod.waits_for_deletion {
-            let name = model.process_of(node)?.instance.numbered_name().unwrap_or_else(|| "POD".to_owned());
-            let delete = format!("{kubectl} delete pod {}", argument(&name));
-            return is_restart.then(|| format!("Run `{delete}`, and wait until it is ready again."));
+            let name = model.process_of(node)?.instance.numbered_name().unwrap_or_default();
+            let delete = format!("{kubectl} delete pod {}", object_name(&name));
+            return is_restart.then(|| format!("Run `{delete}`. Then wait until it is ready again."));
         }
 
         let status = format!("`{kubectl} rollout status {workload}`");
         if self.ignores(node, Because::Unnoticed) {
             return Some(format!(
-                "Only a ConfigMap or a Secret changes, so run `{kubectl} rollout restart {workload}`, and wait \
-                 with {status}."
+                "Only a ConfigMap or a Secret changes, so run `{kubectl} rollout restart {workload}`. To wait \
+                 for the new pods, run {status}."
             ));
         }
-        Some(format!("Wait for the new pods with {status}."))
+        Some(format!("To wait for the new pods, run {status}."))
     }
 }

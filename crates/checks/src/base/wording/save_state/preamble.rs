@@ -57,7 +57,7 @@ impl Preamble {
 
 /// Can it be the name of an object, or a list of addresses? Quotes alone would not keep a program from
 /// taking it for an option.
-pub(super) fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     !text.is_empty()
         && !text.starts_with('-')
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,[]".contains(c))

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::saved;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::base::wording::command::argument;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::once;
 use crate::rules::state::values::{canonical, in_files, setting};
@@ -53,7 +54,10 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
         return None;
     }
 
-    let entity = if stored.broker.is_some() { "--entity-name ID" } else { "--entity-default" };
+    let entity = match &stored.broker {
+        Some(id) => format!("--entity-name {}", argument(id.as_str(), "ID")),
+        None => "--entity-default".to_owned(),
+    };
     let delete =
         Task::command("configs", format!("--alter --entity-type brokers {entity} --delete-config {key}"));
     let message = format!("{} changes in the files, but a command has set {key} dynamically", setting.key());

@@ -4,6 +4,7 @@
 
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
+use crate::base::wording::command::path_argument;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::{Pod, PodVolume};
@@ -68,7 +69,7 @@ fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Find
         "{} cannot write to {path} if Kubernetes creates this folder, because it then belongs to root",
         node.title()
     );
-    let path = if path.contains(' ') { format!("'{path}'") } else { path.to_owned() };
+    let path = path_argument(path);
     let finding = Finding::at(Code::KL306, folder.slice(), message)
         .label("fsGroup does not apply to a hostPath")
         .related_text(&volume.target, "the data goes here")

@@ -3,6 +3,7 @@
 pub(crate) mod mount;
 
 use crate::base::prelude::*;
+use crate::base::wording::command::{explained, path_argument};
 use knowledge::image::contents::Contents;
 use model::container_files::stock_image;
 use model::storage::dirs::{Dir, dirs};
@@ -224,7 +225,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
     let mut finding = Finding::new(Code::KL306, span, message).label(label).help(why).advise(advice(
         first,
         target,
-        &sources.join(" "),
+        &Vec::from_iter(sources.iter().copied().map(path_argument)).join(" "),
     ));
     if first.kind == Kind::Folder {
         finding = finding.severity(Severity::Info);
@@ -252,7 +253,9 @@ fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
         Kind::NewFolder | Kind::Folder => {
             let takes_volume = fault.contents.gives_volume(target) == Some(true);
             let or = if takes_volume { ", or use a named volume" } else { "" };
-            format!("Before the first start, run `mkdir -p {source} && sudo chown {user} {source}`{or}.")
+            explained(format!(
+                "Before the first start, run `mkdir -p {source} && sudo chown {user} {source}`{or}."
+            ))
         }
         _ if has_data_folder && fault.dir.setting.is_some() => {
             return Advice::keep_disk(fault.node, std::slice::from_ref(&fault.dir), fault.mount);

@@ -3,6 +3,7 @@
 //! Source: moby `daemon/volumes_unix.go`, which makes missing host folders.
 
 use crate::base::prelude::*;
+use crate::base::wording::command::path_argument;
 use knowledge::image;
 use model::started::Started;
 use model::storage::dirs::dirs;
@@ -58,7 +59,7 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
             .related_text(file, "written here")
             .help(format!(
                 "This image runs commands as user {user}. Before the first start, run `mkdir -p {0} && sudo chown {user} {0}`.",
-                source.as_str()
+                path_argument(source.as_str())
             ))
             .key("volumes");
         Some(finding)

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use crate::base::prelude::*;
+use crate::base::wording::command;
 use model::{Field, ObjectName};
 use reading::size::Units;
 
@@ -49,5 +50,5 @@ pub(super) fn report(code: Code, outcome: &str, all: &[Difference<'_>]) -> Optio
 
 /// The start of a command for the namespace of an object.
 pub(super) fn kubectl(object: &ObjectName) -> String {
-    object.namespace.as_ref().map_or("kubectl".to_owned(), |space| format!("kubectl -n {space}"))
+    command::kubectl(object.namespace.as_ref().map(Text::as_str))
 }

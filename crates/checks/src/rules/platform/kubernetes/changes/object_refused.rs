@@ -9,6 +9,7 @@ use std::cmp::Ordering;
 use super::differences::{Difference, growth, in_fields, kubectl, report};
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::save_data::before_deleting_pods;
 use model::admission::{FixedObject, Updates};
 
@@ -170,9 +171,14 @@ impl<'m> Update<'m> {
 
     fn replacement(&self, node: &Node, options: &str) -> Advice {
         let FixedObject { kind, object, .. } = self.new;
-        let delete = format!("{} delete {} {}{options}", kubectl(object), kind.to_lowercase(), object.name);
+        let delete = format!(
+            "{} delete {} {}{options}",
+            kubectl(object),
+            kind.to_lowercase(),
+            object_name(object.name.as_str())
+        );
         Advice::Steps(vec![
-            format!("Delete only the {kind}: `{delete}`.").into(),
+            explained(format!("Delete only the {kind}: run `{delete}`.")).into(),
             Advice::Apply(node.at, Apply::WithoutRestart),
         ])
     }

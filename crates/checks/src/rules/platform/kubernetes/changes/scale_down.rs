@@ -6,6 +6,7 @@
 use super::differences::{Difference, kubectl, report};
 use super::pools::{self, Pools, controllers};
 use crate::base::prelude::*;
+use crate::base::wording::command::explained;
 use knowledge::strimzi::Release;
 use model::Pool;
 
@@ -62,14 +63,14 @@ fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
         _ => "",
     };
     let look_up = format!(
-        "Look up the ids in `{} get pods`: the pods are called {}-{}-ID.{which}",
+        "To look up the ids, run `{} get pods`. The pods are called {}-{}-ID.{which}",
         kubectl(&cluster.object),
         cluster.name,
         new.name
     );
     let help = format!("{outcome}. Empty them first:");
     let mut steps = vec![
-        look_up.into(),
+        explained(look_up).into(),
         pools.empty_brokers("these brokers"),
         Advice::Apply(pools.node.at, Apply::WithoutRestart),
     ];

@@ -7,7 +7,9 @@ use std::cmp::Ordering;
 use super::differences::{Difference, growth, in_fields, kubectl, report};
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::base::wording::command::{explained, object_name};
 use crate::base::wording::generated::{Part, input_of};
+use crate::base::wording::save_state::preamble::quoted;
 use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::changes::save_data::before_deleting_pods;
 use model::storage::disks::{DataDir, Disk};
@@ -162,14 +164,15 @@ fn in_names<'m>(
 /// How to put a new StatefulSet over the pods and claims of the old one.
 fn replacement(node: &Node, set: &FixedSpec, all: &[Difference<'_>], grown: &[&ClaimTemplate]) -> Advice {
     let changes = |key: &str| all.iter().any(|one| one.key == key);
-    let (kubectl, name, pod) = (kubectl(&set.object), &set.object.name, &set.first_pod);
+    let (kubectl, name, pod) =
+        (kubectl(&set.object), object_name(set.object.name.as_str()), object_name(&set.first_pod));
 
     let mut steps: Vec<Advice> = grown.iter().map(|template| grow(set, template)).collect();
     let orphan = format!("{kubectl} delete statefulset {name} --cascade=orphan");
-    steps.push(format!("Delete only the StatefulSet: `{orphan}`.").into());
+    steps.push(explained(format!("Delete only the StatefulSet: run `{orphan}`.")).into());
     if changes("selector") {
         let label = format!("{kubectl} label pod {pod} --overwrite KEY=VALUE");
-        steps.push(format!("Give each pod the labels of the new selector: `{label}`.").into());
+        steps.push(explained(format!("Give each pod each label of the new selector, as KEY=VALUE. For the first pod, run `{label}`.")).into());
     }
     steps.push(Advice::Apply(node.at, Apply::WithoutRestart));
 
@@ -188,6 +191,11 @@ fn replacement(node: &Node, set: &FixedSpec, all: &[Difference<'_>], grown: &[&C
 
 fn grow(set: &FixedSpec, template: &ClaimTemplate) -> Advice {
     let patch = format!(r#"{{"spec":{{"resources":{{"requests":{{"storage":"{}"}}}}}}}}"#, template.size);
-    let command = format!("{} patch pvc {} -p '{patch}'", kubectl(&set.object), claim_of(template, set));
-    format!("Grow the claim of each pod, if its storage class has allowVolumeExpansion: `{command}`.").into()
+    let command = format!(
+        "{} patch pvc {} -p {}",
+        kubectl(&set.object),
+        object_name(&claim_of(template, set)),
+        quoted(&patch)
+    );
+    explained(format!("Grow the claim of each pod, if its storage class has allowVolumeExpansion. For the first pod, run `{command}`.")).into()
 }

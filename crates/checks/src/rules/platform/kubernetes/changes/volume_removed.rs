@@ -7,6 +7,7 @@ use super::differences::{kubectl, report};
 use super::pools::{self, Pools};
 use super::storage_ignored::forbidden;
 use crate::base::prelude::*;
+use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::advice::NEW_CLUSTER;
 use model::{Pool, PoolStorage, PoolVolume};
 
@@ -80,10 +81,10 @@ fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
              and its name.",
         )
     } else {
-        let kubectl = kubectl(&pools.cluster.object);
+        let (kubectl, pool) = (kubectl(&pools.cluster.object), object_name(name.as_str()));
         Advice::from("Empty the pool first:").then(Advice::Steps(vec![
             format!("Keep {name} in the files, beside any new pool.").into(),
-            format!("Look up its ids in `{kubectl} get kafkanodepool {name}`.").into(),
+            explained(format!("To look up its ids, run `{kubectl} get kafkanodepool {pool}`.")).into(),
             pools.empty_brokers("these brokers"),
             "Set its replicas to 0, and remove it when its pods are gone.".into(),
         ]))
