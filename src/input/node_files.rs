@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use engine::cluster::inputs::{Content, Parts};
 use engine::cluster::{IdSource, IdValue, Model, Node, Process};
+use reading::compose::names_project;
 use reading::container::MountSource;
 use reading::hash::HashSet;
 use reading::sort::distinct;
@@ -43,6 +44,14 @@ pub(super) fn of(model: &Model, sources: &Sources) -> BTreeSet<String> {
         names.extend(files.into_iter().map(|file| sources.name(file).to_owned()));
     }
     names
+}
+
+/// The env files that name the Compose project of a node, and so its volumes.
+pub(super) fn naming_projects(model: &Model, sources: &Sources) -> BTreeSet<String> {
+    let projects = model.nodes.iter().filter_map(|node| model.deployment_of(node.process));
+    let files =
+        distinct(projects.flat_map(|project| &project.env_files)).into_iter().map(|file| sources.file(*file));
+    files.filter(|file| names_project(file.bytes())).map(|file| file.name().to_owned()).collect()
 }
 
 fn files_of(value: &Text) -> impl Iterator<Item = FileId> {

@@ -71,7 +71,7 @@ impl Input {
         let of_nodes = node_files::of(model, sources);
         let since = self.known.since.as_ref();
         if let Some(since) = since {
-            require_unsealed(since, &of_nodes, sources)?;
+            require_unsealed(since, &(&of_nodes | &node_files::naming_projects(model, sources)), sources)?;
         }
 
         let (mut needed, mut others) = (Vec::new(), Vec::new());

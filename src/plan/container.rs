@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::difference::{Difference, Kind};
 use super::pair::Pair;
 use super::parts::first_other_value;
+use super::project;
 use super::side::Side;
 use engine::cluster::inputs::Takes;
 use engine::cluster::storage::disks::Disk;
@@ -27,7 +28,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     compare_parts(pair);
     compare_words(pair, "command", command);
     compare_words(pair, "health check", health_check);
-    compare_projects(pair);
+    project::compare(pair);
 
     // The inputs of a pod have its whole template, so they say whether it is replaced.
     let has_changed = pair.differences.iter().skip(known).any(|difference| difference.needs_restart);
@@ -74,18 +75,6 @@ fn compare_words<'r>(pair: &mut Pair<'_, 'r>, name: &str, words: fn(Side<'_, 'r>
     pair.differences.push(Difference { place: Some(place), ..difference });
     pair.listed_old.extend(old.iter().map(|word| word.span()));
     pair.listed_new.extend(new.iter().map(|word| word.span()));
-}
-
-/// Containers are named after their project. A folder that has moved says nothing about the one on the host.
-fn compare_projects(pair: &mut Pair<'_, '_>) {
-    let (Some(old), Some(new)) = (pair.old.deployment(), pair.new.deployment()) else { return };
-    if let (Some(was), Some(is)) = (&old.name, &new.name)
-        && old.folder == new.folder
-    {
-        let (was, is) =
-            (Value::Set(was.clone(), pair.old.node.anchor), Value::Set(is.clone(), pair.new.node.anchor));
-        pair.compare(Kind::Runtime, "project", &was, &is, str::to_owned);
-    }
 }
 
 fn variables<'r>(side: Side<'_, 'r>) -> BTreeMap<&'r str, Option<&'r str>> {

@@ -20,6 +20,7 @@ mod nodes;
 mod notes;
 mod pair;
 mod parts;
+mod project;
 mod rollout;
 mod settings;
 mod side;

@@ -191,6 +191,9 @@ impl<'s, 'r> Side<'s, 'r> {
 
     /// Is `key` itself a part of a secret? In an env file, a line of a private key looks like a variable.
     pub(super) fn is_inside_secret(self, key: &str) -> bool {
+        if !catalog::defs(Scope::Server, key).is_empty() {
+            return false;
+        }
         let Some(span) = self.written_name(key).map(Text::span) else { return false };
         // A key that a chart adds has the place of its value.
         let is_made = self.model().is_from_values(self.node) && !self.sources().text(span).contains(key);

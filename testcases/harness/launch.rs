@@ -21,7 +21,11 @@ const STEPS: &[(&str, &str, Option<&str>)] = &[
         "[Service]\nWorkingDirectory=/srv/shop\nExecStart=/usr/bin/DC -p live up",
         Some("-p live "),
     ),
-    ("shop.service", "[Service]\nExecStart=DC -f /srv/shop/compose.yml -p live up", Some("-p live ")),
+    (
+        "shop.service",
+        "[Service]\nExecStart=DC -f /srv/shop/compose.yml -p live up",
+        Some("-p live -f /srv/shop/compose.yml "),
+    ),
     (".gitlab-ci.yml", "ship:\n  script:\n    - DC -p live up -d", Some("-p live ")),
     ("up.sh", "# DC -p old up\necho DC -p old up", None),
     ("up.sh", "DC -p \"$1\" up -d", None),
@@ -70,7 +74,29 @@ const EDITS: &[(&str, &str, &str)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    vec![trial("launch::steps", steps), trial("launch::edits", edits)]
+    vec![
+        trial("launch::steps", steps),
+        trial("launch::edits", edits),
+        trial("launch::a key is not a secret", key_of_function),
+    ]
+}
+
+/// What follows `put_key` looks like a secret.
+fn key_of_function(c: &mut Complaints) {
+    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let script = "put_key() { echo \"$1=$2\" >> /tmp/k.properties; }\nput_key process.roles broker\n\
+                  put_key num.io.threads $N\nexec /opt/kafka/bin/kafka-server-start.sh /tmp/k.properties\n";
+    for (side, threads) in [("before", 4), ("after", 6)] {
+        let service = format!(
+            "image: apache/kafka:4.1.0, command: sh /go.sh, volumes: ['./go.sh:/go.sh'], environment: [N={threads}]"
+        );
+        run::write(&folder.path().join(side), "compose.yml", format!("services:\n  kafka: {{{service}}}\n"));
+        run::write(&folder.path().join(side), "go.sh", script);
+    }
+    c.has(
+        &run::run(folder.path(), &["changes", "--before", "before", "after"]).out,
+        &["num.io.threads: 4 -> 6"],
+    );
 }
 
 fn steps(c: &mut Complaints) {

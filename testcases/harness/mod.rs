@@ -55,6 +55,7 @@ mod pipelines;
 mod policies;
 mod procedures;
 pub(crate) mod progress;
+mod project_names;
 mod projects;
 mod quoted_lines;
 mod quoted_markers;
@@ -119,6 +120,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(project_names::trials());
     trials.extend(pasted_commands::trials(&cases));
     trials.extend(unfollowed::trials());
     trials.extend(names::trials());

@@ -20,6 +20,7 @@ mod finished;
 
 mod setup_scripts;
 
+mod project_names;
 mod release;
 
 mod application;

@@ -7,7 +7,7 @@ use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
     application, caveats, commands, container, discover, doubts, group, handling, host, inputs, paths,
-    release, select, setup_scripts, size_limits, state, test_data, unread,
+    project_names, release, select, setup_scripts, size_limits, state, test_data, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -98,6 +98,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 
     if options.is_compared {
+        project_names::add(&reader, &mut model, &clusters, &found.files);
         handling::collect(&reader, &mut model, &manifests.objects);
     }
     // No rule reads the inputs, and no file that is only among them becomes a source.

@@ -7,6 +7,7 @@ use crate::command_origin::Origin;
 use crate::doubts::Doubts;
 use crate::firewall::rules::Firewall;
 use crate::launch::Launch;
+use crate::project_name::ProjectName;
 use crate::scripted::Scripted;
 use crate::scripts::Start;
 use crate::size_limits::SizeLimits;
@@ -41,6 +42,10 @@ pub struct Inferred {
     pub built_elsewhere: HashSet<crate::ProcessRef>,
     /// How each Compose project is started.
     pub launches: HashMap<DeploymentRef, Launch>,
+    /// What each is called where it runs.
+    pub project_names: HashMap<DeploymentRef, ProjectName>,
+    /// The name with which a chart was rendered if the files have none, by the folder of its deployment.
+    pub guessed_releases: HashMap<String, String>,
     /// The property files of topics, by their cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The literal settings of templates and scripts, file by file.

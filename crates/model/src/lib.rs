@@ -50,6 +50,7 @@ mod paths;
 mod place;
 mod probe;
 mod processes;
+pub mod project_name;
 pub mod quorum;
 mod release;
 mod saved;

@@ -23,6 +23,7 @@ use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::paths::Paths;
 use crate::place::index::Places;
+use crate::project_name::ProjectName;
 use crate::scripted::Scripted;
 use crate::scripts::Scripts;
 use crate::strimzi_details::StrimziDetails;
@@ -221,6 +222,21 @@ impl Launch {
     /// That of the Compose project of a node.
     pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Launch> {
         model.inferred.launches.get(&node.process?.deployment)
+    }
+}
+
+impl ProjectName {
+    /// That of the Compose project of a node.
+    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m ProjectName> {
+        model.inferred.project_names.get(&node.process?.deployment)
+    }
+
+    /// The likeliest name of a node's project, on any platform.
+    pub fn likeliest<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
+        match ProjectName::of(model, node) {
+            Some(project) => project.name.as_deref(),
+            None => model.deployments.get(node.process?.deployment)?.name.as_deref(),
+        }
     }
 }
 

@@ -145,6 +145,14 @@ fn encrypted(c: &mut Complaints) {
         commit(&folder);
     }
     refused(&run::run(&folder, &PLAN), "git-crypt", c);
+
+    let compose = include_str!("../../rules/KL952-data-directory-changed/project-option/before/compose.yml");
+    run::write(&folder, "bus/compose.yml", compose);
+    for content in ["\0GITCRYPT\0two", "COMPOSE_PROJECT_NAME=live\n"] {
+        run::write(&folder, "bus/.env", content);
+        commit(&folder);
+    }
+    refused(&run::run(&folder, &PLAN), "bus/.env", c);
 }
 
 /// Unchanged source files are not searched, so git must not be believed too easily. Nor may it run a filter.

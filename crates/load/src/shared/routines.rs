@@ -233,6 +233,12 @@ fn rule(line: &str) -> Option<(&str, &str)> {
     line.split_once(':').map(|(name, needs)| (name.trim(), needs))
 }
 
+/// The value that a command gives to `COMPOSE_PROJECT_NAME`.
+pub(crate) fn assigned_name(command: &Command) -> Option<String> {
+    let (_, value) = command.assignments.iter().find(|(name, _)| name.as_str() == PROJECT_NAME)?;
+    Some(value.to_string())
+}
+
 fn exported_name(line: &str) -> Option<String> {
     let (_, value) = line.strip_prefix("export ")?.strip_prefix(PROJECT_NAME)?.split_once('=')?;
     Some(value.trim().replace('$', &HOLE.to_string()))

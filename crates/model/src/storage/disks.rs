@@ -9,6 +9,7 @@ use crate::deployment::{Deployment, Platform};
 use crate::kubernetes::pod::Pod;
 use crate::kubernetes::volume::Backing;
 use crate::node::Node;
+use crate::project_name::ProjectName;
 use crate::tables::Model;
 use reading::container::{Mount, MountSource};
 use reading::source::{Span, path};
@@ -191,7 +192,9 @@ impl Model {
                 self.pod(node).map_or(nowhere(Disk::Unknown), |pod| in_pod(pod, dir))
             }
             (_, Some(MountSource::Named(_))) => nowhere(Disk::Unknown),
-            (Keeper::Named, Some(MountSource::Volume(key))) => in_volume(deployment, key, inside),
+            (Keeper::Named, Some(MountSource::Volume(key))) => {
+                in_volume(deployment, ProjectName::likeliest(self, node), key, inside)
+            }
             // Outside Windows, this is another folder than the same path with slashes.
             (Keeper::Named, Some(MountSource::Bind(written, Some(found))))
                 if written.as_str().contains('\\') && !written.as_str().starts_with('/') =>
@@ -199,6 +202,7 @@ impl Model {
                 on_machine(&path::join(&format!(".\\{}", found.replace('/', "\\")), inside))
             }
             (Keeper::Named, Some(MountSource::Bind(written, found))) => {
+                let found = on_host(self, node, written.as_str(), found.as_deref()).or_else(|| found.clone());
                 on_machine(&path::join(found.as_deref().unwrap_or(written.as_str()), inside))
             }
             _ => nowhere(Disk::Temporary),
@@ -221,10 +225,36 @@ pub fn dir_at<'m>(model: &'m Model, node: &Node, path: &'m str) -> DataDir<'m> {
     dir
 }
 
+/// Where a relative mount leads on the host, if a script shows that. Among the checked files, it leads to `found`.
+pub fn on_host(model: &Model, node: &Node, written: &str, found: Option<&str>) -> Option<String> {
+    let site = ProjectName::of(model, node)?.site.as_ref()?;
+    // An included file has its own folder.
+    let starts_in_project = found? == path::join(&model.deployment_of(node.process)?.folder, written);
+    (written.starts_with('.') && starts_in_project && !site.folder.contains(HOLE))
+        .then(|| path::join(&site.folder, written))
+}
+
+/// Is `dir` in a volume that is named after a project whose name is a guess?
+pub fn has_guessed_name(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
+    let (Disk::Volume(name), Some(MountSource::Volume(key)), Some(project)) =
+        (&dir.disk, dir.mount.map(|mount| &mount.source), ProjectName::of(model, node))
+    else {
+        return false;
+    };
+    let declared = model.deployment_of(node.process).and_then(|deployment| deployment.volume(key));
+    if declared.is_some_and(|volume| volume.fixed_name.is_some()) {
+        project.is_guessed_in(name)
+    } else {
+        project.is_guess()
+    }
+}
+
 /// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
 pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
     let (disk, folder) = match &mount.source {
-        MountSource::Volume(key) if key.known().is_some() => in_volume(deployment, key, ""),
+        MountSource::Volume(key) if key.known().is_some() => {
+            in_volume(deployment, deployment.name.as_deref(), key, "")
+        }
         MountSource::Bind(written, found) => on_machine(found.as_deref().unwrap_or(written.known()?)),
         _ => return None,
     };
@@ -269,7 +299,7 @@ fn in_pod(pod: &Pod, dir: &DataDir<'_>) -> (Disk, String) {
 }
 
 /// The engine knows a volume by the name that the files fix, or else by its key behind the name of the project.
-fn in_volume(deployment: &Deployment, key: &Text, inside: &str) -> (Disk, String) {
+fn in_volume(deployment: &Deployment, project: Option<&str>, key: &Text, inside: &str) -> (Disk, String) {
     let declared = deployment.volume(key);
     if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
         let is_memory = device.as_str() == "tmpfs";
@@ -279,7 +309,7 @@ fn in_volume(deployment: &Deployment, key: &Text, inside: &str) -> (Disk, String
             on_machine(&path::join(device.as_str(), inside))
         };
     }
-    let name = match (declared.and_then(|volume| volume.fixed_name.as_ref()), &deployment.name) {
+    let name = match (declared.and_then(|volume| volume.fixed_name.as_ref()), project) {
         (Some(fixed), _) => fixed.to_string(),
         (None, Some(project)) => format!("{project}_{key}"),
         (None, None) => format!("{HOLE}_{key}"),

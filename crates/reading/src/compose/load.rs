@@ -144,6 +144,16 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
 /// The variable that names a project.
 const NAME: &str = "COMPOSE_PROJECT_NAME";
 
+/// Does this env file give that variable a value?
+pub fn names_project(env_file: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(env_file);
+    let mut assignments =
+        text.trim_start_matches('\u{feff}').lines().filter_map(|line| line.split_once(['=', ':']));
+    assignments.any(|(name, value)| {
+        name.trim().trim_start_matches("export ") == NAME && !value.trim_matches([' ', '"', '\'']).is_empty()
+    })
+}
+
 /// Sets `COMPOSE_PROJECT_NAME`, as Compose does for every project: to `name:`, or to the cleaned name of
 /// `folder`.
 fn project_name(
@@ -238,7 +248,7 @@ fn project_name(
 
 /// The project name that Compose derives from a folder's name (compose-go `loader/loader.go`,
 /// `NormalizeProjectName`).
-fn clean(name: &str) -> String {
+pub fn clean(name: &str) -> String {
     let lower = name.to_lowercase();
     let kept: String = lower.chars().filter(|c| matches!(c, 'a'..='z' | '0'..='9' | '_' | '-')).collect();
     kept.trim_start_matches(['_', '-']).to_owned()

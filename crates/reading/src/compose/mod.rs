@@ -71,6 +71,7 @@ mod tests;
 
 pub use command_line::CommandLine;
 pub use commands::{sets_project_directory, started_together};
+pub use load::{clean as name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{Options, ProjectFiles};
 pub use port_syntax::ports;

@@ -4,6 +4,7 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use knowledge::image::LogDirs;
 use model::change::NodeChange;
+use model::project_name::ProjectName;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::keeper::{Keeper, keeper};
 use reading::container::MountKind;
@@ -134,5 +135,5 @@ pub(crate) fn compose_name<'m>(model: &'m Model, node: &Node) -> Option<(Option<
     if Form::in_revision(model, node) != Form::Compose {
         return None;
     }
-    Some((model.deployment_of(node.process)?.name.as_deref(), model.process_of(node)?.name.as_str()))
+    Some((ProjectName::likeliest(model, node), model.process_of(node)?.name.as_str()))
 }

@@ -46,9 +46,13 @@ pub(crate) fn argument<'t>(value: &'t str, blank: &'t str) -> Cow<'t, str> {
 
 /// The same for a path, in which the shell is to expand a leading `~`.
 pub(crate) fn path_argument(path: &str) -> String {
+    path_or(path, "PATH")
+}
+
+pub(super) fn path_or(path: &str, blank: &str) -> String {
     match path.strip_prefix("~/") {
-        Some(rest) => format!("~/{}", argument(rest, "PATH")),
-        None => argument(path, "PATH").into_owned(),
+        Some(rest) if argument(rest, blank) != blank => format!("~/{}", quoted(rest)),
+        _ => argument(path, blank).into_owned(),
     }
 }
 

@@ -7,8 +7,9 @@ use crate::base::advice::assignments::Assignments;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use knowledge::image::LogDirs;
+use model::project_name::ProjectName;
 use model::storage::dirs::log_dirs_setting;
-use model::storage::disks::{DataDir, Disk, dir_at};
+use model::storage::disks::{DataDir, Disk, dir_at, has_guessed_name, on_host};
 
 /// The edits that lead the later node to `from` again.
 pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>) -> Advice {
@@ -79,22 +80,32 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
     }
 
     let (mount, is_compose) = (from.mount?, Form::of(cx, pair.new) == Form::Compose);
-    let (target, remark) = (mount.path(), remark_on_project(from, now));
+    let target = mount.path();
+    let is_mounted = matches!(now.disk, Disk::Volume(_)) && from.inside == now.inside;
+    let is_guess = has_guessed_name(&cx.before.model, pair.old, from);
+    // Ansible's compose files name their volumes in the same way.
+    let is_declared = ProjectName::of(cx.model, pair.new).is_some();
     Some(match (&mount.source, &from.disk) {
-        (MountSource::Volume(key), Disk::Volume(name)) if is_compose => match now.disk {
-            Disk::Volume(_) if from.inside == now.inside => {
-                format!("{remark}Keep the old volume; `name: {name}` in its declaration does that.")
+        (MountSource::Volume(key), _) if is_guess && only_leaves_key(cx, pair, key, now) => {
+            format!("Mount the old volume as `{key}:{target}`, and declare it as before.")
+        }
+        (MountSource::Volume(key), Disk::Volume(name)) if is_guess || name.contains(HOLE) => {
+            match is_declared {
+                true => look_up_volume(key, target, is_mounted),
+                false => format!(
+                    "Mount the old volume at {target}. To see its name, run `docker volume ls` on the node's host."
+                ),
             }
-            _ => format!(
-                "{remark}Mount the old volume as `{key}:{target}`, with `name: {name}` in its declaration."
-            ),
+        }
+        (MountSource::Volume(key), Disk::Volume(name)) if is_declared => match is_mounted {
+            true => format!("Keep the old volume; `name: {name}` in its declaration does that."),
+            false => {
+                format!("Mount the old volume as `{key}:{target}`, with `name: {name}` in its declaration.")
+            }
         },
         (MountSource::Volume(_), Disk::Volume(name)) => format!("Mount the old volume: `{name}:{target}`."),
-        // The compose file may have moved, and a checkout does not take the data along.
-        (MountSource::Bind(written, Some(folder)), _) if is_compose && written.as_str().starts_with('.') => {
-            let folder = seen_from(&cx.model.deployment_of(pair.new.process)?.folder, folder);
-            let start = if folder.starts_with("../") || path::is_absolute(&folder) { "" } else { "./" };
-            format!("Mount the old folder: `{start}{folder}:{target}`.")
+        (MountSource::Bind(written, Some(found)), _) if is_compose && written.as_str().starts_with('.') => {
+            relative_mount(cx, pair, written.as_str(), found, target)?
         }
         (MountSource::Bind(written, _), _) => {
             format!("Mount the old folder: `{}:{target}`.", written.known()?)
@@ -125,26 +136,55 @@ fn keep_names(cx: &OneChange<'_>, pair: Pair<'_>, old_claim: &str, new_claim: &s
     if sentences.is_empty() { None } else { Some(sentences.join(" ")) }
 }
 
-/// The name of a volume starts with that of its project, which the files may not have.
-fn remark_on_project(from: &DataDir<'_>, to: &DataDir<'_>) -> &'static str {
-    if key_in_project(from).is_some() && key_in_project(from) == key_in_project(to) {
-        return "A Compose project without a name has that of its folder: if that is the new name where it \
-                runs, nothing changes. ";
-    }
-    match &from.disk {
-        Disk::Volume(name) if name.contains(HOLE) => {
-            "Write the name of the project in place of …; `docker volume ls` shows it. "
+/// `dir` for advice, which has no guessed name.
+pub(crate) fn without_guess(model: &Model, node: &Node, dir: &DataDir<'_>) -> String {
+    match dir.mount.filter(|_| has_guessed_name(model, node, dir)) {
+        Some(mount) => {
+            let disk = Disk::Volume(format!("that its container has at {}", mount.path()));
+            DataDir { disk, ..dir.clone() }.to_string()
         }
-        _ => "",
+        None => dir.to_string(),
     }
 }
 
-/// `data` for the volume `shop_data`; `None` if the files fix its whole name.
-fn key_in_project<'m>(dir: &DataDir<'m>) -> Option<&'m str> {
-    match (&dir.mount?.source, &dir.disk) {
-        (MountSource::Volume(key), Disk::Volume(name)) if name.ends_with(&format!("_{key}")) => {
-            Some(key.as_str())
-        }
-        _ => None,
+/// Does the project stay as it is, so that the old `key` leads to the old volume whatever that is called?
+fn only_leaves_key(cx: &OneChange<'_>, pair: Pair<'_>, key: &Text, now: &DataDir<'_>) -> bool {
+    let projects = ProjectName::of(&cx.before.model, pair.old).zip(ProjectName::of(cx.model, pair.new));
+    let has_key = matches!(now.mount.map(|mount| &mount.source), Some(MountSource::Volume(own)) if own.as_str() == key.as_str());
+    !has_key && projects.is_some_and(|(was, is)| was.name == is.name && was.source == is.source)
+}
+
+/// For a volume whose name the files do not show. `docker volume ls` may also list some that are no longer used.
+fn look_up_volume(key: &Text, target: &str, is_mounted: bool) -> String {
+    let mount = if is_mounted { String::new() } else { format!("Mount it as `{key}:{target}`. ") };
+    format!(
+        "The files do not show the old volume's real name, so run `docker volume ls --filter dangling=false` on the node's \
+         host. {mount}Write the name that it has there as `name:` in its declaration. If this finding is left, \
+         accept it."
+    )
+}
+
+/// The compose file may have moved, and a checkout does not take the data along.
+fn relative_mount(
+    cx: &OneChange<'_>,
+    pair: Pair<'_>,
+    written: &str,
+    found: &str,
+    target: &str,
+) -> Option<String> {
+    if let Some(folder) = on_host(&cx.before.model, pair.old, written, Some(found)) {
+        return Some(format!("Mount the old folder: `{folder}:{target}`."));
     }
+
+    let project = &cx.model.deployment_of(pair.new.process)?.folder;
+    let folder = seen_from(project, found);
+    let start = if folder.starts_with("../") || path::is_absolute(&folder) { "" } else { "./" };
+    let mount = format!("`{start}{folder}:{target}`");
+    if cx.before.model.deployment_of(pair.old.process)?.folder == *project {
+        return Some(format!("Mount the old folder: {mount}."));
+    }
+    Some(format!(
+        "If the compose file also moves on the host, as in a checkout, mount the old folder: {mount}. If it stays \
+         in its folder there, keep `{written}:{target}`, and accept this finding."
+    ))
 }

@@ -1,28 +1,35 @@
 //! The options that lead `docker compose` and `kubectl` to a node.
 
-use super::command::{argument, kubectl, object_name};
+use super::command::{kubectl, object_name, path_or};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
 use model::deployer;
+use model::inferred::Inferred;
 use model::launch::Launch;
+use model::project_name::ProjectName;
 use reading::compose;
 use reading::source::Sources;
 
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
 
-/// `docker compose`, with what it does not find by itself in the folder of the project.
+/// `docker compose`, with the options of its script on the host, or else with what it does not find by itself in the
+/// folder of the project.
 pub(super) fn compose_command(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
     let project = model.deployment_of(node.process)?;
     let mut command = "docker compose".to_owned();
-    for (option, value) in compose_options(model, sources, project, node, Some(&project.folder)) {
+    let options = match ProjectName::of(model, node).and_then(|name| name.site.as_ref()) {
+        Some(site) => site.options.clone(),
+        None => compose_options(model, sources, project, node, Some(&project.folder)),
+    };
+    for (option, value) in options {
         let blank = match option {
             "-p" => "PROJECT",
             "-f" => "COMPOSE_FILE",
             "--env-file" => "ENV_FILE",
             _ => "PATH",
         };
-        command += &format!(" {option} {}", argument(&value, blank));
+        command += &format!(" {option} {}", path_or(&value, blank));
     }
     Some(command)
 }
@@ -71,7 +78,17 @@ pub(super) fn seen_from(folder: &str, target: &str) -> String {
 pub(super) fn workload_argument(model: &Model, node: &Node) -> Option<String> {
     let workload = workload(model, node)?;
     let (kind, name) = workload.split_once('/')?;
-    Some(format!("{kind}/{}", object_name(name)))
+    Some(format!("{kind}/{}", name_beside(model, node, name)))
+}
+
+/// The name of an object that is deployed with `node`. A guessed name of its release becomes a blank.
+pub(super) fn name_beside(model: &Model, node: &Node, name: &str) -> String {
+    let maker = model.deployment_of(node.process).and_then(Deployment::maker);
+    let release = maker.and_then(|maker| Inferred::of(model).guessed_releases.get(maker));
+    match release.and_then(|release| name.strip_prefix(release)) {
+        Some(rest) if rest.is_empty() || rest.starts_with('-') => object_name(&format!("PREFIX{rest}")),
+        _ => object_name(name),
+    }
 }
 
 /// The command that stops all pods of the workloads of `nodes`.

@@ -2,6 +2,7 @@
 
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::base::wording::old_place::without_guess;
 use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;

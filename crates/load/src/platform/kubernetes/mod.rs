@@ -134,6 +134,7 @@ pub(crate) fn read(
         admission.add_to(model, at);
         deployed.push((at, group));
     }
+    Inferred::of_mut(model).guessed_releases.clone_from(&rendered.guessed_names);
     operators::add(&deployed, model, &mut left_out);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut left_out);

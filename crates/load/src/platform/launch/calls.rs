@@ -1,7 +1,7 @@
 //! Finds `docker compose up` and `down` in a routine, and the project that each is for.
 
 use crate::shared::prelude::*;
-use crate::shared::routines::{PROJECT_NAME, Routine};
+use crate::shared::routines::{Routine, assigned_name};
 use model::launch::StartOptions;
 use reading::compose::{self, CommandLine};
 use reading::text::{HOLE, Holes as _};
@@ -224,11 +224,6 @@ fn verb(words: &[&str], at: usize) -> Option<(Verb, usize)> {
         }
     }
     Some(option.map_or((Verb::Down, at), |position| (Verb::RemoveVolumes(services), position)))
-}
-
-fn assigned_name(command: &Command) -> Option<String> {
-    let (_, value) = command.assignments.iter().find(|(name, _)| name.as_str() == PROJECT_NAME)?;
-    Some(value.to_string())
 }
 
 /// An unknown start of a path is usually the folder of the script or of the repository.

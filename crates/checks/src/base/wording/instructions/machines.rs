@@ -13,6 +13,7 @@ use crate::base::wording::kafka_steps::has_format_step;
 use crate::base::wording::target::{AS_STARTED, compose_command};
 use model::change::NodeChange;
 use model::inferred::Inferred;
+use model::project_name::ProjectName;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -176,6 +177,8 @@ impl Instructions<'_> {
     /// The name of an earlier node's container, if the files fix it.
     fn container(&self, old: &Node) -> String {
         let name = self.before.model.process_of(old).and_then(|process| process.instance.container_name());
+        let project = ProjectName::of(&self.before.model, old);
+        let name = name.filter(|name| !project.is_some_and(|project| project.is_guessed_in(name.as_str())));
         argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
 
@@ -209,8 +212,12 @@ fn titles(nodes: &[&Node]) -> String {
 
 /// Where to run Compose for `node`; nothing for the working directory.
 fn place(model: &Model, node: &Node) -> String {
+    let site = ProjectName::of(model, node).and_then(|name| name.site.as_ref());
+    if let Some(site) = site.filter(|site| !site.working_directory.contains(HOLE)) {
+        return format!(" in {} on its host", site.working_directory);
+    }
     match model.deployment_of(node.process).map_or("", |project| project.folder.as_str()) {
-        _ if node.host.is_some() => " on its host".to_owned(),
+        _ if node.host.is_some() || site.is_some() => " on its host".to_owned(),
         "" | "." => String::new(),
         _ => " where its compose file is deployed".to_owned(),
     }

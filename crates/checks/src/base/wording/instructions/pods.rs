@@ -7,9 +7,8 @@ use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
 use crate::base::wording::applier::Applier;
 use crate::base::wording::apply::on_kubernetes;
-use crate::base::wording::command::object_name;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
-use crate::base::wording::target::{scale_to_zero, workload_argument};
+use crate::base::wording::target::{name_beside, scale_to_zero, workload_argument};
 
 impl Instructions<'_> {
     pub(super) fn for_pods(&self, cluster: Transition<'_>, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
@@ -99,7 +98,7 @@ impl Instructions<'_> {
         }
         if pod.waits_for_deletion {
             let name = model.process_of(node)?.instance.numbered_name().unwrap_or_default();
-            let delete = format!("{kubectl} delete pod {}", object_name(&name));
+            let delete = format!("{kubectl} delete pod {}", name_beside(model, node, &name));
             return is_restart.then(|| format!("Run `{delete}`. Then wait until it is ready again."));
         }
 

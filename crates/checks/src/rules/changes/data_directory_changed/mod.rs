@@ -9,7 +9,7 @@ use super::together::once_per_place;
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
-use model::storage::disks::{DataDir, Disk};
+use model::storage::disks::{DataDir, Disk, has_guessed_name};
 use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -41,7 +41,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     };
 
     let finding = match successor {
-        Some(to) => moved(pair.new, from, to),
+        Some(to) => moved(cx, pair, from, to),
         None => dropped(pair.new, from, dirs.first()?),
     };
     let mut advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
@@ -61,10 +61,12 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// Another directory takes the place of `from`.
-fn moved(new: &Node, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
+fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
     let content = if from.has_partitions { "data" } else { "metadata log" };
     let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
-    let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}");
+    let was_guessed = has_guessed_name(&cx.before.model, old, from);
+    let guess = if was_guessed || has_guessed_name(cx.model, new, to) { options::GUESS } else { "" };
+    let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}{guess}");
 
     // If the path is the same, it is the mount that has changed.
     let finding = match to.mount.map(|mount| &mount.source) {
@@ -81,7 +83,8 @@ fn moved(new: &Node, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
     } else {
         format!("Nothing moves the files, so the node starts without its {content}, or not at all.")
     };
-    finding.label(format!("was {from}")).help(outcome)
+    let label = if was_guessed { "may not have the old data".to_owned() } else { format!("was {from}") };
+    finding.label(label).help(outcome)
 }
 
 fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {

@@ -4,19 +4,34 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use model::launch::{Launch, Start};
+use model::project_name::{NameSource, ProjectName};
+
+/// The end of a message that has the name of such a volume.
+pub(super) const GUESS: &str = " (the project's name is a guess)";
 
 pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
     let before = &cx.before.model;
     let service = before.process_of(old)?.name.to_string();
+    let project = ProjectName::of(before, old)?;
+    // The disks of a start are named after the local folder. With that on the host, the nodes' own disks say more.
+    let later = ProjectName::of(cx.model, new)?;
+    let is_on_host = [project, later].iter().any(|one| one.source == NameSource::HostFolder);
+    let is_guess = [project, later].iter().any(|one| one.source != NameSource::Stated);
 
     for (was, is) in replaced(&Launch::of(before, old)?.starts, &Launch::of(cx.model, new)?.starts) {
+        if is_on_host && !later.is_guess() && was.options.env_files == is.options.env_files {
+            continue;
+        }
         for mount in before.data_dirs(old).iter().filter(|dir| dir.may_last()).filter_map(|dir| dir.mount) {
             let key = (service.clone(), mount.path().to_owned());
             if let (Some(from), Some(to)) = (was.disks.get(&key), is.disks.get(&key))
                 && from != to
             {
-                let message =
-                    format!("with these options, the data directory of {new} changes from {from} to {to}");
+                let guess =
+                    if is_guess && matches!(mount.source, MountSource::Volume(_)) { GUESS } else { "" };
+                let message = format!(
+                    "with these options, the data directory of {new} changes from {from} to {to}{guess}"
+                );
                 return Some(finding(was, is, message).node(new).key("log.dirs"));
             }
         }

@@ -2,10 +2,13 @@
 
 use crate::base::prelude::*;
 use model::Networking;
+use model::project_name::ProjectName;
 
 /// The networks of one container.
 pub(super) struct Networks<'m> {
     project: &'m Deployment,
+    name: Option<&'m str>,
+    is_name_known: bool,
     pub(super) keys: &'m [String],
 }
 
@@ -17,7 +20,12 @@ impl<'m> Networks<'m> {
         if !matches!(process.networking(), Networking::Own) || keys.is_empty() {
             return None;
         }
-        Some(Networks { project: model.deployment_of(node.process)?, keys })
+        Some(Networks {
+            project: model.deployment_of(node.process)?,
+            name: ProjectName::likeliest(model, node),
+            is_name_known: ProjectName::of(model, node).is_some_and(|name| !name.is_guess()),
+            keys,
+        })
     }
 
     pub(super) fn may_meet(&self, other: &Networks<'_>) -> bool {
@@ -26,14 +34,23 @@ impl<'m> Networks<'m> {
 
     fn may_be_same(&self, own: &str, other: &Networks<'_>, theirs: &str) -> bool {
         // A folder that has moved says nothing about the name of the project where it runs.
-        let has_moved = self.project.folder != other.project.folder;
+        let has_moved =
+            self.project.folder != other.project.folder && !(self.is_name_known && other.is_name_known);
         if (has_moved && own == theirs) || own.contains(HOLE) || theirs.contains(HOLE) {
             return true;
         }
 
-        match (self.project.network_name(own), other.project.network_name(theirs)) {
+        match (self.real_name(own), other.real_name(theirs)) {
             (Some(own), Some(theirs)) => own == theirs,
             _ => own == theirs || self.has_fixed_name(own) || other.has_fixed_name(theirs),
+        }
+    }
+
+    fn real_name(&self, key: &str) -> Option<String> {
+        if self.has_fixed_name(key) {
+            self.project.network_name(key)
+        } else {
+            Some(format!("{}_{key}", self.name?))
         }
     }
 

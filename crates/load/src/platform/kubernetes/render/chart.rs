@@ -113,6 +113,9 @@ impl Plan {
                     package.name_missing(reader, &values, rendered);
                     let other_name = package.other_name(reader, &run);
                     rendered.other_names.extend(other_name.map(|span| (made.folder.clone(), span)));
+                    if package.uses_guessed_name(reader, &run) {
+                        rendered.guessed_names.insert(made.folder.clone(), run.name.clone());
+                    }
                     sets.push(made);
                 }
                 Err(reason) => failures.push((run, reason)),

@@ -194,9 +194,13 @@ impl Package {
             .collect()
     }
 
+    pub(super) fn uses_guessed_name(&self, reader: &Reader<'_>, run: &Run) -> bool {
+        !run.is_named && self.templates().any(|file| reader.mentions(file, &[".Release.Name"]))
+    }
+
     /// A pod in the values that is not named after the release, if its name is only a guess.
     pub(super) fn other_name(&self, reader: &Reader<'_>, run: &Run) -> Option<Span> {
-        if run.is_named || !self.templates().any(|file| reader.mentions(file, &[".Release.Name"])) {
+        if !self.uses_guessed_name(reader, run) {
             return None;
         }
 

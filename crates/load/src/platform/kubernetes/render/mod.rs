@@ -43,6 +43,8 @@ pub(crate) struct Rendered {
     pub(crate) tried: HashSet<FileId>,
     /// For the folder of a set, a pod in its values that suggests another name for the release.
     pub(super) other_names: HashMap<String, Span>,
+    /// For the folder of a set, the name of its release if that is a guess.
+    pub(super) guessed_names: HashMap<String, String>,
     pub(crate) failures: Vec<Unread>,
     /// The `Chart.yaml` of each chart that Helm has rendered with all of its dependencies for Kafka.
     pub(super) with_bitnami: HashSet<FileId>,

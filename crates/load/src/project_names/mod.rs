@@ -1,0 +1,169 @@
+//! Works out what each Compose project with nodes is called where it runs, and whether that is a guess.
+
+mod scripts;
+mod sites;
+
+use crate::shared::prelude::*;
+use crate::shared::routines::PROJECT_NAME;
+use model::Clusters;
+use model::inferred::Inferred;
+use model::launch::Launch;
+use model::project_name::{NameSource, ProjectName, Site};
+use reading::compose::name_from_folder;
+use reading::text::HOLE;
+use scripts::{Scripts, Transfer};
+
+/// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
+const SEALS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAULT"];
+
+struct Project<'p, 'r> {
+    reader: &'p Reader<'r>,
+    deployment: &'p Deployment,
+    launch: &'p Launch,
+    /// The commands that start it on a host.
+    sites: &'p [&'p Site],
+    copies: &'p [Transfer],
+}
+
+pub(crate) fn add(
+    reader: &Reader<'_>,
+    model: &mut Model,
+    clusters: &Clusters,
+    files: &[(Candidate, FileId)],
+) {
+    let launches = &Inferred::of(model).launches;
+    if launches.is_empty() {
+        return;
+    }
+    let scripts = Scripts::read(reader, model, files);
+    let sites = sites::find(&reader.sources, model, clusters, &scripts);
+    let earlier = reader.options.earlier.map(|side| by_key(side.model)).unwrap_or_default();
+
+    let mut names = HashMap::default();
+    for (at, launch) in launches.iter().filter(|(at, _)| model.nodes_of(**at).next().is_some()) {
+        let Some(deployment) = model.deployments.get(*at) else { continue };
+        let sites = sites.get(at).map_or(&[][..], Vec::as_slice);
+        let project = Project { reader, deployment, launch, sites, copies: &scripts.copies };
+
+        let site = match (project.site(), earlier.get(launch.key.as_str())) {
+            // A command that is only added or removed does not move a cluster that runs.
+            (site, Some(was)) if site.is_none() || was.site.is_none() => was.site.clone(),
+            (site, _) => site,
+        };
+        names.insert(*at, project.name(site));
+    }
+    Inferred::of_mut(model).project_names = names;
+}
+
+fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {
+    let Inferred { launches, project_names, .. } = Inferred::of(model);
+    project_names.iter().filter_map(|(at, name)| Some((launches.get(at)?.key.as_str(), name))).collect()
+}
+
+impl Project<'_, '_> {
+    /// The one on which its commands agree. Of those for several hosts, only that with its own env file counts.
+    fn site(&self) -> Option<Site> {
+        let is_own = |site: &&Site| site.values("--env-file").all(|file| self.env_file(file).is_some());
+        let has_own = self.deployment.host.is_some() && self.sites.iter().any(is_own);
+        let mut sites = self.sites.iter().copied().filter(|site| !has_own || is_own(site));
+
+        let mut site = sites.next()?.clone();
+        if !sites.all(|other| *other == site) {
+            return None;
+        }
+        for (_, file) in
+            site.options.iter_mut().filter(|(option, file)| *option == "--env-file" && file.contains(HOLE))
+        {
+            if let Some(own) =
+                self.env_file(file).filter(|own| sites::matches(file, own) && !file.starts_with(HOLE))
+            {
+                own.clone_into(file);
+            }
+        }
+        Some(site)
+    }
+
+    fn name(&self, site: Option<Site>) -> ProjectName {
+        let Deployment { name, files, .. } = self.deployment;
+        let is_interpolated = files.iter().any(|file| self.reader.mentions(*file, &[PROJECT_NAME]));
+        let option =
+            site.as_ref().and_then(|site| site.values("-p").next()).filter(|name| !name.contains(HOLE));
+
+        // The other names have been filled in with the local folder.
+        let of_host =
+            self.folder_on_host(site.as_ref()).filter(|own| !is_interpolated || name.as_ref() == Some(own));
+        let (name, source) = match option.filter(|_| !is_interpolated) {
+            Some(option) => (Some(option.to_owned()), NameSource::Stated),
+            None if self.states_name() => (name.clone(), NameSource::Stated),
+            None if of_host.is_some() => (of_host, NameSource::HostFolder),
+            None => (name.clone(), NameSource::LocalFolder),
+        };
+
+        let has_option = option.is_some() || self.launch.options.name.is_some();
+        let may_be_replaced = self.has_other_option(name.as_deref())
+            || (!has_option && self.has_unread_variables(site.as_ref()));
+        ProjectName { name, source, may_be_replaced, is_interpolated, site }
+    }
+
+    /// The name that Compose makes of it. A file that Ansible renders has its path on the host.
+    fn folder_on_host(&self, site: Option<&Site>) -> Option<String> {
+        let Deployment { folder, host, .. } = self.deployment;
+        let folder = if host.is_some() && self.is_rendered() { folder } else { &site?.folder };
+        let name = path::file_name(folder);
+        (!name.contains([HOLE, '~', '%', '$']))
+            .then(|| name_from_folder(name))
+            .filter(|name| !name.is_empty())
+    }
+
+    fn is_rendered(&self) -> bool {
+        self.deployment.files.iter().any(|file| self.reader.sources.file(*file).rendering().is_some())
+    }
+
+    fn states_name(&self) -> bool {
+        let (reader, Deployment { files, env_files, .. }) = (self.reader, self.deployment);
+        let has_key = |file: &FileId| {
+            let tree = reader.yaml(*file);
+            let mut names =
+                tree.documents().iter().filter_map(|root| tree.str(tree.get(*root, "name")?.value));
+            names.any(|name| !name.is_empty())
+        };
+        self.launch.options.name.is_some()
+            || reader.options.compose.env.iter().any(|(name, _)| name == PROJECT_NAME)
+            || env_files
+                .iter()
+                .any(|file| reading::compose::names_project(reader.sources.file(*file).bytes()))
+            || files.iter().any(has_key)
+    }
+
+    fn has_other_option(&self, name: Option<&str>) -> bool {
+        let starts = self.launch.starts.iter().filter(|start| start.is_own);
+        let local = starts.filter_map(|start| start.options.name.as_deref());
+        local.chain(self.sites.iter().flat_map(|site| site.values("-p"))).any(|option| Some(option) != name)
+    }
+
+    /// `COMPOSE_PROJECT_NAME` in such a file would even win over `name:`.
+    fn has_unread_variables(&self, site: Option<&Site>) -> bool {
+        let starts = self.launch.starts.iter().filter(|start| start.is_own);
+        let mut files = Vec::from_iter(starts.flat_map(|start| &start.options.env_files).map(String::as_str));
+        if let Some(site) = site {
+            files.extend(site.values("--env-file"));
+            let dotenv = path::child(&site.folder, ".env");
+            let brings_it = |copy: &&Transfer| {
+                copy.to == dotenv || path::child(&copy.to, path::file_name(&copy.from)) == dotenv
+            };
+            files.extend(self.copies.iter().filter(brings_it).map(|copy| copy.from.as_str()));
+        }
+
+        let is_sealed = |file: &FileId| self.reader.mentions(*file, &SEALS);
+        self.deployment.env_files.iter().any(is_sealed)
+            || files.iter().any(|file| self.env_file(file).is_none())
+    }
+
+    /// The env file of the project that a command may mean, seen from the project's folder.
+    fn env_file(&self, written: &str) -> Option<&str> {
+        let folder = path::child(&self.deployment.folder, "");
+        let own = self.deployment.env_files.iter().map(|file| self.reader.sources.name(*file));
+        let mut own = own.map(|file| file.strip_prefix(&folder).unwrap_or(file));
+        own.rfind(|file| script::may_be_same(written, file))
+    }
+}

@@ -1,0 +1,158 @@
+//! Which projects a command on a host starts: those that are copied to its folder, or that a checkout has there.
+
+use super::scripts::{Scripts, Transfer, resolve};
+use crate::shared::prelude::*;
+use model::project_name::Site;
+use model::{ClusterRef, Clusters, DeploymentRef, Platform};
+use reading::budget::Budget;
+use reading::compose::is_default_file;
+use reading::text::HOLE;
+
+/// It stands for all names that Compose finds by itself.
+const DEFAULT_FILE: &str = "compose.yaml";
+
+struct Project {
+    at: DeploymentRef,
+    file: String,
+    cluster: Option<ClusterRef>,
+}
+
+struct Projects<'p> {
+    all: Vec<Project>,
+    sources: &'p Sources,
+    budget: &'p Budget,
+}
+
+/// Empty if the search reaches its limit, so that all folders stay guesses.
+pub(super) fn find<'s>(
+    sources: &Sources,
+    model: &Model,
+    clusters: &Clusters,
+    scripts: &'s Scripts,
+) -> HashMap<DeploymentRef, Vec<&'s Site>> {
+    let budget = Budget::default();
+    let projects = Projects { all: projects(sources, model, clusters), sources, budget: &budget };
+
+    let mut sites: HashMap<DeploymentRef, Vec<&Site>> = HashMap::default();
+    let search = budget.part(|| {
+        for (script, site) in scripts.starts.iter().take_while(|_| budget.spend(scripts.copies.len())) {
+            for project in projects.started_by(*script, site, &scripts.copies) {
+                sites.entry(project.at).or_default().push(site);
+            }
+        }
+    });
+    if search.is_ok() { sites } else { HashMap::default() }
+}
+
+fn projects(sources: &Sources, model: &Model, clusters: &Clusters) -> Vec<Project> {
+    let mut cluster_of = HashMap::default();
+    for (at, cluster) in clusters.entries() {
+        let processes = cluster.nodes.iter().filter_map(|node| model.node(*node)?.process);
+        cluster_of.extend(processes.map(|process| (process.deployment, at)));
+    }
+
+    let mut all = Vec::new();
+    for (at, project) in model.deployments.entries() {
+        if let (Platform::Compose, Some(file)) = (&project.platform, project.files.first()) {
+            all.push(Project {
+                at,
+                file: with_default_name(sources.name(*file)),
+                cluster: cluster_of.get(&at).copied(),
+            });
+        }
+    }
+    all
+}
+
+impl Projects<'_> {
+    fn started_by(&self, script: FileId, site: &Site, copies: &[Transfer]) -> Vec<&Project> {
+        let file = match site.values("-f").next() {
+            Some(file) => with_default_name(&resolve(&site.working_directory, file)),
+            None => path::child(&site.folder, DEFAULT_FILE),
+        };
+
+        let (mut started, mut is_copied) = (Vec::new(), false);
+        for copy in copies {
+            let origins = origins(copy, &file);
+            is_copied |= !origins.is_empty();
+            started.extend(self.first_at(copy.script, &origins));
+        }
+        if is_copied {
+            return started;
+        }
+
+        // In a checkout, the path ends as it does here.
+        let ends = file.match_indices('/').filter_map(|(at, _)| file.get(at + 1..));
+        self.first_at(script, &Vec::from_iter(ends.filter(|end| !end.contains(HOLE)).map(str::to_owned)))
+    }
+
+    /// The projects at the first of `paths` that has any. People run a script from its folder, or from one above it.
+    fn first_at(&self, script: FileId, paths: &[String]) -> Vec<&Project> {
+        for written in paths {
+            for start in path::folders_above(self.sources.name(script)) {
+                if !self.budget.spend(self.all.len()) {
+                    return Vec::new();
+                }
+                let pattern = path::join(start, written);
+                let found = Vec::from_iter(self.all.iter().filter(|one| matches(&pattern, &one.file)));
+                if !found.is_empty() {
+                    return if pattern.contains(HOLE) { meant_among(found) } else { found };
+                }
+            }
+        }
+        Vec::new()
+    }
+}
+
+/// The local paths from which `copy` may bring `file` to the host.
+fn origins(copy: &Transfer, file: &str) -> Vec<String> {
+    let (parent, name) = (path::parent(&copy.from), path::file_name(&copy.from));
+    let is_itself = |target: &str| with_default_name(target) == file;
+
+    let mut origins = Vec::new();
+    if is_itself(&copy.to) || is_itself(&path::child(&copy.to, name)) {
+        origins.push(with_default_name(&copy.from));
+    } else if let Some(below) = file.strip_prefix(&path::child(&copy.to, "")) {
+        // A folder arrives by its name, or only with its content.
+        if name.starts_with(['*', '{']) || below.split('/').next() == Some(name) {
+            origins.push(path::join(parent, below));
+        }
+        origins.push(path::join(&copy.from, below));
+    }
+
+    // An unknown start may be the folder of the script.
+    let from_script = origins.iter().filter_map(|origin| origin.strip_prefix(HOLE)?.strip_prefix('/'));
+    let from_script = Vec::from_iter(from_script.map(str::to_owned));
+    [origins, from_script].concat()
+}
+
+/// A path such as `$1/` fits many projects. It counts for the only cluster, or for the only one with several hosts.
+fn meant_among(mut found: Vec<&Project>) -> Vec<&Project> {
+    let mut sizes: HashMap<Option<ClusterRef>, usize> = HashMap::default();
+    found.iter().for_each(|project| *sizes.entry(project.cluster).or_default() += 1);
+    // The script may be that of another program.
+    if sizes.contains_key(&None) {
+        return Vec::new();
+    }
+    if sizes.len() > 1 {
+        sizes.retain(|_, projects| *projects > 1);
+    }
+    found.retain(|project| sizes.len() == 1 && sizes.contains_key(&project.cluster));
+    found
+}
+
+/// A hole stands for any text.
+pub(super) fn matches(pattern: &str, text: &str) -> bool {
+    let mut parts = pattern.split(HOLE);
+    let Some(rest) = parts.next().and_then(|start| text.strip_prefix(start)) else { return false };
+    let Some(end) = parts.next_back() else { return rest.is_empty() };
+    parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)).is_some_and(|rest| rest.ends_with(end))
+}
+
+fn with_default_name(file: &str) -> String {
+    if is_default_file(path::file_name(file)) {
+        path::child(path::parent(file), DEFAULT_FILE)
+    } else {
+        file.to_owned()
+    }
+}

@@ -1,0 +1,59 @@
+//! What a Compose project is called where it runs. Its volumes, networks and containers are named after that.
+
+/// Only worked out when two revisions are compared, for the projects that have nodes.
+#[derive(Debug, Clone)]
+pub struct ProjectName {
+    /// The likeliest name; `None` if there is not even a guess.
+    pub name: Option<String>,
+    /// Where that is from.
+    pub source: NameSource,
+    /// An env file that was not read, or a `-p` that was not followed, may give it another one.
+    pub may_be_replaced: bool,
+    /// Its files put `${COMPOSE_PROJECT_NAME}` into other names.
+    pub is_interpolated: bool,
+    /// Where it runs, if a script shows that.
+    pub site: Option<Site>,
+}
+
+/// What names a project.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NameSource {
+    /// `-p`, `COMPOSE_PROJECT_NAME` or `name:`.
+    Stated,
+    /// Its folder on the host.
+    HostFolder,
+    /// Its folder among the checked files. The one on the host may have any name.
+    LocalFolder,
+}
+
+/// A `docker compose up` on a host. Its paths are those on the host, and may have holes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Site {
+    /// The project directory.
+    pub folder: String,
+    /// Where the command runs.
+    pub working_directory: String,
+    /// Its `-p`, `-f`, `--project-directory` and `--env-file`.
+    pub options: Vec<(&'static str, String)>,
+}
+
+impl ProjectName {
+    /// May the project have another name?
+    pub fn is_guess(&self) -> bool {
+        self.name.is_none() || self.source == NameSource::LocalFolder || self.may_be_replaced
+    }
+
+    /// Does this name, which the files give to a volume or a container, rest on that guess?
+    pub fn is_guessed_in(&self, fixed_name: &str) -> bool {
+        self.is_guess()
+            && self.is_interpolated
+            && self.name.as_ref().is_none_or(|name| fixed_name.contains(name))
+    }
+}
+
+impl Site {
+    /// The values of an option.
+    pub fn values(&self, option: &str) -> impl Iterator<Item = &str> {
+        self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| value.as_str())
+    }
+}

@@ -1,0 +1,47 @@
+//! Compares the name of a Compose project. Two names that only a guess makes equal leave a doubt.
+
+use super::difference::Kind;
+use super::pair::Pair;
+use engine::cluster::project_name::ProjectName;
+use engine::cluster::storage::disks::has_guessed_name;
+use engine::effective::Value;
+
+const PROJECT: &str = "the files do not show that the Compose project keeps its name, and with another one a node may \
+                       start empty; look the name up with `docker compose ls` on each host";
+const VOLUME: &str = "the files do not show that the data volume keeps its name, and with another one a node starts \
+                      empty; look the name up with `docker volume ls` on each host";
+
+pub(super) fn compare(pair: &mut Pair<'_, '_>) {
+    let [Some(old), Some(new)] = [pair.old, pair.new].map(|side| ProjectName::of(side.model(), side.node))
+    else {
+        return;
+    };
+    let is_guess = old.is_guess() || new.is_guess();
+    let [was_in, is_in] = [pair.old, pair.new].map(|side| side.deployment().map(|project| &project.folder));
+
+    // A folder that has moved says nothing about the one on the host.
+    if let (Some(was), Some(is)) = (&old.name, &new.name)
+        && (was_in == is_in || !is_guess)
+    {
+        let (was, is) =
+            (Value::Set(was.clone(), pair.old.node.anchor), Value::Set(is.clone(), pair.new.node.anchor));
+        pair.compare(Kind::Runtime, "project", &was, &is, str::to_owned);
+    }
+
+    let basis = |project: &ProjectName| (project.source, project.may_be_replaced, project.name.is_some());
+    if is_guess && basis(old) != basis(new) {
+        pair.doubts.insert(PROJECT.to_owned());
+    } else if keeps_volume_by_guess(pair) {
+        pair.doubts.insert(VOLUME.to_owned());
+    }
+}
+
+/// Does one revision state the name of a volume that is guessed in the other?
+fn keeps_volume_by_guess(&Pair { old, new, .. }: &Pair<'_, '_>) -> bool {
+    let later = new.model().data_dirs(new.node);
+    old.model().data_dirs(old.node).iter().any(|was| {
+        let was_guessed = has_guessed_name(old.model(), old.node, was);
+        let mut kept = later.iter().filter(|is| was.is_same(is) != Some(false));
+        kept.any(|is| has_guessed_name(new.model(), new.node, is) != was_guessed)
+    })
+}
