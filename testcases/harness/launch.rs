@@ -81,11 +81,11 @@ pub(super) fn trials() -> Vec<Trial> {
     ]
 }
 
-/// What follows `put_key` looks like a secret.
+/// What follows `set_key` looks like a secret.
 fn key_of_function(c: &mut Complaints) {
     let folder = tempfile::tempdir_in(run::temporary()).unwrap();
-    let script = "put_key() { echo \"$1=$2\" >> /tmp/k.properties; }\nput_key process.roles broker\n\
-                  put_key num.io.threads $N\nexec /opt/kafka/bin/kafka-server-start.sh /tmp/k.properties\n";
+    let script = "set_key() { echo \"$1=$2\" >> /tmp/k.properties; }\necho process.roles=broker > /tmp/k.properties\n\
+                  set_key num.io.threads $N\nexec /opt/kafka/bin/kafka-server-start.sh /tmp/k.properties\n";
     for (side, threads) in [("before", 4), ("after", 6)] {
         let service = format!(
             "image: apache/kafka:4.1.0, command: sh /go.sh, volumes: ['./go.sh:/go.sh'], environment: [N={threads}]"

@@ -119,8 +119,9 @@ fn new_name(c: &mut Complaints) {
 
 fn merged(c: &mut Complaints) {
     let script = "scp hosts/compose.yml hosts/$1/.env $1:/srv/bus/\nssh $1 'cd /srv/bus && DC up -d'";
-    let variables = (1..=3).map(|id| (format!("hosts/host{id}/.env"), format!("N={id}\n")));
-    let files = with(variables.collect(), "hosts/compose.yml", NODE);
+    let variables =
+        (1..=3).map(|id| (format!("hosts/host{id}/.env"), format!("N={id}\nADDRESS=10.0.0.{id}\n")));
+    let files = with(variables.collect(), "hosts/compose.yml", &NODE.replace("10.0.0.${N}", "${ADDRESS}"));
 
     let shown = plan(("up.sh", DEPLOY), hosts("host", NODE), with(files.clone(), "up.sh", script));
     c.has(&shown.verdict, &["nothing"]);
@@ -146,6 +147,11 @@ fn other_project(c: &mut Complaints) {
     let laptop =
         compare(beside("host", "dev/compose.yml", &alone), beside("host", "local/compose.yml", &alone));
     c.has(&laptop.advice, &["docker volume ls"]);
+    let named = |text: &str| with(Files::new(), "compose.yml", &format!("{alone}{text}"));
+    for (update, verdict) in [("git pull", "nothing"), ("true", "manual-steps?")] {
+        let script = format!("ssh box 'cd /srv/bus && {update} && DC up -d'");
+        c.equal(update, &verdict, &&*plan(("up.sh", &script), named(""), named("name: bus")).verdict);
+    }
     let web = "services: {web: {image: nginx}}".to_owned();
     let ambiguous = compare(beside("host", "web/compose.yml", &web), beside("node", "web/compose.yml", &web));
     c.has(&ambiguous.advice, &["docker volume ls"]);

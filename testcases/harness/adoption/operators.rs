@@ -53,7 +53,10 @@ fn strimzis_settings(c: &mut Complaints) {
 fn strimzis_annotations(c: &mut Complaints) {
     let files = Files::new("strimzi-annotations", "kafka.yaml", STRIMZI);
     let paused = files.with("team: a", "strimzi.io/pause-reconciliation: 'true'");
-    c.has(&paused.plan("4.1.1", "4.2.0"), &["Reconciliation is paused", "`kubectl -n bus get pods --watch`"]);
+    c.has(
+        &paused.plan("4.1.1", "4.2.0"),
+        &["Reconciliation is paused", "run: kubectl -n bus get pods --watch"],
+    );
     c.lacks(&files.plan("4.1.1", "4.2.0"), &["paused"]);
 
     let chosen = files.with("'[20-29]'", "'[20-29]', strimzi.io/remove-node-ids: '[21-20]'");
@@ -64,7 +67,7 @@ fn strimzis_annotations(c: &mut Complaints) {
 fn appliers(c: &mut Complaints) {
     let files = Files::new("appliers", "kafka/kafka.yaml", STRIMZI)
         .and("kafka/kustomization.yaml", "resources: [kafka.yaml]\n");
-    c.has(&files.plan("4.1.1", "4.2.0"), &["`kubectl apply -k .` in the folder after/kafka."]);
+    c.has(&files.plan("4.1.1", "4.2.0"), &["change: kubectl apply -k after/kafka "]);
 
     let flux = "apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization

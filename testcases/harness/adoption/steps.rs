@@ -227,7 +227,7 @@ fn kubernetes_commands(c: &mut Complaints) {
     )
     .unwrap();
     let upgrade = |files: &str| instructions("set.yaml", files, &files.replace("4.1.0", "4.1.1"));
-    c.has(&upgrade(&set), &["`kubectl apply`", "rollout status statefulset/"]);
+    c.has(&upgrade(&set), &["`kubectl apply -f after/set.yaml`", "rollout status statefulset/"]);
     c.lacks(&upgrade(&set), &["delete", "Restart"]);
 
     let by_hand = set.replace("\n  serviceName:", "\n  updateStrategy: {type: OnDelete}\n  serviceName:");

@@ -112,7 +112,7 @@ fn project(c: &mut Complaints) {
         "  data1:\n  data2:\n  data3:",
         "  data1: {name: one}\n  data2: {name: two}\n  data3: {name: three}",
     );
-    let stop = "`docker compose stop k1 k2 k3` with the old files";
+    let stop = "with the old files: docker compose stop k1 k2 k3";
     c.has(&files.plan("name: shop", "name: store"), &["Verdict: stop all nodes", stop]);
     c.has(&files.with("  front:", "  front: {name: front}").plan("name: shop", "name: store"), &[ROLL]);
 }

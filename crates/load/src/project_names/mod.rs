@@ -60,6 +60,13 @@ fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {
     project_names.iter().filter_map(|(at, name)| Some((launches.get(at)?.key.as_str(), name))).collect()
 }
 
+/// Compose finds the first file by itself, or it is given.
+fn is_same_start(one: &Site, other: &Site) -> bool {
+    one.folder == other.folder
+        && ["-p", "--env-file"].iter().all(|option| one.values(option).eq(other.values(option)))
+        && one.values("-f").skip(1).eq(other.values("-f").skip(1))
+}
+
 impl Project<'_, '_> {
     /// The one on which its commands agree. Of those for several hosts, only that with its own env file counts.
     fn site(&self) -> Option<Site> {
@@ -68,14 +75,14 @@ impl Project<'_, '_> {
         let mut sites = self.sites.iter().copied().filter(|site| !has_own || is_own(site));
 
         let mut site = sites.next()?.clone();
-        if !sites.all(|other| *other == site) {
+        if !sites.all(|other| is_same_start(other, &site)) {
             return None;
         }
         for (_, file) in
             site.options.iter_mut().filter(|(option, file)| *option == "--env-file" && file.contains(HOLE))
         {
             if let Some(own) =
-                self.env_file(file).filter(|own| sites::matches(file, own) && !file.starts_with(HOLE))
+                self.env_file(file).filter(|own| sites::matches(file, own) && !file.ends_with(HOLE))
             {
                 own.clone_into(file);
             }
@@ -161,6 +168,9 @@ impl Project<'_, '_> {
 
     /// The env file of the project that a command may mean, seen from the project's folder.
     fn env_file(&self, written: &str) -> Option<&str> {
+        if self.deployment.host.is_none() && path::file_name(written).contains(HOLE) {
+            return None;
+        }
         let folder = path::child(&self.deployment.folder, "");
         let own = self.deployment.env_files.iter().map(|file| self.reader.sources.name(*file));
         let mut own = own.map(|file| file.strip_prefix(&folder).unwrap_or(file));

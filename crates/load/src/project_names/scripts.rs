@@ -14,6 +14,8 @@ pub(super) struct Scripts {
     /// Each with the file that has it.
     pub(super) starts: Vec<(FileId, Site)>,
     pub(super) copies: Vec<Transfer>,
+    /// The files whose commands run in a copy of the repository: units, and those that update one.
+    pub(super) in_checkout: HashSet<FileId>,
 }
 
 /// One source of `rsync`, `scp` or `cp`.
@@ -40,6 +42,11 @@ impl Scripts {
         for (candidate, file) in candidates {
             if of_projects.contains(file) || !reader.mentions(*file, &["compose", "rsync", "scp"]) {
                 continue;
+            }
+            if candidate.path.ends_with(".service")
+                || reader.says(*file, &["git pull", "git fetch", "scp-action"])
+            {
+                scripts.in_checkout.insert(*file);
             }
             let routines = reader.routines(candidate.role, *file);
             let lasting = routines.iter().filter(|one| !one.is_task() && one.purpose != Purpose::Test);

@@ -36,7 +36,7 @@ pub(super) fn find<'s>(
     let mut sites: HashMap<DeploymentRef, Vec<&Site>> = HashMap::default();
     let search = budget.part(|| {
         for (script, site) in scripts.starts.iter().take_while(|_| budget.spend(scripts.copies.len())) {
-            for project in projects.started_by(*script, site, &scripts.copies) {
+            for project in projects.started_by(*script, site, scripts) {
                 sites.entry(project.at).or_default().push(site);
             }
         }
@@ -65,14 +65,14 @@ fn projects(sources: &Sources, model: &Model, clusters: &Clusters) -> Vec<Projec
 }
 
 impl Projects<'_> {
-    fn started_by(&self, script: FileId, site: &Site, copies: &[Transfer]) -> Vec<&Project> {
+    fn started_by(&self, script: FileId, site: &Site, scripts: &Scripts) -> Vec<&Project> {
         let file = match site.values("-f").next() {
             Some(file) => with_default_name(&resolve(&site.working_directory, file)),
             None => path::child(&site.folder, DEFAULT_FILE),
         };
 
         let (mut started, mut is_copied) = (Vec::new(), false);
-        for copy in copies {
+        for copy in &scripts.copies {
             let origins = origins(copy, &file);
             is_copied |= !origins.is_empty();
             started.extend(self.first_at(copy.script, &origins));
@@ -81,8 +81,9 @@ impl Projects<'_> {
             return started;
         }
 
-        // In a checkout, the path ends as it does here.
+        // In a checkout, the path ends as it does here. The name of the file alone would fit any program.
         let ends = file.match_indices('/').filter_map(|(at, _)| file.get(at + 1..));
+        let ends = ends.filter(|end| end.contains('/') || scripts.in_checkout.contains(&script));
         self.first_at(script, &Vec::from_iter(ends.filter(|end| !end.contains(HOLE)).map(str::to_owned)))
     }
 

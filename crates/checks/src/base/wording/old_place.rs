@@ -91,7 +91,7 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
         }
         (MountSource::Volume(key), Disk::Volume(name)) if is_guess || name.contains(HOLE) => {
             match is_declared {
-                true => look_up_volume(key, target, is_mounted),
+                true => look_up_volume(pair.new, key, target, is_mounted),
                 false => format!(
                     "Mount the old volume at {target}. To see its name, run `docker volume ls` on the node's host."
                 ),
@@ -154,13 +154,14 @@ fn only_leaves_key(cx: &OneChange<'_>, pair: Pair<'_>, key: &Text, now: &DataDir
     !has_key && projects.is_some_and(|(was, is)| was.name == is.name && was.source == is.source)
 }
 
-/// For a volume whose name the files do not show. `docker volume ls` may also list some that are no longer used.
-fn look_up_volume(key: &Text, target: &str, is_mounted: bool) -> String {
-    let mount = if is_mounted { String::new() } else { format!("Mount it as `{key}:{target}`. ") };
+/// For a volume whose name the files do not show. The filter leaves out those that no container uses.
+fn look_up_volume(new: &Node, key: &Text, target: &str, is_mounted: bool) -> String {
+    let mount = if is_mounted { String::new() } else { format!(", and mount it as `{key}:{target}`") };
+    let each = if new.host.is_some() { " If it differs between the hosts, use a variable." } else { "" };
     format!(
-        "The files do not show the old volume's real name, so run `docker volume ls --filter dangling=false` on the node's \
-         host. {mount}Write the name that it has there as `name:` in its declaration. If this finding is left, \
-         accept it."
+        "To look up the old volume's real name, run `docker volume ls --filter dangling=false` on each host \
+         before you deploy. Write that as `name:` in the volume's declaration{mount}.{each} If this finding is \
+         left then, accept it."
     )
 }
 

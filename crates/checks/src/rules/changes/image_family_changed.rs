@@ -33,6 +33,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         && is != ROOT
     {
         faults.push(format!("the files belong to the old user {was}, not to {is}"));
+        let from = without_guess(&cx.before.model, old, &from);
         edits.push(format!(
             "While the node is stopped, run `chown -R {is} DIR` as root. DIR is the path of {from}."
         ));

@@ -83,7 +83,11 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
     } else {
         format!("Nothing moves the files, so the node starts without its {content}, or not at all.")
     };
-    let label = if was_guessed { "may not have the old data".to_owned() } else { format!("was {from}") };
+    let label = match was_guessed {
+        false => format!("was {from}"),
+        true if from.path != to.path => format!("was {}", from.path),
+        true => "may not have the old data".to_owned(),
+    };
     finding.label(label).help(outcome)
 }
 
