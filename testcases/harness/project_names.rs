@@ -182,14 +182,16 @@ fn with(mut files: Files, name: &str, text: &str) -> Files {
 }
 
 fn plan((script, commands): (&str, &str), before: Files, after: Files) -> Plan {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    // Outside the checkout, whose `target/` git ignores.
+    let folder = tempfile::tempdir().unwrap();
     for (side, files) in [("before", before), ("after", after)] {
         for (name, text) in with(Files::new(), script, commands).into_iter().chain(files) {
             run::write(&folder.path().join(side), name, text.replace("DC ", "docker compose ") + "\n");
         }
     }
 
-    let ran = run::run(folder.path(), &["changes", "--format=json", "--before", "before", "after"]);
+    let ran =
+        run::run(folder.path(), &["changes", "--isolated", "--format=json", "--before", "before", "after"]);
     let json: Value = serde_json::from_str(&ran.out).unwrap();
     let mut advice = String::new();
     for cluster in json["clusters"].as_array().unwrap() {

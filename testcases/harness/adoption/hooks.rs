@@ -169,7 +169,7 @@ fn printed_once(c: &mut Complaints) {
     let concise = run::run(&folder, &["changes", "--brief", "--format", "concise"]);
     for out in [&changes.out, &concise.out] {
         c.equal("KL101 is only named", &1, &out.matches("KL101").count());
-        c.has(out, &["\n  kraftlint check --"]);
+        c.has(out, &["For the details, run", "kraftlint check --"]);
     }
     c.has(&run::run(&folder, &["changes"]).out, &["error[KL101]"]);
 }
