@@ -48,6 +48,7 @@ mod order;
 mod own_images;
 mod page;
 mod pages;
+mod pasted_commands;
 #[cfg(target_os = "linux")]
 mod pastes;
 mod pipelines;
@@ -55,6 +56,7 @@ mod plan_names;
 mod policies;
 mod procedures;
 pub(crate) mod progress;
+mod project_names;
 mod projects;
 mod quoted_lines;
 mod quoted_markers;
@@ -119,6 +121,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(project_names::trials());
+    trials.extend(pasted_commands::trials(&cases));
     trials.extend(unfollowed::trials());
     trials.extend(names::trials());
     trials.extend(plan_names::trials(&cases));

@@ -144,6 +144,16 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
 /// The variable that names a project.
 const NAME: &str = "COMPOSE_PROJECT_NAME";
 
+/// Does this env file give that variable a value?
+pub fn names_project(env_file: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(env_file);
+    let mut assignments =
+        text.trim_start_matches('\u{feff}').lines().filter_map(|line| line.split_once(['=', ':']));
+    assignments.any(|(name, value)| {
+        name.trim().trim_start_matches("export ") == NAME && !value.trim_matches([' ', '"', '\'']).is_empty()
+    })
+}
+
 /// Sets `COMPOSE_PROJECT_NAME`, as Compose does for every project: to `name:`, or to the cleaned name of
 /// `folder`.
 fn project_name(
@@ -163,7 +173,7 @@ fn project_name(
         Value::Set(name) if name.as_str().is_empty() => {}
         Value::Set(name) => {
             // Unlike `name:`, it is not cleaned.
-            if let Some(known) = name.known().filter(|known| clean(known) != **known) {
+            if let Some(known) = name.known().filter(|known| name_from_folder(known) != **known) {
                 let message = format!("`{known}` is not a valid project name");
                 problems.refuse(name.span(), None, message);
             }
@@ -205,17 +215,17 @@ fn project_name(
             }
         }
     }
-    let found = found.filter(|text| is_named || !clean(text.as_str()).is_empty());
+    let found = found.filter(|text| is_named || !name_from_folder(text.as_str()).is_empty());
     let text = match &found {
         Some(text) if text.slice().has_hole() => Text::hole(text.place()),
-        Some(text) => match clean(text.as_str()) {
+        Some(text) => match name_from_folder(text.as_str()) {
             name if name == text.as_str() => text.clone(),
             name => Text::decoded(name, text.place()),
         },
         None => match path::file_name(folder) {
             // The name of the working directory is not given.
             "" | "." | ".." => Text::hole(start),
-            folder => Text::decoded(clean(folder), start),
+            folder => Text::decoded(name_from_folder(folder), start),
         },
     };
     if text.as_str().is_empty() {
@@ -238,7 +248,7 @@ fn project_name(
 
 /// The project name that Compose derives from a folder's name (compose-go `loader/loader.go`,
 /// `NormalizeProjectName`).
-fn clean(name: &str) -> String {
+pub fn name_from_folder(name: &str) -> String {
     let lower = name.to_lowercase();
     let kept: String = lower.chars().filter(|c| matches!(c, 'a'..='z' | '0'..='9' | '_' | '-')).collect();
     kept.trim_start_matches(['_', '-']).to_owned()

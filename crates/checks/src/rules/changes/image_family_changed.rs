@@ -2,6 +2,7 @@
 
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::base::wording::old_place::without_guess;
 use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
@@ -32,7 +33,10 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         && is != ROOT
     {
         faults.push(format!("the files belong to the old user {was}, not to {is}"));
-        edits.push(format!("While the node is stopped, run `chown -R {is}` as root on {from}."));
+        let from = without_guess(&cx.before.model, old, &from);
+        edits.push(format!(
+            "While the node is stopped, run `chown -R {is} DIR` as root. DIR is the path of {from}."
+        ));
     }
     if faults.is_empty() {
         return None;
