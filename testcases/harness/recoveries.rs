@@ -61,12 +61,13 @@ fn replay(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
         files.iter().for_each(|(path, content)| run::write(&folder.join(revision), path, content));
     }
 
-    let repairs = findings(folder, &["--select", "KL975", "--before", "before", "after"]);
+    let repairs = findings(folder, &["--select", "KL951,KL975", "--before", "before", "after"]);
     c.check(repairs.is_empty() == recovery.steps.is_empty(), || {
-        format!("KL975 is reported {} times", repairs.len())
+        format!("the repair has {} findings", repairs.len())
     });
     for help in repairs.iter().map(|repair| text(&repair["help"])) {
-        c.check(help.ends_with(&numbered(&recovery.steps)), || {
+        // That of KL951 has no numbers.
+        c.check(help.ends_with(&numbered(&recovery.steps)) || recovery.steps == [help], || {
             format!("these steps were not booted: {help}")
         });
     }
@@ -104,6 +105,11 @@ fn pages(c: &mut Complaints) {
     let boots = recording();
     let check = boots.iter().flat_map(|boot| &boot.steps).find(|step| step.starts_with("Look for messages"));
     c.has(&page("rules/KL975-repair-needs-format.md"), &[check.unwrap().split('`').nth(1).unwrap()]);
+
+    let (later, boots): (Vec<_>, Vec<_>) =
+        boots.iter().partition(|boot| boot.name.starts_with("was healthy"));
+    let in_place = later.iter().filter(|boot| boot.outcome.result == IN_PLACE).count();
+    c.has(&page("docs/src/parity.md"), &[&format!("{in_place} of the {} came back in place", later.len())]);
 
     let mut slips = BTreeMap::new();
     for boot in &boots {

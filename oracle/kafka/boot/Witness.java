@@ -35,7 +35,6 @@ import org.apache.kafka.common.utils.Utils;
  * error, which may be empty, and after a tab each message that was acknowledged or read.
  */
 public final class Witness {
-    private static final String TOPIC = "orders";
     private static final int PARTITIONS = 3;
     /** Large enough for a lowered limit to matter. */
     private static final int MESSAGE_BYTES = 100_000;
@@ -90,10 +89,15 @@ public final class Witness {
         }
     }
 
-    /** The topic gets the cluster's default replication factor and min.insync.replicas. */
+    private String topic() {
+        return settings.getProperty("topic", "orders");
+    }
+
+    /** Without {@code replicas} in the client's file, the topic gets the cluster's default. */
     private void create() throws Exception {
+        var replicas = Optional.ofNullable(settings.getProperty("replicas")).map(Short::valueOf);
         try (Admin admin = Admin.create(settings)) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, Optional.of(PARTITIONS), Optional.empty()))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic(), Optional.of(PARTITIONS), replicas))).all().get();
         } catch (ExecutionException error) {
             if (!(error.getCause() instanceof TopicExistsException)) {
                 throw error;
@@ -108,10 +112,10 @@ public final class Witness {
         settings.put("acks", "all");
         List<Future<?>> sent = new ArrayList<>();
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
-            producer.partitionsFor(TOPIC);
+            producer.partitionsFor(topic());
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 String key = round + "/" + partition;
-                sent.add(producer.send(new ProducerRecord<>(TOPIC, partition, key, new byte[MESSAGE_BYTES]), (place, error) -> {
+                sent.add(producer.send(new ProducerRecord<>(topic(), partition, key, new byte[MESSAGE_BYTES]), (place, error) -> {
                     if (error == null) {
                         messages.add(key);
                     }
@@ -125,7 +129,7 @@ public final class Witness {
 
     private void requireInSync(List<String> brokers) throws Exception {
         try (Admin admin = Admin.create(settings)) {
-            for (var partition : admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions()) {
+            for (var partition : admin.describeTopics(List.of(topic())).allTopicNames().get().get(topic()).partitions()) {
                 for (var replica : partition.replicas()) {
                     if (brokers.contains(replica.idString()) && !partition.isr().contains(replica)) {
                         throw new IllegalStateException("broker " + replica.id() + " is not in sync");
@@ -144,7 +148,7 @@ public final class Witness {
         }
         settings.put("allow.auto.create.topics", false);
         settings.put("fetch.max.wait.ms", 50);
-        var partitions = IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(TOPIC, number)).toList();
+        var partitions = IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(topic(), number)).toList();
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
             if (inGroup) {
                 join(consumer);
@@ -166,8 +170,8 @@ public final class Witness {
         }
     }
 
-    private static void join(KafkaConsumer<?, ?> consumer) {
-        consumer.subscribe(List.of(TOPIC));
+    private void join(KafkaConsumer<?, ?> consumer) {
+        consumer.subscribe(List.of(topic()));
         long deadline = System.currentTimeMillis() + ATTEMPT_MS;
         while (consumer.assignment().isEmpty()) {
             if (System.currentTimeMillis() > deadline) {

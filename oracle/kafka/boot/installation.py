@@ -13,6 +13,7 @@ PASSWORD = "store-pass"
 CERTIFICATES = ["kafka-a", "kafka-b", "kafka-c", "kafka-d", "kafka-e", "kafka-f", "app", "stranger"]
 PROGRAMS = {
     "connect-mirror-maker.sh": "org.apache.kafka.connect.mirror.MirrorMaker",
+    "kafka-broker-api-versions.sh": "org.apache.kafka.tools.BrokerApiVersionsCommand",
     "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
     "kafka-configs.sh": "kafka.admin.ConfigCommand",
     "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
@@ -20,6 +21,7 @@ PROGRAMS = {
     "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
     "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
     "kafka-get-offsets.sh": "org.apache.kafka.tools.GetOffsetShell",
+    "kafka-leader-election.sh": "org.apache.kafka.tools.LeaderElectionCommand",
     "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
     "kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
     "kafka-storage.sh": "kafka.tools.StorageTool",
@@ -109,6 +111,8 @@ def write_programs(folder: pathlib.Path, release: str, hosts: pathlib.Path, leve
     for name, program in PROGRAMS.items():
         if name == "kafka-console-producer.sh" and release.startswith("3."):
             program = "kafka.tools.ConsoleProducer"
+        if name == "kafka-broker-api-versions.sh" and release.startswith("3."):
+            program = "kafka.admin.BrokerApiVersionsCommand"
         if name == "kafka-topics.sh" and minor(release) < (3, 7):
             program = "kafka.admin.TopicCommand"
         script = folder / name

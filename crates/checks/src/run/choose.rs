@@ -13,7 +13,7 @@ use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
-use crate::base::finding::Sink;
+use crate::base::finding::{Finding, Sink};
 use crate::base::nested::{self, Owners};
 use crate::base::settings::Settings;
 use model::Loaded;
@@ -45,11 +45,7 @@ pub(super) fn choose(
     let serious = found.iter().filter(|finding| finding.severity > Severity::Info);
     let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
 
-    let needs_reason = |file| cx.settings_in(file).require_reason;
-    let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);
-    if let Some(before) = before {
-        suppressions.mark_new(cx.sources, before);
-    }
+    let mut suppressions = comments(before, loaded, &cx);
     let new_lines = before.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
 
     for gap in found.iter_mut().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict) {
@@ -90,6 +86,32 @@ pub(super) fn choose(
         switched_off.remove(&heard.code);
     }
     Chosen { shown, suppressed, switched_off }
+}
+
+fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Suppressions {
+    let needs_reason = |file| cx.settings_in(file).require_reason;
+    let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);
+    if let Some(before) = before {
+        suppressions.mark_new(cx.sources, before);
+    }
+    suppressions
+}
+
+/// Drops the findings about a change for which a comment says that the disks are ready.
+pub(super) fn drop_accepted(
+    found: &mut Vec<&Finding>,
+    before: Option<&Revision>,
+    loaded: &Loaded,
+    cx: &Context<'_>,
+) {
+    if found.is_empty() {
+        return;
+    }
+    let mut suppressions = comments(before, loaded, cx);
+    found.retain(|&finding| {
+        let printed = print::all(cx, merge::faults(cx, vec![finding.clone()]));
+        !printed.iter().any(|one| suppressions.cover(&one.diagnostic, cx.model, cx.sources))
+    });
 }
 
 fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {

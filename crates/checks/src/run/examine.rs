@@ -1,7 +1,7 @@
 //! One run of all rules: from what was loaded to the report.
 
 use super::assess::{Assessed, assess};
-use super::choose::{Chosen, choose};
+use super::choose::{Chosen, choose, drop_accepted};
 use super::consequences::{self, garbled};
 use super::founding::answers;
 use super::founding::judgements::Judgements;
@@ -14,8 +14,8 @@ use super::{deletions, stakes, unfilled, views};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::{self, Code};
-use crate::base::finding::Sink;
+use crate::base::diagnostic::{self, Code, Severity};
+use crate::base::finding::{Finding, Sink};
 use crate::base::report::{self, Report, Suppressed};
 use crate::base::settings::{Detail, Settings};
 use crate::rules::changes;
@@ -48,12 +48,16 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
 
     let cx = Context::new(&run.loaded, settings);
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
+    let of_change = run.compare(&mut assessed.health);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
-    run.judge(&assessed);
+    run.judge(&assessed, &of_change);
     run.tidy();
-    // A change says nothing about the files alone, so it comes after the verdict.
-    run.compare(&mut assessed.health);
+    run.add_change(of_change);
     run.report(assessed.health)
+}
+
+fn is_refused_by_disk(finding: &Finding) -> bool {
+    matches!(finding.code, Code::KL950 | Code::KL951) && finding.severity == Severity::Error
 }
 
 struct Run<'r> {
@@ -80,7 +84,7 @@ impl<'r> Run<'r> {
     }
 
     /// Adds what saved nodes and states show, and gives each cluster its six answers and its verdict.
-    fn judge(&mut self, assessed: &Assessed) {
+    fn judge(&mut self, assessed: &Assessed, of_change: &[Finding]) {
         let Run { before, settings, loaded, found, clusters, judgements, wirings } = self;
         let by_source = views::judge(loaded, settings, found);
         let cx = Context::new(loaded, settings);
@@ -97,7 +101,10 @@ impl<'r> Run<'r> {
         }
 
         odd_ones::find(found, cx.model, cx.sources);
-        verdict::add(clusters, &cx, &loaded.clusters, wirings, found);
+        // A change says nothing about the files alone, but a node that its disk refuses cannot join.
+        let mut refusals = Vec::from_iter(of_change.iter().filter(|one| is_refused_by_disk(one)));
+        drop_accepted(&mut refusals, *before, loaded, &cx);
+        verdict::add(clusters, &cx, &loaded.clusters, wirings, found.iter().chain(refusals));
     }
 
     /// Leaves one finding for each typo and placeholder, and makes hints of those that cost nothing here.
@@ -109,15 +116,20 @@ impl<'r> Run<'r> {
         unfilled::gather(found, &cx);
     }
 
-    /// Adds what the step from the earlier revision does.
-    fn compare(&mut self, health: &mut Health) {
-        let Run { before: Some(before), settings, loaded, found, .. } = self else { return };
+    /// Finds what the step from the earlier revision does.
+    fn compare(&self, health: &mut Health) -> Sink {
+        let Run { before: Some(before), settings, loaded, .. } = self else { return Sink::new() };
         let mut of_change = search::search_changes(&CHECKS, before, loaded, health, settings);
-        deletions::give_places(&mut of_change, &before.report.sources, &mut loaded.sources);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
-        changes::cluster_id_changed::advise_earlier_id(found, &of_change);
         health.add_change(&of_change, &loaded.model);
+        of_change
+    }
 
+    /// Adds that to the findings about the files.
+    fn add_change(&mut self, mut of_change: Sink) {
+        let Run { before: Some(before), loaded, found, .. } = self else { return };
+        deletions::give_places(&mut of_change, &before.report.sources, &mut loaded.sources);
+        changes::cluster_id_changed::advise_earlier_id(found, &of_change);
         consequences::mark(&mut of_change, &loaded.sources);
         found.append(&mut of_change);
     }

@@ -19,7 +19,11 @@ pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta
     metas.order_by_key(is_renamed);
 
     let owners = Owners::new(&model.nodes);
-    let owner = |meta: &Meta| if is_renamed(meta) { owners.with_id_of(meta) } else { owners.of(meta) };
+    let mounted = mounted_dirs(model);
+    let owner = |meta: &Meta| match is_renamed(meta) {
+        true => owners.with_id_of(meta),
+        false => mounted.get(&path::normalise(&meta.folder)).copied().flatten().or_else(|| owners.of(meta)),
+    };
     let owners: Vec<_> =
         metas.iter().map(|meta| owner(meta).filter(|node| may_see(model, *node, meta))).collect();
 
@@ -32,6 +36,19 @@ pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta
     for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
         node.unformatted = unformatted(reader.files, node).unwrap_or_default();
     }
+}
+
+/// The folders that are a data directory in a container, each with its node: `None` if there are several.
+fn mounted_dirs(model: &Model) -> HashMap<String, Option<NodeRef>> {
+    let mut owners = HashMap::default();
+    for node in model.nodes.iter() {
+        for dir in model.data_dirs(node) {
+            if let Some(MountSource::Bind(_, Some(folder))) = dir.mount.map(|mount| &mount.source) {
+                only(&mut owners, path::normalise(&path::join(folder, dir.below_mount())), node.at);
+            }
+        }
+    }
+    owners
 }
 
 /// The entries of `log.dirs` and similar keys.

@@ -6,8 +6,9 @@ from collections.abc import Callable
 
 from case import properties
 from change import Change, Files
-from changes.repairs import OTHER_CLUSTER, mirror_settings
-from changes.states import DATA
+from changes.identity import OTHER_ID
+from changes.repairs import mirror_settings
+from changes.states import cluster, formats
 from changes.voters import ADD, DIRECTORY, QUORUM, VOTERS
 from machines import SERVER
 from plans import witness
@@ -15,13 +16,15 @@ from rollout import Failed, Rollout, machine_of, servers
 
 from recoveries.slips import Slip
 
-BACKUP = "kafka-d"
+BACKUP = "kafka-e"
 MIRROR_MAKER = "org.apache.kafka.connect.mirror.MirrorMaker"
 # The leader goes on listing the old directory of a node, which never catches up.
 CAUGHT_UP = f"until {QUORUM} describe --replication | awk '$4 == 0' | grep -e {DIRECTORY}; do sleep 1; done"
 # In seconds: how long nodes get to write their slip to disk, and how long anything else may take.
 SETTLE = 8
-PATIENCE = 120
+PATIENCE = 180
+# So that MirrorMaker starts sooner.
+SMALL_MIRROR = "offset.storage.partitions=1\nstatus.storage.partitions=1\nemit.checkpoints.enabled=false\n"
 
 
 def server(machine: str) -> str:
@@ -40,9 +43,13 @@ def until(what: str, error: Callable[[], str]) -> None:
 class Broken(Rollout):
     # Kafka's default, so that a node that cannot register still runs when the topic is created.
     small = Rollout.small | {"initial.broker.registration.timeout.ms": "60000"}
+    level = "WARN"
 
-    def __init__(self, slip: Slip) -> None:
-        super().__init__(Change("recovery", slip.name, slip.release, slip.before, []))
+    def __init__(self, slip: Slip, network: int) -> None:
+        super().__init__(Change(f"recovery-{network}", slip.name, slip.release, slip.before, []))
+        self.network = network
+        # Each with its replicas, unless it has the cluster's default.
+        self.topics: dict[str, int | None] = {"orders": None}
         self.slip = slip
         self.nodes = [machine_of(path) for path in servers(slip.before)]
         # By the broker that the client has asked.
@@ -57,15 +64,18 @@ class Broken(Rollout):
         self.launch(first)
         if self.slip.serving:
             self.wait_for([server(node) for node in first], SETTLE)
-        for node in self.slip.added:
-            self.command(node, f"{CAUGHT_UP} && {ADD}")
+        self.add_voters()
         self.launch(list(self.slip.late))
         if self.slip.crashes:
             self.crash(self.slip.crashes)
 
         for broker in self.slip.serving:
-            self.acknowledged[broker] = self.fill(broker)
+            self.fill(broker, broker)
         self.wait_for(list(self.running), SETTLE)
+
+    def add_voters(self) -> None:
+        for node in self.slip.added:
+            self.command(node, f"{CAUGHT_UP} && {ADD}")
 
     def let_first_node_lead(self) -> None:
         """If a voter with a shared id leads, its twin ends at once, and can never be the one that serves."""
@@ -78,8 +88,12 @@ class Broken(Rollout):
         until("no twin", lambda: "" if "DUPLICATE_BROKER_REGISTRATION" in self.log(late) else late)
         self.stop(server(node))
         until("the twin does not serve", lambda: "" if self.state(late) == "runs" else late)
+        self.while_down()
         self.start(server(node), SERVER)
         time.sleep(2 * SETTLE)
+
+    def while_down(self) -> None:
+        """There is no topic yet."""
 
     def launch(self, nodes: list[str]) -> None:
         """Starts those that can be formatted, and gives them time to join."""
@@ -91,17 +105,27 @@ class Broken(Rollout):
         for path in started:
             self.start(path, SERVER)
         for path in started:
-            while self.state(path) == "not ready" and "RaftManager" not in self.log(path):
+            while self.state(path) == "not ready" and "RaftManager" not in self.log(path)[self.earlier[path] :]:
                 time.sleep(0.5)
         self.wait_for(started, SETTLE)
 
-    def fill(self, broker: str) -> set[str]:
+    def fill(self, broker: str, label: str) -> None:
         """A partition may be offline, so only what is acknowledged counts."""
         until("no topic", lambda: self.ask(broker, "create").error)
-        messages = set().union(*(self.ask(broker, "write", f"{broker}-{turn}").messages for turn in range(3)))
+        messages = set().union(*(self.ask(broker, "write", f"{label}-{turn}").messages for turn in range(3)))
         if not messages:
             raise RuntimeError(f"{broker} takes no message")
-        return messages
+        self.acknowledged.setdefault(broker, set()).update(messages)
+
+    def command(self, machine: str, text: str, failure: str = "command failed") -> str:
+        """The witness runs the plain format scripts, because a new JVM is expensive."""
+        if text != self.files.get(f"{machine}/format.sh") or "$" in text:
+            return super().command(machine, text, failure)
+        file = str(self.root / server(machine))
+        words = [file if word == "server.properties" else word for word in text.split()[2:]]
+        if error := witness.ask(self.release, self.home("app") / "hosts", words).error:
+            raise Failed(failure, error)
+        return ""
 
     def put(self, files: Files) -> None:
         self.files = self.files | files
@@ -117,12 +141,19 @@ class Broken(Rollout):
     def has_role(self, node: str, role: str) -> bool:
         return role in self.files[server(node)].splitlines()[0]
 
-    def in_data(self, node: str, command: str) -> str:
-        return self.command(node, f"cd {DATA} && {command}")
+    def is_down(self, node: str) -> bool:
+        return server(node) not in self.running or self.state(server(node)) == "stopped"
 
     def ask(self, broker: str, action: str, *arguments: str) -> witness.Answer:
-        file = self.write("app/client.properties", properties({"bootstrap.servers": f"{broker}:9092"}))
-        return witness.ask(self.release, self.home("app") / "hosts", [action, str(file), *arguments])
+        """Does the same with each topic."""
+        errors, messages = "", set()
+        for topic, replicas in self.topics.items():
+            settings = {"bootstrap.servers": f"{broker}:9092", "topic": topic, "replicas": replicas}
+            file = self.write("app/client.properties", properties(settings))
+            answer = witness.ask(self.release, self.home("app") / "hosts", [action, str(file), *arguments])
+            errors += answer.error
+            messages |= {f"{topic}/{key}" for key in answer.messages}
+        return witness.Answer(errors, messages)
 
     def messages(self) -> set[str]:
         return set().union(*self.acknowledged.values())
@@ -131,28 +162,45 @@ class Broken(Rollout):
         answer = self.ask(broker, "read")
         return answer.error or " ".join(sorted(messages - answer.messages))
 
-    def copy_out(self) -> None:
-        self.put(OTHER_CLUSTER)
+    def copy_out(self, brokers: list[str]) -> set[str]:
+        """Copies what clients of these brokers can read."""
+        self.put(formats(cluster(both=(5,)), cluster_id=OTHER_ID))
         self.resume([BACKUP])
-        for broker, messages in self.acknowledged.items():
+        copied = set()
+        for broker in brokers:
+            messages = self.readable(broker)
             self.mirror(broker, BACKUP, messages)
+            copied |= messages
+        return copied
+
+    def readable(self, broker: str) -> set[str]:
+        messages: set[str] = set()
+
+        def error() -> str:
+            answer = self.ask(broker, "read")
+            messages.update(answer.messages)
+            return answer.error
+
+        until("cannot be read", error)
+        return messages
 
     def mirror(self, source: str, target: str, messages: set[str]) -> None:
         # The target keeps the progress under the name of the source.
-        settings = mirror_settings(source, target).replace("from", source)
+        settings = mirror_settings(source, target).replace("from", source).replace("orders", ",".join(self.topics))
         path = f"app/{source}.properties"
-        self.write(path, settings)
+        self.write(path, settings + SMALL_MIRROR)
         self.start(path, MIRROR_MAKER)
         until("not copied", lambda: self.lacks(target, messages))
         self.stop(path)
 
-    def require_health(self) -> None:
+    def require_health(self, only_in_copy: set[str]) -> None:
         """All nodes run in one quorum, a client can write, and each broker leads to all messages."""
         until("no topic", lambda: self.ask("kafka-a", "create").error)
         until("writes fail", lambda: self.ask("kafka-a", "write", "last").error)
-        until("not in sync", lambda: self.ask("kafka-a", "in-sync", "1", "2", "3").error)
+        until("not in sync", lambda: self.ask("kafka-a", "in-sync", "1", "2", "3", "4").error)
         brokers = [node for node in self.nodes if self.has_role(node, "broker")]
-        until("messages lost", lambda: "".join(self.lacks(node, self.messages() | {"last/0"}) for node in brokers))
+        wanted = (self.messages() - only_in_copy) | {"orders/last/0"}
+        until("messages lost", lambda: "".join(self.lacks(node, wanted) for node in brokers))
 
         voters = self.command("kafka-a", VOTERS).split()
         if len(voters) != sum(self.has_role(node, "controller") for node in self.nodes):

@@ -30,10 +30,16 @@ class Slip:
     late: tuple[str, ...] = ()
     # A broker of each cluster that serves with the slip.
     serving: tuple[str, ...] = ("kafka-a",)
-    # A machine that goes down for a while before the topic is created.
+    # A machine that goes down until the late one has taken its id.
     crashes: str = ""
     # The controllers that are added to a dynamic quorum.
     added: tuple[str, ...] = ()
+    # The files with which the cluster ran and got messages before the slip, if it did.
+    healthy: Files | None = None
+    # The machine whose disk the late one was cloned from.
+    cloned: str = ""
+    # Clients of a cluster that was healthy go on writing after the slip.
+    writes: bool = False
 
 
 def three(*changes: Settings, copies: int = 1) -> Files:
@@ -93,7 +99,7 @@ ON_LOCALHOST: Settings = {"advertised.listeners": "PLAINTEXT://kafka-a:9092,CONT
 INTERNAL_TOPICS = ("offsets.topic", "transaction.state.log", "share.coordinator.state.topic")
 RANDOM = '"$(kafka-storage.sh random-uuid)"'
 
-SLIPS = [
+FIRST_SLIPS = [
     on_third("id is no voter", NEW, three(), three({"node.id": 4}), "node.id=3"),
     without_service(
         "ids swapped",

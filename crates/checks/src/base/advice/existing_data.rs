@@ -17,7 +17,9 @@ const MAY_MOVE: &str =
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
 pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id that is in its meta.properties.";
 const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
-const SHARED_NODE_ID: &str = "If the nodes have data, the one that has joined the cluster must keep its id. Before a node restarts with a new id, its data must be moved aside; `kraftlint explain KL975` has the steps.";
+const SHARED_NODE_ID: &str = "A node that was added to a running cluster can take over the id and empty replicated topics. \
+    Stop the newer node now, before any broker restarts, unless it already serves or the majority needs its vote. \
+    `kraftlint explain KL975` says whose data to move aside.";
 pub(crate) const OTHER_CLUSTER_ID: &str = "If the cluster has data, use the cluster.id in the meta.properties of the nodes that serve it. \
     A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that without losing messages.";
 pub(crate) const OLD_FIRST_VOTERS: &str = "A formatted directory keeps the old voters. If the quorum has never had a leader, \

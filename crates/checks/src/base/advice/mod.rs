@@ -9,5 +9,6 @@ pub(crate) mod listener_plan;
 pub(crate) mod moved_dirs;
 pub(crate) mod new_lines;
 pub(crate) mod notation;
+pub(crate) mod plain_broker;
 pub(crate) mod protocols;
 pub(crate) mod yaml_lines;

@@ -42,6 +42,7 @@ pub(crate) enum Task {
     /// Format the directories of a node that does not run.
     Format {
         option: &'static str,
+        cluster_id: Option<String>,
     },
 }
 

@@ -57,8 +57,13 @@ pub(crate) fn is_on_loopback(voter: &Voter<'_>) -> bool {
 
 /// Does the host of `voter` identify the node that lists it? `localhost` does not, since it fits every node.
 pub(crate) fn is_own_address(model: &Model, node: &Node, voter: &Voter<'_>) -> bool {
-    match leads_to(model, node, voter) {
-        Resolved::Own => !is_on_loopback(voter),
+    voter.host().is_some_and(|host| is_own_host(model, node, host))
+}
+
+/// The same for any host in its settings.
+pub(crate) fn is_own_host(model: &Model, node: &Node, host: &str) -> bool {
+    match model.resolve(node, host) {
+        Resolved::Own => !is_loopback(host),
         Resolved::Outside(host) => model.claims(node, &host),
         Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
     }

@@ -11,7 +11,7 @@
 //! - cp-ansible and the operators: the pages in `manuals`.
 
 use super::applier::Applier;
-use super::command::explained;
+use super::command::{argument, explained};
 use super::form::Form;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
 use super::target::{AS_STARTED, compose_command, scale_to_zero};
@@ -20,14 +20,13 @@ use crate::base::prelude::*;
 use model::handling::Handling;
 use reading::source::Sources;
 
-const STOP_CONTAINER: &str = "Stop the node's container: run `docker stop CONTAINER`.";
 pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
 pub(super) const DEPLOY_STACK: &str = "`docker stack deploy -c COMPOSE_FILE STACK`";
-const STOP_ON_HOST: &str = "Stop Kafka on the node's host.";
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
-    let is_for_one_workload = step != Apply::AllAtOnce && cx.model.is_pod(node);
+    let is_for_one_workload = matches!(step, Apply::StopNode | Apply::StartNode)
+        || step != Apply::AllAtOnce && cx.model.is_pod(node);
     let nodes = if is_for_one_workload { vec![node] } else { cx.cluster_around(node) };
     explained(in_revision(cx.model, cx.sources, node, &nodes, step))
 }
@@ -43,13 +42,13 @@ pub(super) fn in_revision(
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
         Form::Compose if is_in_swarm(model, node) => with_swarm(step),
-        Form::Compose => with_compose(step, &shared_command(model, sources, nodes)),
-        Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
-        Form::Host => on_hosts(step).to_owned(),
+        Form::Compose => with_compose(model, node, step, &shared_command(model, sources, nodes)),
+        Form::DockerRun | Form::Workflow => with_docker(model, node, step),
+        Form::Host => on_hosts(node, step),
         Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
             with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
         }
-        Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
+        Form::Ansible | Form::CpAnsible => with_ansible(node, step),
         Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => {
             on_kubernetes(step, applier, &scale_to_zero(model, nodes))
         }
@@ -71,17 +70,20 @@ fn shared_command(model: &Model, sources: &Sources, nodes: &[&Node]) -> String {
 }
 
 /// `docker compose restart` would keep the old settings.
-fn with_compose(step: Apply, compose: &str) -> String {
-    let up = format!("run `{compose} up -d --no-deps SERVICE` {AS_STARTED}");
+fn with_compose(model: &Model, node: &Node, step: Apply, compose: &str) -> String {
+    let service = argument(model.process_of(node).map_or("", |process| process.name.as_str()), "SERVICE");
     match step {
         Apply::AllAtOnce => format!(
             "Stop all nodes. On each host, run `{compose} stop` {AS_STARTED}. When all have stopped, run \
              `{compose} up -d` in the same way."
         ),
-        Apply::WithoutRestart => format!("Apply this change: {up}."),
-        // Compose no longer finds the container if the change renames the project or the service.
-        Apply::StopNode => STOP_CONTAINER.to_owned(),
-        Apply::StartNode => format!("Start it from the new files: {up}."),
+        Apply::WithoutRestart => {
+            format!("Apply this change: run `{compose} up -d --no-deps SERVICE` {AS_STARTED}.")
+        }
+        Apply::StopNode => format!("Stop {node}: run `{compose} stop {service}` {AS_STARTED}."),
+        Apply::StartNode => format!(
+            "Start {node} from the new files: run `{compose} up -d --no-deps {service}` {AS_STARTED}."
+        ),
     }
 }
 
@@ -94,30 +96,41 @@ fn with_swarm(step: Apply) -> String {
     }
 }
 
-fn with_docker(step: Apply) -> &'static str {
+fn with_docker(model: &Model, node: &Node, step: Apply) -> String {
+    let name = model.process_of(node).and_then(|process| process.instance.container_name());
+    let container = argument(name.map_or("", Text::as_str), "CONTAINER");
     match step {
-        Apply::AllAtOnce => "Stop and remove all containers before you start any with the new `docker run`.",
-        Apply::WithoutRestart => "Start the new containers, and stop those that are no longer in the files.",
-        Apply::StopNode => STOP_CONTAINER,
-        Apply::StartNode => "Remove the old container, and start the node with the new `docker run`.",
+        Apply::AllAtOnce => {
+            "Stop and remove all containers before you start any with the new `docker run`.".to_owned()
+        }
+        Apply::WithoutRestart => {
+            "Start the new containers, and stop those that are no longer in the files.".to_owned()
+        }
+        Apply::StopNode => format!("Stop {node}: run `docker stop {container}`."),
+        Apply::StartNode => format!("Remove the old container, and start {node} with the new `docker run`."),
     }
 }
 
-fn on_hosts(step: Apply) -> &'static str {
+fn on_hosts(node: &Node, step: Apply) -> String {
     match step {
-        Apply::AllAtOnce => "Stop all nodes, install the new files, and only then start them.",
-        Apply::WithoutRestart => "Install the new files.",
-        Apply::StopNode => STOP_ON_HOST,
-        Apply::StartNode => "Install the new files, and start Kafka.",
+        Apply::AllAtOnce => "Stop all nodes, install the new files, and only then start them.".to_owned(),
+        Apply::WithoutRestart => "Install the new files.".to_owned(),
+        Apply::StopNode => format!("Stop Kafka on the host of {node}."),
+        Apply::StartNode => format!("Install the new files of {node}, and start it."),
     }
 }
 
-fn with_ansible(step: Apply) -> &'static str {
+fn with_ansible(node: &Node, step: Apply) -> String {
     match step {
-        Apply::AllAtOnce => "Stop Kafka on all hosts, and then run the playbook for all of them at once.",
-        Apply::WithoutRestart => "Run the playbook.",
-        Apply::StopNode => STOP_ON_HOST,
-        Apply::StartNode => "Run the playbook with `--limit HOST`, and check that the node starts.",
+        Apply::AllAtOnce => {
+            "Stop Kafka on all hosts, and then run the playbook for all of them at once.".to_owned()
+        }
+        Apply::WithoutRestart => "Run the playbook.".to_owned(),
+        Apply::StopNode => on_hosts(node, step),
+        Apply::StartNode => {
+            let host = argument(node.host.as_ref().map_or("", |host| &host.name), "HOST");
+            format!("Run the playbook with `--limit {host}`, and check that the node starts.")
+        }
     }
 }
 

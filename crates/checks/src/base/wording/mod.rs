@@ -15,6 +15,7 @@ pub(crate) mod keep_disk;
 mod manuals;
 pub(crate) mod old_disks;
 pub(crate) mod old_place;
+pub(crate) mod on_disk;
 mod open_port;
 pub(crate) mod probe;
 mod run_tool;

@@ -81,7 +81,11 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
             run(tools, "cluster", &format!("unregister {} --id {id}", connection(tools, "--config")))
         }
         Task::AddController => add_controller(tools),
-        Task::Format { option } => format_storage(tools, option, "CLUSTER_ID"),
+        Task::Format { option, cluster_id } => explained(format_storage(
+            tools,
+            option,
+            &argument(cluster_id.as_deref().unwrap_or(""), "CLUSTER_ID"),
+        )),
     }
 }
 

@@ -1,9 +1,11 @@
 //! KL951: the id with which a node is formatted at its start is no longer the one on its disk.
 
 use super::cluster_ids::{DiskId, disk_id, format_id};
+use super::own_disk::{self, accept_if_undone, pairs_with_disk, stored_ids};
 use super::repairs::Repairs;
 use super::together::{Found, once_per_value};
 use crate::base::changes::view::Pair;
+use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
@@ -11,8 +13,16 @@ use model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let repairs = Repairs::of(cx);
-    let pairs = cx.pairs_with_data().filter(|pair| !repairs.cluster_ids.contains(&pair.new.at));
-    out.extend(once_per_value(pairs, |pair| judge(cx, pair)));
+    let pairs = pairs_with_disk(cx).filter(|pair| !repairs.cluster_ids.contains(&pair.new.at));
+    for finding in once_per_value(pairs, |pair| judge(cx, pair)) {
+        let is_unseen = |at: &NodeRef| cx.model.node(*at).is_some_and(|node| node.metas.is_empty());
+        let has_more_disks = finding.nodes.iter().skip(1).any(is_unseen);
+        out.push(if has_more_disks {
+            finding.advise("Check the disk of each node whose id changes.")
+        } else {
+            finding
+        });
+    }
 }
 
 fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
@@ -21,12 +31,16 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
         return None;
     }
 
-    let dir = cx.kept_dir(pair)?;
+    let dir = own_disk::kept(cx, pair)?;
     let given = format_id(new, cx.cluster)?;
     let IdValue::Known(id) = &given.value else { return None };
     let id = id.known()?.trim();
     let old_id = disk_id(old, cx.old_cluster)?;
-    if fits_disk(new, id, &old_id) {
+    // A file with another node id is not from this disk.
+    let on_disk = stored_ids(cx, pair)
+        .filter(|ids| [old.id(), new.id()].contains(&Some(ids.node)))
+        .map(|ids| ids.cluster);
+    if fits_disk(new, id, &old_id) || on_disk == Some(id) {
         return None;
     }
 
@@ -36,8 +50,8 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
         DiskId::Random => None,
     };
     let mut finding = with_outcome(finding, stored.is_some() && compares_at_each_start(new, given))
-        .label(stored.as_ref().map_or("was random".to_owned(), |stored| format!("the disk has {stored}")))
-        .advise(restore(cx, new, stored.as_deref(), &dir));
+        .label(format!("was {}", stored.as_deref().unwrap_or("random")))
+        .advise(advice(cx, pair, id, on_disk, stored.as_deref()));
     if cx.before.health.has_any(old.at, &[Code::KL130]) {
         finding = finding.advise("Give that id to the other nodes, too.");
     }
@@ -71,9 +85,9 @@ fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &DiskId<'_>, dir: &Dat
             comparing_releases(new).describe()
         ),
         DiskId::Known { written, .. } => {
-            format!("the cluster id changes from {written} to {id}, but {dir} was formatted with the old one")
+            format!("the cluster id changes from {written} to {id}, but {new} keeps {dir}")
         }
-        DiskId::Random => format!("the cluster id is now {id}, but {dir} was formatted with a random one"),
+        DiskId::Random => format!("the cluster id changes from a random one to {id}, but {new} keeps {dir}"),
     }
 }
 
@@ -81,23 +95,27 @@ fn with_outcome(finding: Finding, certainly_stops: bool) -> Finding {
     if certainly_stops {
         return finding
             .severity(Severity::Error)
-            .help("The format step fails with `Invalid cluster.id`, so the node does not start.");
+            .help("If meta.properties has another id, the format step fails with `Invalid cluster.id`, so the node does not start.");
     }
     finding.severity(Severity::Warning).help(
-        "From Kafka 3.7 on, the format step fails, and a node that is formatted with this id cannot join \
+        "If meta.properties has another id, the format step fails from Kafka 3.7 on, and a node that is formatted with this id cannot join \
          the others.",
     )
 }
 
-fn restore(cx: &OneChange<'_>, new: &Node, stored: Option<&str>, dir: &DataDir<'_>) -> String {
-    let id = match stored {
-        Some(id) => format!("the id {id}"),
-        None => format!("the cluster.id in {}/meta.properties", dir.path),
+/// `on_disk` is certain, and `was` only what the earlier files suggest.
+fn advice(cx: &OneChange<'_>, pair: Pair<'_>, id: &str, on_disk: Option<&str>, was: Option<&str>) -> String {
+    let restore = |id: &str| match input_of(cx, pair.new, Part::ClusterId) {
+        Some(input) => format!("set {input} to {id}: a cluster keeps its id for life."),
+        None => format!("write {id}: a cluster keeps its id for life."),
     };
-    match input_of(cx, new, Part::ClusterId) {
-        Some(input) => format!("Set {input} to {id}: a cluster keeps its id for life."),
-        None => format!("Write {id}: a cluster keeps its id for life."),
+    if let Some(stored) = on_disk {
+        return capitalized(&restore(&format!("the id {stored}")));
     }
+
+    let undo = accept_if_undone(cx, pair.old, &format!("cluster.id={id}"));
+    let likely = was.map_or(String::new(), |was| format!(", probably {was}"));
+    format!("{undo} Otherwise {}", restore(&format!("the id that it has{likely}")))
 }
 
 /// KL130 advises the id of the majority, which may be the one that has just been mistyped.

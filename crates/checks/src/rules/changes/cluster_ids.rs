@@ -32,3 +32,9 @@ pub(super) fn disk_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<DiskId
         _ => None,
     }
 }
+
+/// What the format step writes to `meta.properties`, if that is known.
+pub(super) fn known_id(node: &Node, cluster: &Cluster) -> Option<String> {
+    let DiskId::Known { stored, .. } = disk_id(node, cluster)? else { return None };
+    Some(stored)
+}

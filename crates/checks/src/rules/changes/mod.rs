@@ -24,6 +24,7 @@ mod metadata_log_moved;
 mod new_directory;
 mod no_effect;
 mod node_id_changed;
+mod own_disk;
 pub(super) mod quorum;
 mod quorum_kind_changed;
 mod release_lowered;

@@ -4,6 +4,7 @@
 //! KL975 reports repairs, and the rules that would advise the old value leave them out.
 
 use super::cluster_ids::{DiskId, disk_id};
+use super::own_disk::{has_new_ids, pairs_with_disk};
 use super::quorum::static_voters;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::Code::*;
@@ -41,9 +42,10 @@ impl Repairs {
             return repairs;
         }
 
-        let pairs = Vec::from_iter(cx.pairs_with_data().filter(|pair| may_be_repaired(cx, *pair)));
-        repairs.add_node_ids(cx, &pairs);
-        repairs.add_cluster_ids(cx, &pairs);
+        let pairs = Vec::from_iter(pairs_with_disk(cx).filter(|pair| may_be_repaired(cx, *pair)));
+        let with_old_ids = Vec::from_iter(pairs.iter().copied().filter(|pair| !has_new_ids(cx, *pair)));
+        repairs.add_node_ids(cx, &with_old_ids);
+        repairs.add_cluster_ids(cx, &with_old_ids);
         repairs.add_voters(cx, &pairs);
         repairs.add_misnumbered_voters(cx);
         repairs.add_quorum_kinds(cx, &pairs);
@@ -129,7 +131,7 @@ impl Repairs {
             return;
         }
 
-        for Pair { old, new } in cx.pairs_with_data().filter(|pair| pair.old.is_controller()) {
+        for Pair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
             let (was, is) = (first_voters(&cx.before.model, old), first_voters(cx.model, new));
             if was.is_some() && was != is && !cx.before.health.fails(&old.name) {
                 self.first_voters.insert(new.at);
@@ -145,7 +147,7 @@ impl Repairs {
             return;
         }
 
-        for Pair { old, new } in cx.pairs_with_data().filter(|pair| pair.old.is_controller()) {
+        for Pair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
             let has_same_hosts = voter_hosts(old).is_some_and(|hosts| Some(hosts) == voter_hosts(new));
             if !has_same_hosts || old.voter_ids() == new.voter_ids() {
                 continue;

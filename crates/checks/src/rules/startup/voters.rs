@@ -4,6 +4,7 @@
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::existing_data::KEEP_VOTERS;
+use crate::base::advice::plain_broker;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
@@ -119,6 +120,22 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
     }
 }
 
+fn for_unlisted(cx: &Context<'_>, node: &Node) -> Advice {
+    if id_on_disk(node) == node.id() {
+        return "Its disk has this id too, so keep it, and find out which voters the cluster has run with."
+            .into();
+    }
+    // If another node lists it, its own list is more likely to be wrong.
+    let peers = Vec::from_iter(cx.some_peers(node));
+    let all_agree = peers.iter().all(|other| other.voter_ids() == node.voter_ids());
+    match plain_broker::advise(cx, node, &peers).filter(|_| all_agree) {
+        Some(broker) => {
+            broker.then("If it should vote, add it to controller.quorum.voters on every node instead.")
+        }
+        None => "Correct node.id, or add this controller to controller.quorum.voters on every node.".into(),
+    }
+}
+
 fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) {
     let (Some(id), Some(roles)) = (node.id(), node.roles()) else { return };
     if voters.incomplete || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
@@ -133,17 +150,11 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         let nodes = if ids.len() == 1 { "node" } else { "nodes" };
         let message =
             format!("{node} has the id {id}, but its voter list only names {nodes} {}", join_names(&ids));
-        let advice = match id_on_disk(node) == Some(id) {
-            true => {
-                "Its disk has this id too, so keep it, and find out which voters the cluster has run with."
-            }
-            false => "Correct node.id, or add this controller to controller.quorum.voters on every node.",
-        };
         let finding = Finding::at(Code::KL114, setting.place(), message)
             .label(format!("{id} is not in this list"))
             .related_value(id_setting.place(), "the id of this node")
             .help("Kafka refuses to start a controller that is not in its own voter list.")
-            .advise(advice)
+            .advise(for_unlisted(cx, node))
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }

@@ -14,6 +14,7 @@ use crate::base::diagnostic::traits::{Mistake, Precaution};
 use crate::base::finding::Blame;
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};
+use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
 use model::{Clusters, change};
 use repair::{Repair, SharedLines};
@@ -90,13 +91,19 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
     }
 
     finding.fixes = Vec::from_iter(repair::fix(repairs));
-    finding.precaution = precaution(first.outlier, finding);
+    let is_undo = repairs.iter().all(|repair| restores_stored_id(repair.outlier));
+    finding.precaution = if is_undo { Some("") } else { precaution(first.outlier, finding) };
     finding.summary.get_or_insert_with(|| summary(first.outlier));
     finding.blame = Some(Box::new(Blame {
         causes: repairs.iter().map(|repair| repair.cause()).collect(),
         nodes: repairs.iter().map(|repair| repair.outlier.node.at).collect(),
         labels: repairs.iter().flat_map(|repair| repair.labels.iter().cloned()).collect(),
     }));
+}
+
+/// No outlier asks for another id than a disk in view has, so this puts no data at risk.
+fn restores_stored_id(outlier: &Outlier<'_>) -> bool {
+    outlier.is(Mistake::Id) && !outlier.changes_voters && id_on_disk(outlier.node).is_some()
 }
 
 fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<&'static str> {

@@ -121,6 +121,9 @@ impl Safeguard<'_, '_> {
                  `docker ps -a`, run `docker stop CONTAINER && docker rm CONTAINER`."
                     .to_owned(),
             ),
+            Apply::StopNode if self.pairs.get(&node).is_some_and(|pair| is_renamed(*pair)) => {
+                Some("Its container gets another name, so first stop the old one with the old files.".to_owned())
+            }
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
             Apply::StopNode => retain_claims(before, self.pairs.get(&node).map(|pair| pair.old)),
             _ => return Ok(Vec::new()),

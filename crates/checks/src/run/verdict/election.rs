@@ -147,7 +147,12 @@ impl<'e, 'm> Election<'e, 'm> {
         if leaders.is_empty() {
             return vec![trial(None, Ending::Fails(self.why_no_leader(&candidates)))];
         }
-        if self.has_two_majorities(&leaders) {
+        if let Some((first, rival)) = self.two_majorities(&leaders) {
+            // Those that list the first one follow it, until they hold an election without it.
+            if matches!(self.under(first), Ending::AllJoin) {
+                let split = Ending::Fails("there are two leaders at once".to_owned());
+                return vec![trial(Some(first), Ending::AllJoin), trial(Some(rival), split)];
+            }
             return vec![trial(None, Ending::Fails("its voter lists allow two leaders at once".to_owned()))];
         }
         leaders.into_iter().map(|leader| trial(Some(leader), self.under(leader))).collect()
@@ -249,9 +254,9 @@ impl<'e, 'm> Election<'e, 'm> {
         too_few(left, self.size(candidate).max(usual.map_or(0, |most| most.value)))
     }
 
-    /// Can another node win without the voters of the one with the shortest list?
-    fn has_two_majorities(&self, leaders: &[&'m Node]) -> bool {
-        let Some(&first) = leaders.iter().min_by_key(|leader| self.size(leader)) else { return false };
+    /// The leader with the shortest list, and another node that can win without its voters.
+    fn two_majorities(&self, leaders: &[&'m Node]) -> Option<(&'m Node, &'m Node)> {
+        let first = *leaders.iter().min_by_key(|leader| self.size(leader))?;
         let taken: HashSet<NodeRef> = self.votes(first).iter().map(|voter| voter.at).collect();
 
         for &other in leaders
@@ -261,10 +266,10 @@ impl<'e, 'm> Election<'e, 'm> {
             let mut votes = self.votes(other);
             votes.retain(|voter| !taken.contains(&voter.at));
             if self.is_majority(other, &votes) {
-                return true;
+                return Some((first, other));
             }
         }
-        false
+        None
     }
 
     /// What becomes of the cluster if this node wins.

@@ -32,17 +32,17 @@ use roster::Roster;
 use wiring::Wiring;
 
 /// Gives each cluster that has nodes its formation and its tolerance. It must have its answers.
-pub(crate) fn add(
+pub(crate) fn add<'f>(
     reported: &mut Table<ClusterRef, report::Cluster>,
     cx: &Context<'_>,
     clusters: &Clusters,
     wirings: &[Wiring],
-    found: &[Finding],
+    found: impl Iterator<Item = &'f Finding>,
 ) {
     // A hidden error still stops its node. How many brokers there are is not certain beside its cause.
     let counts =
         |one: &&Finding| !one.is_consequence() || one.severity == Severity::Error && !one.counts_brokers;
-    let mut findings = fault::by_cluster(cx, found.iter().filter(counts));
+    let mut findings = fault::by_cluster(cx, found.filter(counts));
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
         if cluster.nodes.is_empty() {
             continue;

@@ -1,6 +1,8 @@
 //! Which of the nodes with one id has to change, and how.
 
 use crate::base::advice::existing_data::already_formatted;
+use crate::base::advice::plain_broker;
+use crate::base::lookups::extra_controller::has_own_place;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_own_address, lists_id_twice};
 use crate::base::prelude::*;
@@ -45,7 +47,7 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
     let is_copy = |node: &Node| Inferred::of(cx.model).copies.contains(&node.at);
     let is_voter = |node: &Node| {
         let voter = node.voters().and_then(|(_, voters)| voters.get(id));
-        voter.is_some_and(|voter| is_own_address(cx.model, node, &voter))
+        voter.is_some_and(|voter| is_own_address(cx.model, node, &voter)) || has_own_place(cx.model, node)
     };
 
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
@@ -129,6 +131,11 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
             .help(format!("{WHY} In the running cluster, {holder} holds the id."));
     }
 
+    if duplicates.iter().any(|other| has_own_place(cx.model, other))
+        && let Some(advice) = plain_broker::advise(cx, node, &Vec::from_iter(cx.members()))
+    {
+        return finding.advise(advice).knows_cause();
+    }
     if is_meant_as_controller(node) && node.voters().is_some() && !lists_id_twice(node) {
         return finding.advise("Give each controller the id that the voter list has for its address.");
     }

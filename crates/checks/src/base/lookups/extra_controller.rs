@@ -1,0 +1,30 @@
+//! A controller for which the quorum has no place, as when a host is copied to get another broker.
+
+use super::voter_lists::is_own_host;
+use crate::base::prelude::*;
+use model::links::initial;
+
+/// Do its `peers` fill every place among its static or initial voters, none of which has its address?
+pub(crate) fn is_extra<'m>(model: &Model, node: &Node, peers: impl Iterator<Item = &'m Node>) -> bool {
+    let Some(voters) = voters(model, node).filter(|_| node.is_controller()) else { return false };
+    let others = peers.filter(|other| *other != node && other.is_controller());
+    let taken: HashSet<i32> = others.filter_map(Node::id).collect();
+    voters.iter().all(|(id, host)| taken.contains(id) && !is_own_host(model, node, host))
+}
+
+/// Do its static or initial voters have its id at its own address?
+pub(crate) fn has_own_place(model: &Model, node: &Node) -> bool {
+    let voters = voters(model, node).unwrap_or_default();
+    voters.iter().any(|(id, host)| node.id() == Some(*id) && is_own_host(model, node, host))
+}
+
+/// The id and the host of each, if all are known.
+fn voters<'m>(model: &'m Model, node: &'m Node) -> Option<Vec<(i32, &'m str)>> {
+    match node.voters() {
+        Some((_, list)) if list.incomplete || list.is_empty() => None,
+        Some((_, list)) => list.iter().map(|voter| voter.id.zip(voter.host())).collect(),
+        None => {
+            initial::entries(model, node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect()
+        }
+    }
+}

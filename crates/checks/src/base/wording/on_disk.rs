@@ -1,0 +1,159 @@
+//! How each platform looks at the data directories of nodes, and moves their contents aside.
+//!
+//! Real clusters have followed the commands for hosts. For a container, the same ones run in a second container with
+//! `--volumes-from` (docs.docker.com/reference/cli/docker/container/run). That needs no name of a volume, finds
+//! unnamed ones, and works if the node has exited or its image has no shell.
+
+use super::apply::is_in_swarm;
+use super::command::{argument, explained};
+use super::form::Form;
+use super::target::{AS_STARTED, compose_command};
+use crate::base::context::revision::Revision;
+use crate::base::english::join_all;
+use crate::base::prelude::*;
+use model::storage::keeper::{Keeper, keeper};
+
+/// A partition folder proves nothing: a node that never served has them too, with empty segments.
+const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";
+
+/// With more nodes than this, a step says what to do on each, and has no command for every one.
+pub(crate) const MOST_COMMANDS: usize = 6;
+
+/// How a command gets to the directories of a node.
+struct Access<'m> {
+    /// As words for a shell.
+    dirs: Vec<String>,
+    container: Option<Container<'m>>,
+}
+
+struct Container<'m> {
+    name: &'m str,
+    /// What `docker` finds it by.
+    argument: String,
+}
+
+/// Shows the ids on the disks of these earlier nodes.
+pub(crate) fn read_ids(before: &Revision, nodes: &[&Node]) -> String {
+    let cat = |access: &Access<'_>| {
+        let files = Vec::from_iter(access.dirs.iter().map(|dir| format!("{dir}/meta.properties")));
+        access.run("", &format!("cat {}", files.join(" ")))
+    };
+    commands(before, nodes, cat)
+        .unwrap_or_else(|| format!("Read meta.properties in {}.", places(before, nodes)))
+}
+
+/// Lists their files that have messages.
+pub(crate) fn find_messages(before: &Revision, nodes: &[&Node]) -> String {
+    // Without `-H`, it lists nothing if the directory is a link.
+    let find =
+        |access: &Access<'_>| access.run("", &format!("find -H {} {WITH_MESSAGES}", access.dirs.join(" ")));
+    commands(before, nodes, find)
+        .unwrap_or_else(|| format!("Run `find . {WITH_MESSAGES}` in {}.", places(before, nodes)))
+}
+
+/// Empties their directories into new ones. `mkdir` fails before an earlier backup is overwritten.
+pub(crate) fn move_aside(before: &Revision, nodes: &[&Node]) -> String {
+    commands(before, nodes, |access| access.move_aside())
+        .unwrap_or_else(|| format!("That is everything in {}.", places(before, nodes)))
+}
+
+/// One sentence for each command. `None` if there is no command for some node.
+fn commands(before: &Revision, nodes: &[&Node], command: impl Fn(&Access<'_>) -> String) -> Option<String> {
+    if nodes.len() > MOST_COMMANDS {
+        return None;
+    }
+    let mut hosts = Groups::default();
+    for node in nodes {
+        let access = Access::to(before, node)?;
+        let how = match &access.container {
+            None => ", as root".to_owned(),
+            Some(container) if container.argument != container.name => format!(", {AS_STARTED}"),
+            Some(_) => String::new(),
+        };
+        hosts.add((command(&access), how), node.to_string());
+    }
+
+    let mut sentences = Vec::new();
+    for ((command, how), names) in hosts {
+        let host = if names.len() == 1 { "host" } else { "hosts" };
+        sentences.push(format!("Run `{command}` on the {host} of {}{how}.", join_all(&names)));
+    }
+    Some(explained(sentences.join(" ")))
+}
+
+fn places(before: &Revision, nodes: &[&Node]) -> String {
+    let paths = distinct(nodes.iter().flat_map(|node| before.model.data_dirs(node)).map(|dir| dir.path));
+    let is_known = |node: &&Node| !before.model.data_dirs(node).is_empty();
+    match paths.as_slice() {
+        [only] if nodes.iter().all(is_known) && !only.contains(HOLE) => {
+            format!("{only} of {}", join_nodes(nodes))
+        }
+        _ => format!("each data directory of {}", join_nodes(nodes)),
+    }
+}
+
+impl<'m> Access<'m> {
+    fn to(before: &'m Revision, node: &'m Node) -> Option<Access<'m>> {
+        let paths =
+            Vec::from_iter(before.model.data_dirs(node).iter().map(|dir| dir.path.trim_end_matches('/')));
+        let is_usable = |path: &&str| path.starts_with('/') && !argument(path, "").is_empty();
+        if paths.is_empty()
+            || !paths.iter().all(is_usable)
+            || node.member.is_some()
+            || !node.run_volumes.is_empty()
+        {
+            return None;
+        }
+
+        let dirs = paths.iter().map(|path| argument(path, "").into_owned()).collect();
+        let Some(process) = before.model.process_of(node) else {
+            return Some(Access { dirs, container: None });
+        };
+        if paths.iter().any(|path| matches!(keeper(node, process, path), Keeper::Container | Keeper::Other)) {
+            return None;
+        }
+        Some(Access { dirs, container: Some(Container::of(before, node, process)?) })
+    }
+
+    fn run(&self, options: &str, command: &str) -> String {
+        let Some(Container { argument, .. }) = &self.container else { return command.to_owned() };
+        format!("docker run --rm --volumes-from {argument}{options} busybox {command}")
+    }
+
+    fn move_aside(&self) -> String {
+        let mut moves = Vec::new();
+        for (dir, number) in self.dirs.iter().zip(1..) {
+            let backup = match &self.container {
+                Some(container) if number == 1 => format!("/backup/{}", container.name),
+                Some(container) => format!("/backup/{}.{number}", container.name),
+                None => format!("{dir}.backup"),
+            };
+            moves.push(format!(
+                "mkdir {backup} && find -H {dir} -mindepth 1 -maxdepth 1 -exec mv -t {backup} {{}} +"
+            ));
+        }
+
+        let script = moves.join(" && ");
+        if self.container.is_none() {
+            return script;
+        }
+        self.run(" -v \"$HOME/kafka-backup:/backup\"", &format!("sh -c {}", argument(&script, "")))
+    }
+}
+
+impl<'m> Container<'m> {
+    fn of(before: &Revision, node: &Node, process: &'m Process) -> Option<Container<'m>> {
+        let model = &before.model;
+        if model.is_pod(node) || is_in_swarm(model, node) || model.copies(node) != Some(1) {
+            return None;
+        }
+        let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);
+        if let Some(name) = process.instance.container_name().and_then(plain) {
+            return Some(Container { name, argument: name.to_owned() });
+        }
+
+        let name = plain(&process.name).filter(|_| Form::in_revision(model, node) == Form::Compose)?;
+        let compose = compose_command(model, &before.report.sources, node)?;
+        Some(Container { name, argument: format!("\"$({compose} ps -aq {name})\"") })
+    }
+}

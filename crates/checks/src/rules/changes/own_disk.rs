@@ -1,0 +1,75 @@
+//! The disk that a node keeps through a change, and the ids that it really has.
+//!
+//! The earlier files only suggest those ids: they may be the mistake that the change undoes.
+
+use super::cluster_ids::known_id;
+use crate::base::changes::view::Pair;
+use crate::base::diagnostic::own_commands::ACCEPT;
+use crate::base::lookups::outliers::saved::id_on_disk;
+use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
+use crate::base::prelude::*;
+use crate::base::wording::on_disk::read_ids;
+use model::storage::disks::DataDir;
+use model::storage::keeper::{Keeper, keeper};
+use reading::source::Sources;
+
+/// What the `meta.properties` of a node says.
+pub(super) struct StoredIds<'m> {
+    pub(super) node: i32,
+    pub(super) cluster: &'m str,
+}
+
+/// The nodes that stay and may have been formatted, even if only in an unnamed volume.
+pub(super) fn pairs_with_disk<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pair<'m>> {
+    cx.pairs().filter(|pair| cx.has_data(pair.old) || unnamed_volume(cx, *pair).is_some())
+}
+
+/// A directory whose `meta.properties` the node finds again.
+pub(super) fn kept<'m>(cx: &OneChange<'m>, pair: Pair<'m>) -> Option<DataDir<'m>> {
+    cx.kept_dir(pair).or_else(|| unnamed_volume(cx, pair))
+}
+
+/// `docker compose up` passes it on to the new container.
+fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
+    let before = &cx.before.model;
+    compose_name(before, old)?;
+    if is_erased_by_restart(before, old) || leaves_container_data(before, old, cx.model, new) {
+        return None;
+    }
+
+    let is_unnamed = |model: &Model, node: &Node, path: &str| {
+        let keeper = model.process_of(node).map(|process| keeper(node, process, path));
+        matches!(keeper, Some(Keeper::Anonymous | Keeper::Image))
+    };
+    let mut dirs = cx.model.data_dirs(new).into_iter();
+    dirs.find(|dir| is_unnamed(before, old, dir.path) && is_unnamed(cx.model, new, dir.path))
+}
+
+/// `None` unless the node has the same `meta.properties` in both revisions. One that the change adds or edits may
+/// only be what its author expects.
+pub(super) fn stored_ids<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<StoredIds<'m>> {
+    if originals(&cx.before.report.sources, old)? != originals(cx.sources, new)? {
+        return None;
+    }
+    let clusters = distinct(new.metas.iter().map(|meta| meta.cluster_id.as_ref().and_then(Text::known)));
+    let [Some(cluster)] = *clusters else { return None };
+    Some(StoredIds { node: id_on_disk(new)?, cluster: cluster.trim() })
+}
+
+/// The contents of its files. `None` if one has another name, because that may be an old backup.
+fn originals<'s>(sources: &'s Sources, node: &Node) -> Option<Vec<&'s [u8]>> {
+    let files = node.metas.iter().map(|meta| sources.file(meta.file));
+    files.map(|file| (path::file_name(file.name()) == "meta.properties").then(|| file.bytes())).collect()
+}
+
+/// Does its disk already have the ids of the later files?
+pub(super) fn has_new_ids(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+    let Some(ids) = stored_ids(cx, pair) else { return false };
+    pair.new.id() == Some(ids.node) && known_id(pair.new, cx.cluster).is_none_or(|id| id == ids.cluster)
+}
+
+/// How to tell an undo from a harmful change. After an undo, the disk of this earlier node has `line`.
+pub(super) fn accept_if_undone(cx: &OneChange<'_>, old: &Node, line: &str) -> String {
+    let read = read_ids(cx.before, &[old]);
+    format!("{read} If it has {line}, this change undoes a mistake: accept it with {ACCEPT}.")
+}

@@ -1,0 +1,118 @@
+"""Clusters that were healthy and had messages, and were then edited or grown."""
+
+import dataclasses
+import shutil
+import time
+
+from case import CLUSTER_ID
+from changes.identity import OTHER_ID
+from changes.states import BOOTSTRAP, NEW, OLD, cluster, dynamic, formats, voters
+from changes.voters import JOINING, STANDALONE, only
+from rollout import folder, machine_of, servers
+
+from recoveries.broken import SETTLE, Broken, server, until
+from recoveries.slips import ALL, FOUNDING, ONE_FOUNDER, VOTERS, Slip, founded, same_id, three, with_brokers
+
+ELECTION = "--election-type preferred --all-topic-partitions"
+
+
+class WasHealthy(Broken):
+    def run_with_slip(self) -> None:
+        self.prepare()
+        self.run_healthy()
+        self.make_slip()
+        if self.slip.crashes:
+            self.crash(self.slip.crashes)
+
+    def while_down(self) -> None:
+        """The copy gets to lead, as it would after five minutes."""
+        self.command("kafka-a", f"kafka-leader-election.sh {BOOTSTRAP} {ELECTION} || true")
+        if self.slip.writes:
+            self.fill("kafka-a", "later")
+
+    def run_healthy(self) -> None:
+        self.put(self.slip.healthy or {})
+        nodes = [machine_of(path) for path in servers(self.files)]
+        self.topics = {"orders": 1, "payments": min(2, len(nodes))}
+        self.resume(nodes)
+        if down := [node for node in nodes if self.state(server(node)) != "runs"]:
+            raise RuntimeError(f"{down} do not run before the slip")
+        self.add_voters()
+        until("no topic", lambda: self.ask("kafka-a", "create").error)
+        until("no leaders", lambda: self.ask("kafka-a", "read").error)
+        self.fill("kafka-a", "healthy")
+
+    def make_slip(self) -> None:
+        slip = self.slip
+        changed = [node for node in self.nodes if folder(self.files, node) != folder(slip.before, node)]
+        self.halt(changed)
+        self.put(slip.before)
+        if slip.cloned:
+            shutil.copytree(self.home(slip.cloned) / "data", self.home(slip.late[0]) / "data")
+        self.launch(changed)
+        time.sleep(SETTLE)
+
+
+def edited(release: str) -> list[Slip]:
+    other_id = formats(three(), cluster_id=OTHER_ID) | only("kafka-c", three())
+    return [
+        Slip("node id put back", release, same_id(three()), "node.id=3", three(), healthy=three()),
+        Slip("cluster id put back", release, other_id, "meta.properties", three(), healthy=three()),
+    ]
+
+
+def copied_broker(release: str) -> list[Slip]:
+    right, healthy = with_brokers(), formats(cluster(both=(1,), brokers=(2,)))
+    asks = "no node in these files has 3"
+    slip = Slip("copied broker", release, same_id(right), asks, right, late=("kafka-c",), healthy=healthy)
+    return [
+        slip,
+        dataclasses.replace(slip, name="copy takes over", crashes="kafka-b"),
+        dataclasses.replace(slip, name="copy takes over and gets messages", crashes="kafka-b", writes=True),
+    ]
+
+
+def fourth_host(release: str) -> list[Slip]:
+    clone = three() | formats(cluster({"node.id": 3, VOTERS: voters(*ALL)}, both=(4,)))
+    broker = formats(cluster(both=ALL, brokers=(4,)))
+    copy = founded() | formats(cluster(dynamic(*ALL), {"node.id": 3}, both=(4,)), FOUNDING)
+    joins = founded() | formats(cluster(dynamic(*ALL), both=(4,)), JOINING)
+    late = ("kafka-d",)
+    return [
+        Slip("cloned voter", release, clone, "process.roles=broker", broker, late, healthy=three(), cloned="kafka-c"),
+        Slip("fourth dynamic node", release, copy, "node.id=4", joins, late, healthy=founded()),
+    ]
+
+
+def grown(release: str) -> list[Slip]:
+    one, founder = only("kafka-a", with_brokers()), only("kafka-a", ONE_FOUNDER)
+    two = only("kafka-a", three()) | only("kafka-b", three())
+    each_alone, other_id = founded(options=STANDALONE), formats(three(), cluster_id=OTHER_ID) | two
+    return [
+        Slip("grown from one", release, three() | one, "keep the voters", with_brokers(), healthy=one),
+        Slip("standalone copied", release, each_alone, "--no-initial-controllers", ONE_FOUNDER, healthy=founder),
+        Slip("third voter with another cluster id", release, other_id, CLUSTER_ID, three(), healthy=two),
+    ]
+
+
+def variations(release: str) -> list[Slip]:
+    clone, fourth = fourth_host(release)
+    broker = founded() | formats(cluster(dynamic(*ALL), brokers=(4,)), JOINING)
+    one, each_alone = only("kafka-a", with_brokers()), formats(cluster(both=(2,)) | cluster(both=(3,)))
+    two = only("kafka-a", ONE_FOUNDER) | only("kafka-b", ONE_FOUNDER)
+    two_static = only("kafka-a", three()) | only("kafka-b", three())
+    return [
+        dataclasses.replace(clone, name="clone takes over", crashes="kafka-c"),
+        dataclasses.replace(fourth, name="dynamic copy becomes a broker", after=broker),
+        Slip("new nodes list only themselves", release, one | each_alone, "voter", with_brokers(), healthy=one),
+        Slip("copy of a later voter", release, same_id(ONE_FOUNDER), "own id", ONE_FOUNDER, added=("kafka-b",), healthy=two),
+        Slip("third voter is a copy", release, same_id(three()), "node.id=3", three(), healthy=two_static),
+    ]
+
+
+LATER_SLIPS = [
+    dataclasses.replace(slip, name=f"was healthy: {slip.name}/{release}")
+    for kind in (copied_broker, fourth_host, grown, edited, variations)
+    for release in ((NEW,) if kind is variations else (OLD, NEW))
+    for slip in kind(release)
+]
