@@ -50,12 +50,7 @@ fn paste_plan(c: &mut Complaints, folder: &Path) -> String {
     let mut calls = String::new();
     for (_, command) in commands {
         for blank in command.split([' ', ':', '/']).filter(|word| is_blank(word)) {
-            let in_words = match blank {
-                "ID" | "DIRECTORY_ID" => prose.contains("shows both ids"),
-                // The steps of KL975 are printed as they were booted, and do not explain this one yet.
-                "CLUSTER_ID" => prose.contains("[KL975]"),
-                _ => false,
-            };
+            let in_words = matches!(blank, "ID" | "DIRECTORY_ID") && prose.contains("shows both ids");
             c.check(in_words || prose.contains(blank), || format!("nothing explains {blank} in `{command}`"));
         }
         let ran = shell(command);

@@ -112,7 +112,7 @@ pub fn part(content: Content, takes: Takes) -> Part {
     Part { content, takes, subject: Subject::Other(""), referrers: Vec::new() }
 }
 
-/// The same ConfigMap or Secret, with the paths of the fields that name it.
+/// The same ConfigMap, Secret or file, with the paths of the fields that name it.
 pub fn with_referrers(object: Part, referrers: Vec<String>) -> Part {
     Part { referrers, ..object }
 }

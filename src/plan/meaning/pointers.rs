@@ -3,10 +3,11 @@
 use std::cell::OnceCell;
 
 use super::Meaning;
+use super::fields::Keys;
 use crate::plan::document::Document;
 use crate::plan::pair::Pair;
 use crate::plan::side::Side;
-use engine::cluster::inputs::{Content, Parts};
+use engine::cluster::inputs::{self, Content, Parts};
 use engine::started::Started;
 use engine::subject::{Route, Subject};
 use reading::hash::HashMap;
@@ -94,7 +95,10 @@ impl NamedFiles {
                 (Content::Shared(inner), _) | (Content::Object(inner, _), Subject::Object { .. }) => {
                     self.add_parts(side, inner)
                 }
-                (content, Subject::File(Route::Host, _)) => {
+                (content, Subject::File(Route::Host, file)) => {
+                    for variable in inputs::referrers(part) {
+                        self.add(file, by_variable(&Keys::in_path(variable)));
+                    }
                     for line in
                         Document::of(side.sources(), name, content).into_iter().flat_map(Document::lines)
                     {
@@ -126,6 +130,14 @@ impl NamedFiles {
         let known = self.0.entry(path::file_name(file).to_owned()).or_insert(meaning);
         *known = meaning.max(*known);
     }
+}
+
+/// For a file that a variable of cp-ansible names, such as `ssl_key_filepath`.
+fn by_variable(name: &Keys) -> Meaning {
+    if name.has("ssl") {
+        return Meaning::judged_if(name.has("key keystore signed") && !name.has("ca"));
+    }
+    Meaning::harmless_if(name.meaning() == Meaning::Harmless)
 }
 
 /// Kafka, its images or the system read these without being told to.

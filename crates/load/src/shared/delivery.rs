@@ -22,8 +22,8 @@ pub(crate) struct Delivery {
 pub(crate) enum Item {
     /// A filled-in template, and its path on the host.
     Rendered { path: String, text: Text },
-    /// The same for a file that is copied from `source`.
-    Copied { path: String, source: String },
+    /// The same for a file that is copied from `source`, with the `variable` of cp-ansible that names it.
+    Copied { path: String, source: String, variable: Option<String> },
     /// Something that may be shown.
     Value { name: String, value: Text },
     /// A folder that is deleted in each run, at the place of its task.
@@ -42,7 +42,7 @@ impl Item {
                 2 * text.as_str().len()
             }
             Item::SkipsRestarts => 0,
-            Item::Copied { path, source } => path.len() + source.len(),
+            Item::Copied { path, source, .. } => path.len() + source.len(),
             Item::Marks { subject, marks } => subject.to_string().len() + size_of_val(marks.as_slice()),
         };
         size_of::<Item>() + own

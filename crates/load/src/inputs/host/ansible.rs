@@ -34,11 +34,10 @@ pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Del
                     Some(unit) => units.entry(path::file_name(unit)).or_default().push(text.clone()),
                     None => add_file(parts, path, inputs::part(Content::Text(text.clone()), *takes)),
                 },
-                Item::Copied { path, source } => {
-                    opener
-                        .part(source, node.anchor, *takes)
-                        .into_iter()
-                        .for_each(|part| add_file(parts, path, part));
+                Item::Copied { path, source, variable } => {
+                    if let Some(file) = opener.part(source, node.anchor, *takes) {
+                        add_file(parts, path, inputs::with_referrers(file, Vec::from_iter(variable.clone())));
+                    }
                 }
                 Item::Value { name, value } => add_value(parts, Subject::field(name), value, *takes),
                 Item::Marks { subject: Subject::Other(ENCRYPTED), marks } => {

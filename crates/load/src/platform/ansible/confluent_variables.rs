@@ -66,7 +66,7 @@ pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind:
 
         let value = run.evaluate(host, context, |evaluator| evaluator.value(&written));
         for (name, leaf) in leaves(name, &value) {
-            items.extend(files(run, context, leaf));
+            items.extend(files(run, context, &name, leaf));
             items.extend(leaf.place().map(|place| Item::Value { name, value: leaf.text(place).to_text() }));
         }
     }
@@ -87,7 +87,7 @@ fn concerns(name: &str, kind: &str) -> bool {
 }
 
 /// The files that a value names. The playbook may run anywhere, so the longest end of the path counts.
-fn files(run: &Run<'_, '_, '_>, context: &Context, value: &Value) -> Vec<Item> {
+fn files(run: &Run<'_, '_, '_>, context: &Context, variable: &str, value: &Value) -> Vec<Item> {
     // A name such as `ssl_key_filepath` looks like that of a secret.
     let sources = &run.repository.reader.sources;
     let hidden = value.place().filter(|place| sources.file(place.file).hidden().contains(&place.range()));
@@ -103,6 +103,10 @@ fn files(run: &Run<'_, '_, '_>, context: &Context, value: &Value) -> Vec<Item> {
     let found = each.find(|found| !found.is_empty()).unwrap_or_default();
     found
         .into_iter()
-        .map(|source| Item::Copied { path: path::file_name(&source).to_owned(), source })
+        .map(|source| Item::Copied {
+            path: path::file_name(&source).to_owned(),
+            source,
+            variable: Some(variable.to_owned()),
+        })
         .collect()
 }

@@ -239,7 +239,7 @@ impl Run<'_, '_, '_> {
                 for source in names {
                     let path =
                         if is_folder { path::join(&path, path::file_name(&source)) } else { path.clone() };
-                    items.push(Item::Copied { path, source });
+                    items.push(Item::Copied { path, source, variable: None });
                 }
             }
             Payload::Template(file, None) => {
