@@ -114,6 +114,10 @@ fn further(c: &mut Complaints) {
         .and("tidy/Dockerfile", "FROM alpine\nCOPY job.sh /\nCMD sh /job.sh\n")
         .and("tidy/job.sh", "sync\n");
     c.has(&service.plan("sync", "rm -rf /disk/*"), &["warning[KL974]"]);
+
+    let job =
+        "services:\n  tidy: {image: python, command: python /t.py, volumes: ['disk:/disk', './t.py:/t.py']}";
+    is_uncertain(c, &files.with("services:", job).and("t.py", "keep_all()\n"), "keep_all", "drop_all");
 }
 
 fn base_image(c: &mut Complaints) {

@@ -11,6 +11,7 @@ use knowledge::script::harm;
 use model::handling::Handling;
 use model::started::{Started, WholeStart};
 use model::storage::disks::DataDir;
+use reading::source::Kind;
 
 /// Reads them for one node.
 pub(super) struct Commands<'c> {
@@ -82,11 +83,28 @@ impl Commands<'_> {
             // Another node is compared by itself.
             if runs_unread_program(started) && model.node_of(ProcessRef { process, ..own }).is_none() {
                 unknown.insert(image_and_variables(service));
+                unknown.extend(self.mounted_programs(service, &started.script, &dirs));
             }
             if !unknown.is_empty() {
                 self.found.other_services.insert(service.name.to_string(), unknown);
             }
         }
+    }
+
+    /// Digests of the mounted files that its unread commands name, as in `python /tidy.py`.
+    fn mounted_programs(&self, service: &Process, script: &Script, dirs: &[Seen<'_>]) -> Vec<u64> {
+        let unread = script.commands.iter().filter(|command| unknown::is_unread(script, command));
+        let mut digests = Vec::new();
+        for word in distinct(unread.flat_map(|command| command.texts())) {
+            let mount = service.mount_at(word).filter(|mount| mount.beside().is_some());
+            let Some(file) = mount.and_then(|mount| mount.on_host(word)) else { continue };
+            if self.reader.files.kind(&file) == Kind::File
+                && !dirs.iter().any(|dir| dir.may_be_meant_by(word))
+            {
+                digests.push(digest(self.reader.files.read(&file).ok()));
+            }
+        }
+        digests
     }
 
     fn in_container(&mut self, process: &Process, started: &WholeStart, dirs: &[Seen<'_>]) -> BTreeSet<u64> {
