@@ -17,22 +17,46 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
         return None;
     }
 
-    let others = peers.iter().copied().filter(|other| *other != node);
-    let mut values = Assignments::one(node, "process.roles", "broker");
-    let id = free_id(others, id_on_disk(node).or(node.id())?)?;
-    for key in ["node.id", "broker.id"].into_iter().filter(|key| node.settings.get(key).is_some()) {
-        values.set(key, id.to_string());
+    let others = Vec::from_iter(peers.iter().copied().filter(|other| *other != node));
+    let values = new_values(node, &others)?;
+    let lead = format!("The voters do not include {node}. To make it a plain broker,");
+
+    // An edit of a shared line would take the role from the voters, too.
+    let advice = if values.iter().any(|(setting, _)| is_shared(cx, setting, &others)) {
+        let lines =
+            Vec::from_iter(values.iter().map(|(setting, value)| format!("`{}={value}`", setting.key())));
+        format!("{lead} give it {}, without changing the lines that other nodes use too.", join_names(&lines))
+            .into()
+    } else {
+        let mut lines = Assignments::of(node);
+        values.into_iter().for_each(|(setting, value)| lines.set(setting.key(), value));
+        lines.advice_after(lead)
+    };
+    Some(match node.voters() {
+        Some(_) => advice,
+        None => advice.then("Format it with --no-initial-controllers in place of --initial-controllers."),
+    })
+}
+
+/// The settings that must change: its roles, an id that is taken, and the lists with its controller listener.
+fn new_values<'n>(node: &'n Node, others: &[&Node]) -> Option<Vec<(&'n Setting, String)>> {
+    let mut values = vec![(node.settings.get("process.roles")?, "broker".to_owned())];
+    let id = free_id(others.iter().copied(), id_on_disk(node).or(node.id())?)?;
+    for key in ["node.id", "broker.id"] {
+        values.extend(node.settings.get(key).map(|setting| (setting, id.to_string())));
     }
 
     let of_controller = node.controller_listeners()?;
     for (setting, listeners) in node.listeners().into_iter().chain(node.advertised()) {
         let kept = listeners.iter().filter(|one| of_controller.iter().all(|other| other.name != one.name));
-        values.set(setting.key(), Vec::from_iter(kept.map(|one| one.entry.as_str())).join(","));
+        values.push((setting, Vec::from_iter(kept.map(|one| one.entry.as_str())).join(",")));
     }
+    values.retain(|(setting, value)| setting.value.as_str().trim() != value);
+    Some(values)
+}
 
-    let advice = values.advice_after(format!("The voters do not include {node}. To make it a plain broker,"));
-    Some(match node.voters() {
-        Some(_) => advice,
-        None => advice.then("Format it with --no-initial-controllers in place of --initial-controllers."),
-    })
+fn is_shared(cx: &Context<'_>, setting: &Setting, others: &[&Node]) -> bool {
+    let place = |setting: &Setting| cx.sources.origin(setting.place().span());
+    let mut theirs = others.iter().filter_map(|other| other.settings.get(setting.key()));
+    theirs.any(|other| place(other) == place(setting))
 }
