@@ -124,7 +124,7 @@ fn each_step(complaints: &mut Complaints) {
         (&[("a", "image:", "imgae: x\n    image:")], "fails", "none of its nodes will come up"),
         (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "only partly form"),
         // Is there one leader?
-        (&[("a", ",2@b:9093,3@c:9093", "")], "fails", "two leaders"),
+        (&[("a", ",2@b:9093,3@c:9093", "")], "at-risk", "two leaders"),
         (&[("abc", "://:9093", "://:9094")], "fails", "needs 2 of 3 voters"),
         (&[("b", "://:9093", "://:9094")], "at-risk", "if b is elected"),
         // Which brokers register?

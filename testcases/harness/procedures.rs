@@ -56,6 +56,7 @@ const MARKS: &[(&str, &str)] = &[
     ("add", "add-controller"),
     ("copy-back", "copy the topics back"),
     ("drop", "remove the old one"),
+    ("elect", "leader-election"),
     ("empty", "to a backup"),
     ("format", " format --"),
     ("lag", "describe --replication"),
@@ -89,7 +90,10 @@ fn helps(c: &mut Complaints) {
     let cases =
         cases.iter().filter(|case| !case.clean && case.rule.is_some_and(|rule| has_procedures(rule.id())));
 
-    let recovered = Vec::from_iter(recoveries::procedures().iter().map(|steps| marks(steps)));
+    // An image runs the format step by itself.
+    let with_images = |marks: String| [marks.replace(" format", ""), marks];
+    let recovered =
+        Vec::from_iter(recoveries::procedures().iter().flat_map(|steps| with_images(marks(steps))));
     let mut printed = BTreeSet::new();
     for (code, help) in cases.flat_map(findings).filter(|(code, _)| has_procedures(code)) {
         let marks = marks(&help);

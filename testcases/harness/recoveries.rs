@@ -83,7 +83,8 @@ fn check_edit(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
     if !recovery.outcome.moved_aside.is_empty() {
         c.has(text(&slip["help"]), &["aside", "kraftlint explain KL975"]);
     }
-    if slip["fixes"].as_array().unwrap().is_empty() {
+    // No fix knows what a disk has that is not among the files.
+    if slip["fixes"].as_array().unwrap().is_empty() || recovery.asks == "meta.properties" {
         return;
     }
 

@@ -4,13 +4,13 @@ use super::assignments::Assignments;
 use crate::base::lookups::extra_controller::is_extra;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, lists_id_twice};
+use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
 
 /// `None` unless `node` is a broker and a controller, and its `peers` are all the voters.
 pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<Advice> {
-    let has_own_settings = cx.model.siblings(node).len() == 1 && node.member.is_none();
     if !node.is_broker()
-        || !has_own_settings
+        || !stands_alone(cx.model, node)
         || lists_id_twice(node)
         || !is_extra(cx.model, node, peers.iter().copied())
     {

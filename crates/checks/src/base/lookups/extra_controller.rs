@@ -9,13 +9,23 @@ pub(crate) fn is_extra<'m>(model: &Model, node: &Node, peers: impl Iterator<Item
     let Some(voters) = voters(model, node).filter(|_| node.is_controller()) else { return false };
     let others = peers.filter(|other| *other != node && other.is_controller());
     let taken: HashSet<i32> = others.filter_map(Node::id).collect();
-    voters.iter().all(|(id, host)| taken.contains(id) && !is_own_host(model, node, host))
+    voters.iter().all(|(id, host)| taken.contains(id) && !is_at(model, node, host))
 }
 
 /// Do its static or initial voters have its id at its own address?
 pub(crate) fn has_own_place(model: &Model, node: &Node) -> bool {
     let voters = voters(model, node).unwrap_or_default();
-    voters.iter().any(|(id, host)| node.id() == Some(*id) && is_own_host(model, node, host))
+    voters.iter().any(|(id, host)| node.id() == Some(*id) && is_at(model, node, host))
+}
+
+/// A node that advertises nothing is taken to be at the address of its id. If two are, their listeners decide.
+fn is_at(model: &Model, node: &Node, host: &str) -> bool {
+    let is_other =
+        |own: &str| !own.is_empty() && !address::is_wildcard(own) && !own.eq_ignore_ascii_case(host);
+    let listeners = node.controller_listeners().unwrap_or_default();
+    let listens_elsewhere = listeners.first().and_then(Listener::host).is_some_and(is_other);
+    let is_contested = node.process.is_none() && model.claimed(&address::lower(host)).len() > 1;
+    is_own_host(model, node, host) && !(is_contested && listens_elsewhere)
 }
 
 /// The id and the host of each, if all are known.

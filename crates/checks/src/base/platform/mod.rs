@@ -6,6 +6,7 @@ pub(crate) mod bitnami_release;
 pub(crate) mod containers;
 pub(crate) mod files;
 pub(crate) mod kubernetes;
+pub(crate) mod one_node;
 pub(crate) mod operators;
 pub(crate) mod reserved_keys;
 pub(crate) mod rolling;

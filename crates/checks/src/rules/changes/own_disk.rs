@@ -56,10 +56,17 @@ pub(super) fn stored_ids<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) ->
     Some(StoredIds { node: id_on_disk(new)?, cluster: cluster.trim() })
 }
 
-/// The contents of its files. `None` if one has another name, because that may be an old backup.
-fn originals<'s>(sources: &'s Sources, node: &Node) -> Option<Vec<&'s [u8]>> {
-    let files = node.metas.iter().map(|meta| sources.file(meta.file));
-    files.map(|file| (path::file_name(file.name()) == "meta.properties").then(|| file.bytes())).collect()
+/// The values in its files. `None` if one has another name, because that may be an old backup.
+fn originals<'n>(sources: &Sources, node: &'n Node) -> Option<Vec<Option<&'n str>>> {
+    let mut values = Vec::new();
+    for meta in &node.metas {
+        if path::file_name(sources.name(meta.file)) != "meta.properties" {
+            return None;
+        }
+        let own = [&meta.version, &meta.cluster_id, &meta.node_id, &meta.broker_id, &meta.directory_id];
+        values.extend(own.map(|value| value.as_ref().map(Text::as_str)));
+    }
+    Some(values)
 }
 
 /// Does its disk already have the ids of the later files?

@@ -6,6 +6,7 @@ use crate::base::changes::view::Pair;
 use crate::base::english::join_all;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::lookups::founders::is_founder;
+use crate::base::platform::one_node::is_container;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use crate::base::wording::on_disk::{self, MOST_COMMANDS};
@@ -67,8 +68,8 @@ pub(super) fn for_all_nodes(cx: &OneChange<'_>) -> Vec<Advice> {
     steps.extend(retain_claims(&cx.before.model, cx.earlier()).map(Advice::from));
     steps.extend(lift_partition(cx.model, cx.later()).map(Advice::from));
 
-    let is_container = |pair: &Pair<'_>| pair.new.process.is_some() && !cx.model.is_pod(pair.new);
-    let has_commands = pairs.len() <= MOST_COMMANDS && pairs.iter().all(is_container);
+    let has_commands =
+        pairs.len() <= MOST_COMMANDS && pairs.iter().all(|pair| is_container(cx.model, pair.new));
     let commands = |step| for_each(cx, if has_commands { &pairs } else { &[] }, step);
     let start = "Format each node again, unless it does that itself, and start all with the new files.";
     steps.push(Advice::from("Stop all nodes.").then(commands(Apply::StopNode)));

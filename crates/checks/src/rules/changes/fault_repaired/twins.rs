@@ -6,6 +6,7 @@
 use super::steps::{self, COPY_TOPICS, is_dynamic_voter};
 use crate::base::changes::view::Pair;
 use crate::base::lookups::extra_controller::{has_own_place, is_extra};
+use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
 use crate::base::wording::on_disk::find_messages;
 use crate::rules::changes::advice::remove_voter;
@@ -39,7 +40,11 @@ impl<'c, 'm> Twins<'c, 'm> {
 
     pub(super) fn steps(&self) -> Vec<Advice> {
         let Twins { cx, copy, .. } = *self;
-        let mut steps = if self.stops_alone() { self.try_without_copy() } else { self.stop_workload() };
+        let mut steps = if stands_alone(&cx.before.model, copy.old) {
+            self.try_without_copy()
+        } else {
+            self.stop_workload()
+        };
         steps.extend(steps::start_empty(cx, &[copy]));
         if is_dynamic_voter(copy.new) && !self.is_copy_newer() {
             let lead = "If neither node is older, and the quorum still has its old directory as a voter,";
@@ -57,10 +62,6 @@ impl<'c, 'm> Twins<'c, 'm> {
 
     fn are_static_voters(&self) -> bool {
         self.copy.new.is_controller() && !is_dynamic_voter(self.copy.new) && !self.is_copy_newer()
-    }
-
-    fn stops_alone(&self) -> bool {
-        self.copy.old.member.is_none() && self.cx.before.model.siblings(self.copy.old).len() == 1
     }
 
     fn try_without_copy(&self) -> Vec<Advice> {
