@@ -37,6 +37,7 @@ class WasHealthy(Broken):
         self.resume(nodes)
         if down := [node for node in nodes if self.state(server(node)) != "runs"]:
             raise RuntimeError(f"{down} do not run before the slip")
+        self.add_voters()
         until("no topic", lambda: self.ask("kafka-a", "create").error)
         until("no leaders", lambda: self.ask("kafka-a", "read").error)
         self.fill("kafka-a", "healthy")
@@ -94,9 +95,32 @@ def grown(release: str) -> list[Slip]:
     ]
 
 
+def variations(release: str) -> list[Slip]:
+    clone, fourth = fourth_host(release)
+    broker = founded() | formats(cluster(dynamic(*ALL), brokers=(4,)), JOINING)
+    one, each_alone = only("kafka-a", with_brokers()), formats(cluster(both=(2,)) | cluster(both=(3,)))
+    two = only("kafka-a", ONE_FOUNDER) | only("kafka-b", ONE_FOUNDER)
+    two_static = only("kafka-a", three()) | only("kafka-b", three())
+    return [
+        dataclasses.replace(clone, name="clone takes over", crashes="kafka-c"),
+        dataclasses.replace(fourth, name="dynamic copy becomes a broker", after=broker),
+        Slip("new nodes list only themselves", release, one | each_alone, "voter", with_brokers(), healthy=one),
+        Slip(
+            "copy of a later voter",
+            release,
+            same_id(ONE_FOUNDER),
+            "own id",
+            ONE_FOUNDER,
+            added=("kafka-b",),
+            healthy=two,
+        ),
+        Slip("third voter is a copy", release, same_id(three()), "node.id=3", three(), healthy=two_static),
+    ]
+
+
 LATER_SLIPS = [
     dataclasses.replace(slip, name=f"was healthy: {slip.name}/{release}")
-    for kind in (copied_broker, fourth_host, grown, edited)
-    for release in (OLD, NEW)
+    for kind in (copied_broker, fourth_host, grown, edited, variations)
+    for release in ((NEW,) if kind is variations else (OLD, NEW))
     for slip in kind(release)
 ]
