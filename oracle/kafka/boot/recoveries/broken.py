@@ -148,7 +148,7 @@ class Broken(Rollout):
         """Does the same with each topic."""
         errors, messages = "", set()
         for topic, replicas in self.topics.items():
-            settings = {"bootstrap.servers": f"{broker}:9092", "topic": topic, "replicas": replicas}
+            settings: dict[str, object] = {"bootstrap.servers": f"{broker}:9092", "topic": topic, "replicas": replicas}
             file = self.write("app/client.properties", properties(settings))
             answer = witness.ask(self.release, self.home("app") / "hosts", [action, str(file), *arguments])
             errors += answer.error

@@ -1,5 +1,7 @@
 """Clusters that are formatted and started with a slip, and their files after the edit that the help asks for."""
 
+from __future__ import annotations
+
 import dataclasses
 
 from case import CLUSTER_ID

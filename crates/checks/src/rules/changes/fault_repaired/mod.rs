@@ -18,6 +18,8 @@ use model::storage::volumes;
 use twins::Twins;
 
 const IF_UNUSED: &str = "If its disk was never used with the old settings, just apply the change.";
+const IF_USED: &str =
+    "Otherwise the node cannot join until you empty its directory. Only do that with these steps";
 
 /// One value that was wrong.
 struct Repaired {
@@ -158,7 +160,7 @@ fn for_one(cx: &OneChange<'_>, repairs: &Repairs, pair: Pair<'_>) -> Advice {
             cx,
             repairs,
             &[pair],
-            "Otherwise do this before any broker restarts:",
+            &format!("{IF_USED}, and before any broker restarts:"),
             twins.steps(),
         );
     }
@@ -168,7 +170,7 @@ fn for_one(cx: &OneChange<'_>, repairs: &Repairs, pair: Pair<'_>) -> Advice {
     if had_twin && may_be_voter && steps::is_dynamic_voter(pair.new) {
         steps.insert(0, format!("This repair does not work each time, so {}", steps::COPY_TOPICS).into());
     }
-    procedure(cx, repairs, &[pair], "Otherwise:", steps)
+    procedure(cx, repairs, &[pair], &format!("{IF_USED}:"), steps)
 }
 
 /// The `steps` for these nodes, after a look at their disks. The right ids there say nothing about stored voters.
