@@ -128,7 +128,8 @@ fn not_in_git(c: &mut Complaints) {
 }
 
 fn mount_keys(project: &Path, key: &str) {
-    edit(&project.join("compose.yml"), "    volumes:", "    volumes:\n      - ./keys:/keys");
+    let lines = "      KAFKA_SSL_KEYSTORE_LOCATION: /keys/node.pem\n    volumes:\n      - ./keys:/keys";
+    edit(&project.join("compose.yml"), "    volumes:", lines);
     run::write(project, "keys/node.pem", key);
 }
 
