@@ -69,6 +69,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("project_names::no script shows the folder", not_shown),
         trial("project_names::a new name", new_name),
         trial("project_names::one file for all hosts", merged),
+        trial("project_names::a template of Ansible", template),
         trial("project_names::relative mounts", relative_mounts),
         trial("project_names::the script is for another project", other_project),
         trial("project_names::variables that were not read", unread_variables),
@@ -128,6 +129,21 @@ fn merged(c: &mut Complaints) {
     let guessed = plan(("up.sh", ""), hosts("host", NODE), files);
     c.has(&guessed.advice, &["docker volume ls"]);
     c.lacks(&guessed.advice, &["_data"]);
+}
+
+fn template(c: &mut Complaints) {
+    let files = |folder: &str| {
+        let play = format!(
+            "- hosts: all\n  tasks:\n  - template: {{src: compose.yml.j2, dest: /srv/{folder}/compose.yml}}\n"
+        );
+        let inventory =
+            with(Files::new(), "inventory", "[kafka]\n10.0.0.1 n=1\n10.0.0.2 n=2\n10.0.0.3 n=3\n");
+        with(with(inventory, "site.yml", &play), "templates/compose.yml.j2", &NODE.replace("${N}", "{{ n }}"))
+    };
+    let moved = plan(("up.sh", ""), files("bus"), files("tram"));
+    c.has(&moved.verdict, &["manual-steps"]);
+    c.has(&moved.advice, &["docker volume ls"]);
+    c.lacks(&moved.advice, &["_data"]);
 }
 
 fn relative_mounts(c: &mut Complaints) {

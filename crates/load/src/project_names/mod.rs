@@ -60,6 +60,14 @@ fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {
     project_names.iter().filter_map(|(at, name)| Some((launches.get(at)?.key.as_str(), name))).collect()
 }
 
+/// The name that Compose makes of the folder.
+fn name_on_host(site: &Site) -> Option<String> {
+    let folder = path::file_name(&site.folder);
+    (!folder.contains([HOLE, '~', '%', '$']))
+        .then(|| name_from_folder(folder))
+        .filter(|name| !name.is_empty())
+}
+
 /// Compose finds the first file by itself, or it is given.
 fn is_same_start(one: &Site, other: &Site) -> bool {
     one.folder == other.folder
@@ -98,7 +106,7 @@ impl Project<'_, '_> {
 
         // The other names have been filled in with the local folder.
         let of_host =
-            self.folder_on_host(site.as_ref()).filter(|own| !is_interpolated || name.as_ref() == Some(own));
+            site.as_ref().and_then(name_on_host).filter(|own| !is_interpolated || name.as_ref() == Some(own));
         let (name, source) = match option.filter(|_| !is_interpolated) {
             Some(option) => (Some(option.to_owned()), NameSource::Stated),
             None if self.states_name() => (name.clone(), NameSource::Stated),
@@ -110,20 +118,6 @@ impl Project<'_, '_> {
         let may_be_replaced = self.has_other_option(name.as_deref())
             || (!has_option && self.has_unread_variables(site.as_ref()));
         ProjectName { name, source, may_be_replaced, is_interpolated, site }
-    }
-
-    /// The name that Compose makes of it. A file that Ansible renders has its path on the host.
-    fn folder_on_host(&self, site: Option<&Site>) -> Option<String> {
-        let Deployment { folder, host, .. } = self.deployment;
-        let folder = if host.is_some() && self.is_rendered() { folder } else { &site?.folder };
-        let name = path::file_name(folder);
-        (!name.contains([HOLE, '~', '%', '$']))
-            .then(|| name_from_folder(name))
-            .filter(|name| !name.is_empty())
-    }
-
-    fn is_rendered(&self) -> bool {
-        self.deployment.files.iter().any(|file| self.reader.sources.file(*file).rendering().is_some())
     }
 
     fn states_name(&self) -> bool {
