@@ -43,6 +43,7 @@ struct Counts<'r> {
     folders: HashMap<&'r str, usize>,
     files: HashMap<FileId, usize>,
     places: HashMap<Span, usize>,
+    stages: HashMap<&'r str, usize>,
 }
 
 impl<'r> ClusterNames<'r> {
@@ -54,6 +55,9 @@ impl<'r> ClusterNames<'r> {
     pub(crate) fn of(&self, cluster: &Cluster) -> String {
         let (sources, counts) = (&self.report.sources, self.counts.get_or_init(|| Counts::of(self.report)));
         let Some(&first) = places(cluster).first() else { return cluster.name.clone() };
+        if let Some(stage) = stage(cluster) {
+            return if counts.stages.get(stage) == Some(&1) { stage.to_owned() } else { format!("{stage} ({})", cluster.name) };
+        }
         let (file, folder) = (sources.name(first.file), folder_of(cluster));
 
         let has_own_folder = !folder.is_empty() && counts.folders.get(folder) == Some(&1);
@@ -94,10 +98,17 @@ impl<'r> Counts<'r> {
             let Some(first) = places(cluster).first() else { continue };
             *counts.folders.entry(folder_of(cluster)).or_default() += 1;
             *counts.files.entry(first.file).or_default() += 1;
+            if let Some(stage) = stage(cluster) {
+*counts.stages.entry(stage).or_default() += 1;
+}
             *counts.places.entry(*first).or_default() += 1;
         }
         counts
     }
+}
+
+fn stage(cluster: &Cluster) -> Option<&str> {
+    forecast(cluster)?.stage.as_deref()
 }
 
 /// Empty for a cluster that needs no other name.

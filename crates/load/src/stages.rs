@@ -133,6 +133,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // A state may be old, so it has no say in how the files are read.
     let mut loaded =
         Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters };
-    state::add(&mut loaded, options.states, options.earlier);
+    state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
     loaded
 }

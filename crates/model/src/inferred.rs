@@ -44,7 +44,9 @@ pub struct Inferred {
     pub built_elsewhere: HashSet<crate::ProcessRef>,
     /// The images that a node's own one is built from, if they are built here too. Only collected for a plan.
     pub base_images: HashMap<NodeRef, Vec<(Text, Build)>>,
-    /// How each Compose project is started.
+    /// The ways in which compose files are started.
+    pub stages: crate::stage::Stages,
+    /// What the commands of each Compose project do to its disks.
     pub launches: HashMap<DeploymentRef, Launch>,
     /// What each is called where it runs.
     pub project_names: HashMap<DeploymentRef, ProjectName>,

@@ -62,6 +62,7 @@ pub mod size_limits;
 pub mod slip;
 pub mod spread;
 mod stack;
+pub mod stage;
 pub mod started;
 pub mod state;
 pub mod storage;

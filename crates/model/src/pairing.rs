@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
+use crate::stage::{Stage, Stages};
 use crate::storage::disks::Disk;
-use crate::table::{NodeRef, Table};
+use crate::table::{DeploymentRef, NodeRef};
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::by_name::for_two_hosts;
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 use reading::text::Text;
 
@@ -20,7 +21,7 @@ use reading::text::Text;
 type Sign = fn(&Model, &Node) -> Vec<String>;
 
 /// The most telling first. A sign only counts if exactly one node has it on each side.
-const SIGNS: [Sign; 13] = [
+const SIGNS: [Sign; 14] = [
     // An operator numbers the pods of a pool, and may name them after ids that are not known.
     |_, node| in_pool(node, |member| &member.cluster),
     |_, node| in_pool(node, |member| path::file_name(&member.cluster)),
@@ -29,6 +30,8 @@ const SIGNS: [Sign; 13] = [
     |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect(),
     disks,
     |_, node| vec![node.name.clone()],
+    // The stages have moved to another folder.
+    |model, node| Vec::from_iter(Stage::of(model, node).map(|stage| format!("{} {}", stage.name, own_name(model, node)))),
     // A name only has as much of its path as it needs, so another file may change it.
     |model, node| vec![format!("{} {}", node.folder, own_name(model, node))],
     |_, node| addresses(node).collect(),
@@ -59,22 +62,42 @@ const SIGNS: [Sign; 13] = [
 
 /// The earlier node for each later one that has one.
 pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Node> {
-    let (mut old, mut new) = (Vec::from_iter(&before.nodes), Vec::from_iter(&after.nodes));
+    // Stages have the same disks and addresses, so each is only compared with its earlier self.
+    let (then, now) = (Stages::of(before), Stages::of(after));
+    let mut pairs = HashMap::default();
+    for (is, was) in now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was)) {
+        pairs.extend(by_signs(before, before.nodes_of(*was).collect(), after, after.nodes_of(*is).collect()));
+    }
+
+    let taken: HashSet<NodeRef> = pairs.values().map(|node| node.at).collect();
+    let old = before.nodes.iter().filter(|node| !taken.contains(&node.at)).collect();
+    let new = after.nodes.iter().filter(|node| !pairs.contains_key(&node.at)).collect();
+    let continued: HashSet<&DeploymentRef> = now.earlier.values().collect();
+    for (is, was) in by_signs(before, old, after, new) {
+        let is_in_stage = after.node(is).is_some_and(|node| Stage::of(after, node).is_some());
+        let is_of_other_stage = Stage::of(before, was).and(was.process).is_some_and(|at| continued.contains(&at.deployment));
+        if !(is_in_stage && is_of_other_stage) {
+            pairs.insert(is, was);
+        }
+    }
+    pairs
+}
+
+fn by_signs<'m>(before: &Model, mut old: Vec<&'m Node>, after: &Model, mut new: Vec<&Node>) -> HashMap<NodeRef, &'m Node> {
     let mut pairs: HashMap<NodeRef, &Node> = HashMap::default();
-    let mut is_taken: Table<NodeRef, bool> = vec![false; before.nodes.len()].into();
+    let mut taken = HashSet::default();
     for sign in SIGNS {
         let (of_old, of_new) = (owners(before, &old, sign), owners(after, &new, sign));
         for (text, later) in of_new {
             if let (Some(later), Some(Some(earlier))) = (later, of_old.get(&text))
                 && !pairs.contains_key(&later.at)
                 && may_be_same(before, earlier, after, later)
-                && let Some(is_taken @ false) = is_taken.get_mut(earlier.at)
+                && taken.insert(earlier.at)
             {
-                *is_taken = true;
                 pairs.insert(later.at, earlier);
             }
         }
-        old.retain(|node| is_taken.get(node.at) == Some(&false));
+        old.retain(|node| !taken.contains(&node.at));
         new.retain(|node| !pairs.contains_key(&node.at));
     }
     pairs

@@ -107,6 +107,51 @@ impl<K: Ord, V> IntoIterator for Groups<K, V> {
     }
 }
 
+/// Disjoint sets of 0..n.
+#[derive(Debug)]
+pub struct Union {
+    parent: Vec<usize>,
+}
+
+impl Union {
+    /// Each number in a set of its own.
+    pub fn new(n: usize) -> Union {
+        Union { parent: (0..n).collect() }
+    }
+
+    /// The smallest number in the set of `i`.
+    pub fn find(&mut self, mut i: usize) -> usize {
+        while let Some(&p) = self.parent.get(i) {
+            if p == i {
+                break;
+            }
+            let grand = self.parent.get(p).copied().unwrap_or(p);
+            if let Some(slot) = self.parent.get_mut(i) {
+                *slot = grand;
+            }
+            i = grand;
+        }
+        i
+    }
+
+    /// Makes one set of two.
+    pub fn join(&mut self, a: usize, b: usize) {
+        let (a, b) = (self.find(a), self.find(b));
+        if let Some(slot) = self.parent.get_mut(a.max(b)) {
+            *slot = a.min(b);
+        }
+    }
+
+    /// All sets.
+    pub fn sets(&mut self) -> Vec<Vec<usize>> {
+        let mut out = Groups::default();
+        for i in 0..self.parent.len() {
+            out.add(self.find(i), i);
+        }
+        out.into_values().collect()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};

@@ -24,6 +24,8 @@ pub struct Forecast {
     pub operator: Option<&'static str>,
     /// Its name is the one that the user gave it.
     pub is_named: bool,
+    /// What its stage is made of, if its nodes are started in several ways.
+    pub stage: Option<String>,
     /// Where each node is defined.
     pub places: Vec<Span>,
     /// What still works if nodes fail, in sentences. Only for `show`.

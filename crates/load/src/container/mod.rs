@@ -19,7 +19,9 @@ mod view;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::{Document, Instance, Phase};
+use model::inferred::Inferred;
+use model::stage::Stages;
+use model::{DeploymentRef, Document, Instance, Phase};
 use process::{Containers, Stage};
 use reading::compose::{Problem, WindowsPath};
 use reading::container::only_hides_variables;
@@ -36,7 +38,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     let mut stage = Stage { reader, model, found: Containers::default(), clients: Vec::new() };
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
-        let (place, first_own) = (place(stage.reader, deployment), stage.model.nodes.next());
+        let first_own = stage.model.nodes.next();
+let places = Places::of(stage.reader, stage.model, at, deployment);
         let is_complete = !deployment.problems.iter().any(hides_something);
         // The first pod of the last workload that has numbered ones, with the name of that workload.
         let mut last: Option<(Arc<Instance>, String)> = None;
@@ -54,7 +57,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
                 stage.read_further(deployment, own, name, is_complete);
                 continue;
             }
-            let plain = path::join(path::parent(&place), process.name.as_str());
+            let place = places.own.get(&process.file).unwrap_or(&places.first);
+            let plain = path::join(path::parent(place), process.name.as_str());
             let count = taken.entry(plain.clone()).or_insert(0);
             *count += 1;
             // A second service with this name in the folder comes from another file, so the name must say which one.
@@ -74,9 +78,30 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     found
 }
 
-/// The first file of a deployment, below the root. Several hosts may start the same files, so it counts as being in the folder of its host.
-fn place(reader: &Reader<'_>, deployment: &Deployment) -> String {
-    let file = deployment.files.first().map_or("", |file| reader.sources.name(*file));
+/// The files after which the containers of a deployment are named.
+struct Places {
+    first: String,
+    /// The files that keep their names if a command puts them on top of others.
+    own: HashMap<FileId, String>,
+}
+
+impl Places {
+    fn of(reader: &Reader<'_>, model: &mut Model, at: DeploymentRef, deployment: &Deployment) -> Places {
+        let Stages { all, starts, plain_folders, .. } = &mut Inferred::of_mut(model).stages;
+        let mut in_stage = |file: Option<&FileId>| {
+            let plain = place(reader, deployment, file.map_or("", |file| reader.sources.name(*file)));
+            let Some(stage) = all.get(&at) else { return plain };
+            let folder = path::child(path::parent(&plain), &stage.name).trim_end_matches('/').to_owned();
+            plain_folders.insert(folder.clone(), path::parent(&plain).to_owned());
+            path::child(&folder, path::file_name(&plain))
+        };
+        let independent = starts.get(&at).into_iter().flat_map(|starts| &starts.independent);
+        Places { first: in_stage(deployment.files.first()), own: independent.map(|file| (*file, in_stage(Some(file)))).collect() }
+    }
+}
+
+/// A file of a deployment, below the root. Several hosts may start the same files, so it counts as being in the folder of its host.
+fn place(reader: &Reader<'_>, deployment: &Deployment, file: &str) -> String {
     let at_home = deployment
         .home
         .as_deref()

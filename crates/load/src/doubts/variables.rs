@@ -6,6 +6,7 @@ use crate::shared::references::is_in_name;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Form;
 use model::doubts::KEYS;
+use model::stage::Stages;
 use reading::source::role_of;
 
 /// A value of a node that depends on a variable.
@@ -33,6 +34,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         return;
     }
 
+    let followed = Stages::of(model).followed_variables();
     let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
         if !notes.budget.spend(users.len())
@@ -42,7 +44,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             continue;
         }
         let code = reader.code(file);
-        for (name, value) in code.slice().split(b'\n').flat_map(assignments) {
+        for (name, value) in code.slice().split(b'\n').flat_map(assignments).filter(|(name, _)| !followed.contains(&name.span())) {
             let Some(users) = users.get(name.as_str()).filter(|users| notes.budget.spend(users.len())) else {
                 continue;
             };

@@ -17,7 +17,9 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use knowledge::kafka::list;
+use model::stage::Stage;
 use model::{Cluster, Clusters, Table, quorum};
+use reading::sort::Union;
 
 /// Groups the nodes of `model` into clusters, and says which of them are only in theirs because they are side by side.
 pub(crate) fn group(
@@ -30,12 +32,9 @@ pub(crate) fn group(
 ) -> (Clusters, Vec<NodeRef>) {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
-    if options.one_cluster && !free.is_empty() {
-        clusters.push(cluster(
-            std::mem::take(&mut free),
-            "all nodes are one cluster: --one-cluster".into(),
-            true,
-        ));
+    if options.one_cluster {
+        let all = by_stage(model, std::mem::take(&mut free));
+        clusters.extend(all.map(|(_, nodes)| cluster(nodes, "all nodes are one cluster: --one-cluster".into(), true)));
     }
     for wanted in options.clusters {
         let inside = |n: &NodeRef| {
@@ -44,9 +43,12 @@ pub(crate) fn group(
         };
         let (nodes, rest): (Vec<_>, Vec<_>) = free.iter().copied().partition(inside);
         free = rest;
-        if !nodes.is_empty() {
+        for (stage, nodes) in by_stage(model, nodes) {
             let mut declared = cluster(nodes, "declared in kraftlint.toml".into(), true);
-            declared.name = wanted.name.clone().unwrap_or_default();
+            declared.name = match &wanted.name {
+Some(name) if !stage.is_empty() => path::child(name, stage),
+name => name.clone().unwrap_or_default(),
+};
             clusters.push(declared);
         }
     }
@@ -89,6 +91,20 @@ pub(crate) fn group(
         }
     }
     (clusters.into(), joined)
+}
+
+/// Nodes that the user has put together, by the stages that they have several of.
+fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, Vec<NodeRef>)> {
+    let has_several = distinct(nodes.iter().map(|node| compose_stage(model, *node))).len() > 1;
+    let mut stages = Groups::default();
+    for node in nodes {
+        stages.add(if has_several { compose_stage(model, node) } else { "" }, node);
+    }
+    stages.into_iter()
+}
+
+fn compose_stage(model: &Model, node: NodeRef) -> &str {
+    model.node(node).and_then(|node| Stage::of(model, node)).map_or("", |stage| &stage.name)
 }
 
 /// Records why a node is in the cluster even though its file looks unused.
@@ -140,7 +156,7 @@ fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterat
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
         let maker = nodes.get(n).and_then(|node| maker(model, node));
         let variant = nodes.get(n).and_then(|node| selected.variants.get(&node.anchor.file));
-        stages.add((inventory, maker, stage, variant), n);
+        stages.add((inventory, maker, stage, variant, compose_stage(model, n)), n);
     }
     stages.into_values()
 }
@@ -488,46 +504,6 @@ impl Whole {
             doubles.add(all, &group);
             self.members.extend(group);
         }
-    }
-}
-
-/// Disjoint sets of 0..n.
-struct Union {
-    parent: Vec<usize>,
-}
-
-impl Union {
-    fn new(n: usize) -> Union {
-        Union { parent: (0..n).collect() }
-    }
-
-    fn find(&mut self, mut i: usize) -> usize {
-        while let Some(&p) = self.parent.get(i) {
-            if p == i {
-                break;
-            }
-            let grand = self.parent.get(p).copied().unwrap_or(p);
-            if let Some(slot) = self.parent.get_mut(i) {
-                *slot = grand;
-            }
-            i = grand;
-        }
-        i
-    }
-
-    fn join(&mut self, a: usize, b: usize) {
-        let (a, b) = (self.find(a), self.find(b));
-        if let Some(slot) = self.parent.get_mut(a.max(b)) {
-            *slot = a.min(b);
-        }
-    }
-
-    fn sets(&mut self) -> Vec<Vec<usize>> {
-        let mut out = Groups::default();
-        for i in 0..self.parent.len() {
-            out.add(self.find(i), i);
-        }
-        out.into_values().collect()
     }
 }
 

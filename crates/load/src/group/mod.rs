@@ -30,10 +30,8 @@ pub(crate) fn clusters(
     scripts: &[ScriptFile],
     selected: &Selected,
 ) -> Clusters {
-    let root_name = path::file_name(reader.names.root);
-    let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
     let (mut clusters, side_by_side) =
-        grouping::group(model, &reader.sources, &reader.options, scripts, selected, root_name);
+        grouping::group(model, &reader.sources, &reader.options, scripts, selected, reader.names.of_root());
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
     Inferred::of_mut(model).doubts.add(guess, side_by_side.into_iter().map(Target::Node));

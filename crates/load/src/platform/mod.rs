@@ -3,6 +3,7 @@
 pub(crate) mod ansible;
 pub(crate) mod base_images;
 mod builds;
+mod compose;
 mod copies;
 mod docker;
 mod docker_run;
@@ -21,8 +22,6 @@ use std::collections::BTreeMap;
 use crate::shared::prelude::*;
 use ansible::Applied;
 use kubernetes::Manifests;
-use model::Platform;
-use reading::compose::{self, Project};
 use reading::source::role_of;
 
 /// What the platforms have found.
@@ -50,7 +49,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let rest = Vec::from_iter(
         files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
     );
-    let mut projects = of_compose(reader, &rest);
+    let commands = launch::commands(reader, &rest);
+let mut projects = compose::projects(reader, &rest, commands);
     let of_env_files = env_files::read(reader, &mut projects, &rest);
     templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
     machines.append(of_env_files);
@@ -58,8 +58,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     BTreeMap::from_iter(of_ansible.into_iter().chain(filled))
         .into_iter()
         .for_each(|(file, what)| note(reader, file, what));
-    model.deployments =
-        projects.into_iter().map(|project| docker::deployment(Platform::Compose, project)).collect();
+    compose::add(reader, &mut model, projects);
     machines.add_to(reader, &mut model);
     launch::read(reader, &mut model, &rest);
 
@@ -101,20 +100,4 @@ pub(crate) fn add_lone_images(reader: &mut Reader<'_>, model: &mut Model, named:
         model.deployments.push(deployment);
     }
     first
-}
-
-fn of_compose(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Vec<Project> {
-    let yaml: Vec<(FileId, bool)> =
-        files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, f)| (*f, c.named)).collect();
-    let (found, amending) =
-        compose::projects_with_guesses(reader.files, &mut reader.sources, &yaml, reader.options.compose);
-    reader.amending = amending;
-    for (file, why) in found.skipped {
-        reader.log.note(reader.sources.name(file), false, why);
-    }
-    for (file, what) in found.used {
-        reader.log.note(reader.sources.name(file), true, what);
-    }
-    reader.log.comments.extend(found.comments);
-    found.projects
 }

@@ -9,7 +9,8 @@ use model::Clusters;
 use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site};
-use reading::compose::name_from_folder;
+use model::stage::Stages;
+use reading::compose::{Start, is_default_file, name_from_folder};
 use reading::text::HOLE;
 use scripts::{Scripts, Transfer};
 
@@ -42,8 +43,12 @@ pub(crate) fn add(
     let mut names = HashMap::default();
     for (at, launch) in launches.iter().filter(|(at, _)| model.nodes_of(**at).next().is_some()) {
         let Some(deployment) = model.deployments.get(*at) else { continue };
-        let sites = sites.get(at).map_or(&[][..], Vec::as_slice);
-        let project = Project { reader, deployment, launch, sites, copies: &scripts.copies };
+        let mut sites = sites.get(at).cloned().unwrap_or_default();
+        let stages = Stages::of(model);
+        if let Some(starts) = stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some()) {
+            sites.retain(|site| starts.all.iter().any(|start| may_be_start(&reader.sources, site, start)));
+        }
+        let project = Project { reader, deployment, launch, sites: &sites, copies: &scripts.copies };
 
         let site = match (project.site(), earlier.get(launch.key.as_str())) {
             // A command that is only added or removed does not move a cluster that runs.
@@ -68,6 +73,18 @@ fn name_on_host(site: &Site) -> Option<String> {
         .filter(|name| !name.is_empty())
 }
 
+/// Is it the command of this stage, and not of another one on the same base?
+fn may_be_start(sources: &Sources, site: &Site, start: &Start) -> bool {
+    let fit = |option, own: Vec<&str>| {
+        site.values(option).count() == own.len()
+            && site.values(option).zip(own).all(|(written, file)| path::fits(path::file_name(written), path::file_name(file)))
+    };
+    let files = Vec::from_iter(start.files.iter().map(|file| sources.name(*file)));
+    let is_default = site.values("-f").next().is_none() && files.iter().all(|file| is_default_file(path::file_name(file)));
+    (is_default || fit("-f", files))
+        && (start.env_files.is_empty() || fit("--env-file", start.env_files.iter().map(String::as_str).collect()))
+}
+
 /// Compose finds the first file by itself, or it is given.
 fn is_same_start(one: &Site, other: &Site) -> bool {
     one.folder == other.folder
@@ -90,7 +107,7 @@ impl Project<'_, '_> {
             site.options.iter_mut().filter(|(option, file)| *option == "--env-file" && file.contains(HOLE))
         {
             if let Some(own) =
-                self.env_file(file).filter(|own| sites::matches(file, own) && !file.ends_with(HOLE))
+                self.env_file(file).filter(|own| path::fits(file, own) && !file.ends_with(HOLE))
             {
                 own.clone_into(file);
             }

@@ -95,7 +95,7 @@ impl Projects<'_> {
                     return Vec::new();
                 }
                 let pattern = path::join(start, written);
-                let found = Vec::from_iter(self.all.iter().filter(|one| matches(&pattern, &one.file)));
+                let found = Vec::from_iter(self.all.iter().filter(|one| path::fits(&pattern, &one.file)));
                 if !found.is_empty() {
                     return if pattern.contains(HOLE) { meant_among(found) } else { found };
                 }
@@ -140,14 +140,6 @@ fn meant_among(mut found: Vec<&Project>) -> Vec<&Project> {
     }
     found.retain(|project| sizes.len() == 1 && sizes.contains_key(&project.cluster));
     found
-}
-
-/// A hole stands for any text.
-pub(super) fn matches(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split(HOLE);
-    let Some(rest) = parts.next().and_then(|start| text.strip_prefix(start)) else { return false };
-    let Some(end) = parts.next_back() else { return rest.is_empty() };
-    parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)).is_some_and(|rest| rest.ends_with(end))
 }
 
 fn with_default_name(file: &str) -> String {

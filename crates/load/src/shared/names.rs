@@ -15,6 +15,14 @@ impl<'a> Names<'a> {
         Names { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
     }
 
+    /// What a cluster is called if its nodes share no folder below the root.
+    pub(crate) fn of_root(self) -> &'a str {
+        match path::file_name(self.root) {
+            "" | "." | ".." => "cluster",
+            name => name,
+        }
+    }
+
     /// The folder of the setup that a file is in, but none above the root.
     pub(crate) fn top(self, model: &Model, file: &'a str) -> &'a str {
         std::cmp::max_by_key(model.setup(file), self.root, |folder| folder.len())

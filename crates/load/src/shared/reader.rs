@@ -48,8 +48,6 @@ pub(crate) struct Reader<'a> {
     routines: RefCell<HashMap<FileId, Rc<[Routine]>>>,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
-    /// The compose files that were put on top of another one only because they change its services.
-    pub(crate) amending: HashSet<FileId>,
     /// Shell files that were read as the env file of a host.
     pub(crate) sourced: HashSet<FileId>,
     /// Each rendered unit has an entry, because its name may not show what it is.
@@ -88,7 +86,6 @@ impl<'a> Reader<'a> {
             assumed: Assumed::default(),
             routines: RefCell::default(),
             in_containers: HashSet::default(),
-            amending: HashSet::default(),
             sourced: HashSet::default(),
             drop_ins: DropIns::default(),
             rendered_units: Vec::new(),

@@ -14,7 +14,7 @@ use reading::source::{FileId, Sources, StateFolder};
 use reading::state::{self, State};
 
 /// `earlier` is the revision that runs, if there are two. It has been given the same `folders`.
-pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], earlier: Option<Side<'_>>) {
+pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], root_name: &str, earlier: Option<Side<'_>>) {
     for (number, folder) in folders.iter().enumerate() {
         let files = folder.files.iter().map(|(name, content)| loaded.sources.share(name, content.clone()));
         let files = Vec::from_iter(files);
@@ -25,7 +25,7 @@ pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], earlier: Option<
 
         let now = Side { model: &loaded.model, clusters: &loaded.clusters };
         let inherited = earlier.and_then(|earlier| heir(number, earlier, now));
-        let mut owner = inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), now));
+        let mut owner = inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), root_name, now));
 
         let models = earlier.iter().chain([&now]).map(|side| side.model);
         secrets::hide(&mut state, models.flat_map(|model| model.nodes.iter()), &mut loaded.sources);

@@ -7,6 +7,7 @@ use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Cluster;
 use model::change::Side;
+use model::stage::{Stage, Stages};
 use model::state::{Owner, address_in_files, address_of};
 use reading::state::{State, Value};
 
@@ -28,18 +29,21 @@ struct Fit {
     node_ids: i8,
 }
 
-pub(super) fn find(state: &State, name: Option<&str>, files: Side<'_>) -> Owner {
-    let mut clusters = files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty());
-    if let Some(name) = name {
-        return clusters
-            .find(|(_, cluster)| cluster.name == name)
-            .map_or(Owner::Nobody, |(at, _)| Owner::Cluster(at));
-    }
-
+pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Side<'_>) -> Owner {
     let saved = Marks::of_state(state);
-    let mut fits =
-        Vec::from_iter(clusters.map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)));
+    let stages = Stages::of(files.model);
+    let mut clusters = Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
+    clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
+    clusters.order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));
+
+    let mut fits = Vec::from_iter(clusters.into_iter().map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)));
     fits.order_by_key(|(fit, _)| Reverse(*fit));
+    // The stage that fits best stands for the others.
+    let mut seen = HashSet::default();
+    fits.retain(|(_, at)| seen.insert(stages.first_cluster(*at)));
+    if name.is_some() {
+        return fits.first().map_or(Owner::Nobody, |(_, at)| Owner::Cluster(*at));
+    }
 
     match *fits.as_slice() {
         // With a single cluster, one difference is a fault to report.
@@ -50,6 +54,17 @@ pub(super) fn find(state: &State, name: Option<&str>, files: Side<'_>) -> Owner 
         }
         _ => Owner::Nobody,
     }
+}
+
+/// A name without a stage means any of them.
+fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> bool {
+    let Some(stage) = Stage::of_cluster(model, cluster).filter(|_| cluster.name != name) else { return cluster.name == name };
+    let numbered = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
+    !stage.name.is_empty()
+        && (numbered
+            || cluster.name == path::child(name, &stage.name)
+            || cluster.name == stage.name && name == root_name
+            || Stages::of(model).plain_name(&cluster.name).as_deref() == Some(name))
 }
 
 impl Marks {

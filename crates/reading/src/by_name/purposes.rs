@@ -16,6 +16,11 @@ pub fn is_stage(name: &str) -> bool {
     is_among(name, &AT_HOME) || is_among(name, &TRIAL) || is_among(name, &LIVE)
 }
 
+/// Is this a word for production?
+pub fn is_live(name: &str) -> bool {
+    LIVE.contains(&name)
+}
+
 /// Is this a stage or profile for a run on the developer's machine?
 pub fn is_at_home(name: &str) -> bool {
     AT_HOME.contains(&name) || name == "localhost"

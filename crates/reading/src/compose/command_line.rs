@@ -29,6 +29,21 @@ impl<'w> CommandLine<'w> {
         Some(CommandLine::from_options(words, program + 1))
     }
 
+    /// Reads `docker stack deploy`, whose options come after the verb.
+    pub fn of_stack(words: &[&'w str]) -> Option<CommandLine<'w>> {
+        let verb = words.windows(2).take(4).position(|pair| pair == ["stack", "deploy"])? + 1;
+        let mut options = Vec::new();
+        let mut rest = words.iter().skip(verb + 1).take_while(|word| **word != "deploy");
+        while let Some(word) = rest.next() {
+            let list = match *word {
+                "-c" | "--compose-file" => rest.next().copied(),
+                _ => word.strip_prefix("--compose-file="),
+            };
+            options.extend(list.into_iter().flat_map(|list| list.split(',')).map(|file| ("-f", file)));
+        }
+        (!options.is_empty()).then_some(CommandLine { options, verb })
+    }
+
     /// Reads the options that start at the word `first`.
     pub(super) fn from_options(words: &[&'w str], first: usize) -> CommandLine<'w> {
         let mut line = CommandLine { options: Vec::new(), verb: first };

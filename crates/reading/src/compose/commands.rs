@@ -1,75 +1,111 @@
-//! `docker compose -f a.yml -f b.yml --env-file x.env` lines in a repository: in scripts, Makefiles, READMEs,
-//! CI files and comments. They show which files belong together and where variables are set. Nothing is
-//! executed; only the file names are used.
+//! Commands such as `docker compose -f a.yml -f b.yml up`, wherever they stand: in guides, comments, PowerShell or `package.json`.
+//! Such text is not interpreted; only the words of each line count.
 
 use super::command_line::{CommandLine, is_program};
-use super::recognise::MAIN;
+use super::starts::Basis;
 use crate::by_name;
-use crate::hash::{HashMap, HashSet};
-use crate::source::{FileId, Files, Kind, Sources, path};
+use crate::hash::HashSet;
+use crate::source::{FileId, Files, Sources, Span, path};
+use crate::text::{HOLE, Holes as _, Text};
 
-/// One command: its compose files and its env files, all of which exist.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct Command {
-    pub(super) files: Vec<FileId>,
+/// A call of Compose, as it is written. Its paths may have holes.
+#[derive(Debug, Clone, Default)]
+pub struct Command {
+    /// How sure it is that it starts its files.
+    pub basis: Basis,
+    /// The file that has it.
+    pub file: String,
+    /// The target or job in that file.
+    pub routine: String,
+    /// The word `up`, if it was parsed.
+    pub place: Option<Span>,
+    /// Where it may run, the likeliest first.
+    pub folders: Vec<String>,
+    /// `-f`, or `COMPOSE_FILE`.
+    pub files: Vec<String>,
+    /// `--profile`, or `COMPOSE_PROFILES`.
+    pub profiles: Vec<String>,
+    /// What its shell exports.
+    pub variables: Vec<(Text, Text)>,
     pub(super) env_files: Vec<String>,
+    /// The words after its verb.
+    pub(super) services: Vec<String>,
+    /// In a text, the variables right before it.
+    pub(super) assignments: Vec<(String, String)>,
+    has_project_directory: bool,
 }
+
+impl Command {
+    /// The one with these `words`, of which `line` has the options.
+    pub fn new(line: &CommandLine<'_>, words: &[&str], basis: Basis) -> Command {
+        let owned = |option| line.values(option).map(str::to_owned).collect();
+        Command {
+            basis: if matches!(words.get(line.verb), Some(&("up" | "deploy"))) { basis } else { Basis::Mentioned },
+            files: line.files().map(str::to_owned).collect(),
+            env_files: owned("--env-file"),
+            profiles: owned("--profile"),
+            services: words.iter().skip(line.verb + 1).take(MAX_SERVICES).map(|word| (*word).to_owned()).collect(),
+            has_project_directory: line.values("--project-directory").next().is_some(),
+            ..Command::default()
+        }
+    }
+
+    /// Applies a variable with which Compose chooses files or profiles. The options win.
+    pub fn set(&mut self, name: &str, value: &str) {
+        let list = |separators: &[char]| value.split(separators).filter(|one| !one.is_empty()).map(str::to_owned).collect();
+        match name {
+            "COMPOSE_FILE" if self.files.is_empty() => self.files = list(&[':', ';']),
+            "COMPOSE_ENV_FILES" if self.env_files.is_empty() => self.env_files = list(&[',']),
+            "COMPOSE_PROFILES" if self.profiles.is_empty() => self.profiles = list(&[',']),
+            _ => {}
+        }
+    }
+}
+
+/// In a guide, the rest of a paragraph may follow a command.
+const MAX_SERVICES: usize = 64;
 
 /// How the projects of a repository are started.
 #[derive(Debug, Default)]
 pub(super) struct Habits {
-    /// The commands that name more files than Compose finds on its own, without duplicates.
     pub(super) commands: Vec<Command>,
     /// Variables that are set in a script, a sample env file or a README.
     pub(super) given: HashSet<String>,
 }
 
-/// A command as written.
-#[derive(Debug, Default)]
-struct Written {
-    files: Vec<String>,
-    env_files: Vec<String>,
-    has_project_directory: bool,
-}
-
-/// Finds commands, and the variables of `unset` that are set somewhere. Files that run `inside` containers do
+/// Adds to the `parsed` commands, and finds the variables of `unset` that are set somewhere. Files that run `inside` containers do
 /// not set any.
 pub(super) fn find(
     files: &dyn Files,
     sources: &Sources,
+    parsed: &[Command],
     unset: &HashSet<String>,
     inside: &HashSet<FileId>,
 ) -> Habits {
-    let known: HashMap<&str, FileId> = sources.ids().map(|id| (sources.name(id), id)).collect();
-    let mut found = Habits::default();
+    let understood: HashSet<&str> = parsed.iter().map(|command| command.file.as_str()).collect();
+    let mut found = Habits { commands: parsed.to_vec(), ..Habits::default() };
     let mut add = |name: &str, bytes: &[u8]| {
-        let is_inside = known.get(name).is_some_and(|id| inside.contains(id));
-        if is_inside {
-            return;
-        }
         if !unset.is_empty() && (may_hold_commands(path::file_name(name)) || name.contains(".github/")) {
             found.given.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
         }
         let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
-        if !has(b"COMPOSE_FILE=")
-            && !(has(b"compose") && (has(b" -f") || has(b"--file") || has(b"--env-file")))
-        {
+        if !has(b"compose") && !has(b"COMPOSE_FILE=") && !has(b"stack deploy") {
             return;
         }
-        for written in commands(&String::from_utf8_lossy(bytes)) {
-            let command = resolve(files, &known, path::parent(name), &written);
-            found.commands.extend(command.filter(|c| !found.commands.contains(c)));
+        for mut command in commands(name, &String::from_utf8_lossy(bytes)) {
+            if understood.contains(name) {
+                command.basis = Basis::Mentioned;
+            }
+            found.commands.push(command);
         }
     };
-    for id in sources.ids() {
+    for id in sources.ids().filter(|id| !inside.contains(id)) {
         add(sources.name(id), sources.file(id).bytes());
     }
-    for name in files.listed(&may_hold_commands) {
-        if known.contains_key(name.as_str()) {
-            continue;
+    for name in files.listed(&may_hold_commands).iter().filter(|name| sources.find(name).is_none()) {
+        if let Ok(bytes) = files.read(name) {
+            add(name, &bytes);
         }
-        let Ok(bytes) = files.read(&name) else { continue };
-        add(&name, &bytes);
     }
     found
 }
@@ -94,101 +130,94 @@ fn may_hold_commands(name: &str) -> bool {
     is_sample || is_guide || by_name::has_commands(&name)
 }
 
-/// The files that a command in `folder` refers to. A command without `-f` uses those of the folder.
-fn resolve(
-    files: &dyn Files,
-    known: &HashMap<&str, FileId>,
-    folder: &str,
-    written: &Written,
-) -> Option<Command> {
-    let mut found = Command { files: Vec::new(), env_files: Vec::new() };
-    let mut home = folder.to_owned();
-    for (i, file) in written.files.iter().enumerate() {
-        let (id, from) = locate(known, folder, file)?;
-        found.files.push(id);
-        if i == 0 {
-            home = from;
+/// The commands in the text of a file.
+fn commands(file: &str, text: &str) -> Vec<Command> {
+    let text = text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ");
+    let (mut found, mut entered) = (Vec::new(), String::new());
+    for line in text.lines() {
+        if line.starts_with("```") {
+            entered.clear();
         }
-    }
-    if written.files.is_empty() {
-        found.files.extend(MAIN.iter().find_map(|name| known.get(path::child(folder, name).as_str())));
-    }
-    for file in &written.env_files {
-        let file = path::join(&home, file);
-        if files.kind(&file) != Kind::File {
-            return None;
+        if !["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "].iter().any(|word| line.contains(word)) {
+            continue;
         }
-        found.env_files.push(file);
-    }
-    let says_more = found.files.len() > 1 || !found.env_files.is_empty();
-    (says_more && !found.files.is_empty()).then_some(found)
-}
+        let line = with_holes(line).replace('\\', "/");
+        let words = line.split([' ', '\t', '"', '\'', '`', '[', ']', '(', ')']).map(|word| word.trim_matches([',', ';']));
+        let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
 
-/// The file that a command in `folder` names, and the folder that its path starts from: that folder, one above
-/// it, or one that the command changes to first.
-fn locate(known: &HashMap<&str, FileId>, folder: &str, file: &str) -> Option<(FileId, String)> {
-    // A variable in a script's path usually holds a folder.
-    let is_variable = file.starts_with('$');
-    let file = if is_variable { file.split_once('/')?.1 } else { file };
-    let mut base = folder;
-    loop {
-        if let Some(id) = known.get(path::join(base, file).as_str()) {
-            return Some((*id, base.to_owned()));
-        }
-        if path::parent(base) == base {
-            break;
-        }
-        base = path::parent(base);
-    }
-    let file = path::normalise(file);
-    let below = |name: &str| name.strip_suffix(file.as_str())?.strip_suffix('/').map(str::to_owned);
-    let mut same = known.iter().filter(|(name, _)| path::is_below(name, folder));
-    let (id, base) = same.find_map(|(name, id)| Some((*id, below(name)?)))?;
-    same.all(|(name, _)| below(name).is_none()).then_some((id, base))
-}
-
-/// The commands in a text.
-fn commands(text: &str) -> Vec<Written> {
-    let text = text.replace("\\\r\n", " ").replace("\\\n", " ");
-    let mut found = Vec::new();
-    // `--file` and `--env-file` have `-f` in them, too.
-    for line in text.lines().filter(|line| line.contains("-f") || line.contains("COMPOSE_FILE=")) {
-        let words = line.split([' ', '\t', '"', '\'', '`', ',', '[', ']', '(', ')']);
-        let words: Vec<&str> = words.filter(|w| !w.is_empty()).collect();
-        for (at, word) in words.iter().enumerate() {
-            if let Some((_, list)) = word.split_once("COMPOSE_FILE=") {
-                let files = list.split([':', ';']).filter(|f| !f.is_empty()).map(str::to_owned).collect();
-                found.push(Written { files, ..Written::default() });
+        let mut at = 0;
+        while at < words.len() {
+            if let Some(["cd", folder, ..]) = words.get(at..) {
+                (*folder).clone_into(&mut entered);
             }
-            // `COMPOSE_FILES := -f a.yml -f b.yml`, `compose_args=(-f a.yml …)`
-            let is_variable = word.to_ascii_lowercase().starts_with("compose_");
-            let line = match words.get(at + 1) {
-                Some(&("=" | ":=" | "?=")) if is_variable => CommandLine::from_options(&words, at + 2),
-                _ if is_program(word) || is_variable && word.ends_with(['=', ':']) => {
-                    CommandLine::from_options(&words, at + 1)
-                }
-                _ => continue,
+            let Some((mut command, next)) = command_at(file, &words, at) else {
+                at += 1;
+                continue;
             };
-            found.push(Written {
-                files: line.files().map(str::to_owned).collect(),
-                env_files: line.values("--env-file").map(str::to_owned).collect(),
-                has_project_directory: line.values("--project-directory").next().is_some(),
-            });
+            command.folders.extend(path::folders_above(file).map(|above| path::join(above, &entered)));
+            command.folders.extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
+            found.push(Command { file: file.to_owned(), ..command });
+            at = next;
         }
     }
-    found.retain(|written| !written.files.is_empty() || !written.env_files.is_empty());
     found
 }
 
-/// The files of each command in a script or guide that starts several of them, in its order.
-pub fn started_together(files: &dyn Files, sources: &Sources) -> Vec<Vec<FileId>> {
-    let habits = find(files, sources, &HashSet::default(), &HashSet::default());
-    habits.commands.into_iter().map(|command| command.files).filter(|files| files.len() > 1).collect()
+/// The command that begins at this word, and the position after its options.
+fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)> {
+    let (before, rest) = words.split_at_checked(at)?;
+    if let Some((_, list)) = rest.first()?.split_once("COMPOSE_FILE=") {
+        let mut command = Command { basis: Basis::Mentioned, ..Command::default() };
+        command.set("COMPOSE_FILE", list);
+        return Some((command, at + 1));
+    }
+
+    let (line, basis) = match rest {
+        ["stack", "deploy", ..] => (CommandLine::of_stack(rest)?, Basis::Described),
+        [program, ..] if is_program(program) => (CommandLine::from_options(rest, 1), Basis::Described),
+        // `FILES := -f a.yml -f b.yml`
+        ["-f" | "--file" | "--env-file", ..] => (CommandLine::from_options(rest, 0), Basis::Mentioned),
+        _ => return None,
+    };
+    let mut command = Command::new(&line, rest, basis);
+    for (name, value) in before.iter().rev().skip_while(|word| **word == "docker").map_while(|word| word.split_once('=')) {
+        command.set(name, value);
+        // A guide has placeholders for most other values.
+        let is_meant = !file.ends_with(".md") || by_name::is_stage(value) || value.parse::<u32>().is_ok();
+        if is_meant && !name.is_empty() && !value.is_empty() && !value.has_hole() {
+            command.assignments.push((name.to_owned(), value.to_owned()));
+        }
+    }
+
+    let has_options = match basis {
+        Basis::Mentioned => command.files.len() > 1,
+        _ => !command.files.is_empty() || !command.env_files.is_empty(),
+    };
+    (has_options || command.basis != Basis::Mentioned).then_some((command, at + line.verb))
+}
+
+/// The line with a hole for each `$NAME`, `${NAME}`, `$(NAME)`, `{{ name }}` and `<name>`.
+fn with_holes(line: &str) -> String {
+    const BRACKETS: [(&str, &str); 5] = [("${{", "}}"), ("{{", "}}"), ("${", "}"), ("$(", ")"), ("<", ">")];
+    let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+
+    let (mut result, mut rest) = (String::new(), line);
+    while let Some(first) = rest.chars().next() {
+        let in_brackets = BRACKETS.iter().find_map(|(open, close)| {
+            let inside = rest.strip_prefix(open)?.trim_start();
+            inside.trim_start_matches(|c| is_in_name(c) || ".:-|".contains(c)).trim_start().strip_prefix(close)
+        });
+        let plain = rest.strip_prefix('$').filter(|name| name.starts_with(is_in_name));
+        let after = in_brackets.or(plain.map(|name| name.trim_start_matches(is_in_name)));
+        result.push(if after.is_some() { HOLE } else { first });
+        rest = after.or(rest.get(first.len_utf8()..)).unwrap_or_default();
+    }
+    result
 }
 
 /// Does a command in a script or guide start compose files with `--project-directory`?
 pub fn sets_project_directory(text: &str) -> bool {
-    commands(text).iter().any(|command| command.has_project_directory)
+    commands("", text).iter().any(|command| command.has_project_directory)
 }
 
 #[cfg(test)]
@@ -199,15 +228,17 @@ mod tests {
     fn finds_commands() {
         let told = |text: &str| {
             let one =
-                |w: &Written| format!("{} {}", w.files.join("+"), w.env_files.join("+")).trim().to_owned();
-            commands(text).iter().map(one).collect::<Vec<_>>().join("; ")
+                |w: &Command| format!("{} {}", w.files.join("+"), w.env_files.join("+")).trim().to_owned();
+            commands("", text).iter().map(one).collect::<Vec<_>>().join("; ").replace(HOLE, "?")
         };
         assert_eq!(told("# docker compose -f a.yml -f x/b.yml up -d mq"), "a.yml+x/b.yml");
         assert_eq!(
             told("docker-compose --env-file e \\\n  -f a.yml \\\n  --file=b.yml config -q"),
             "a.yml+b.yml e"
         );
-        assert_eq!(told("up:\n\tCOMPOSE_FILE=a.yml:b.yml docker compose up"), "a.yml+b.yml");
+        assert_eq!(told("COMPOSE_FILE=a.yml:b.yml"), "a.yml+b.yml");
+assert_eq!(told("docker stack deploy -c a.yml -c {{ stage }}.yml shop"), "a.yml+?.yml");
+assert_eq!(told("docker compose -f .\\a.yml `\r\n -f b.$(ENV).yml up"), "./a.yml+b.?.yml");
         assert_eq!(told("\"start\": \"docker compose -f a.yml -f b.yml up\","), "a.yml+b.yml");
         assert_eq!(told("COMPOSE_FILES := -f a.yml -f b.yml"), "a.yml+b.yml");
         assert_eq!(told("compose_args=(-f a.yml -f b.yml)"), "a.yml+b.yml");
@@ -220,18 +251,5 @@ mod tests {
         assert_eq!(names("A=1\nexport B=x\nC=\nif [ $D == 1 ]\nE_1=${E_1:-3} make"), "A B E_1");
         assert!(["sample.env", ".env.example", "env.sh", ".envrc"].into_iter().all(may_hold_commands));
         assert!(![".env", "environment.yml"].into_iter().any(may_hold_commands));
-    }
-
-    #[test]
-    fn finds_files_as_seen_from_a_command() {
-        let names = ["a.yml", "deploy/a.yml", "deploy/only.yml", "x/deploy/two.yml", "y/deploy/two.yml"];
-        let known: HashMap<&str, FileId> = names.iter().zip(0..).map(|(n, i)| (*n, FileId(i))).collect();
-        let find = |folder: &str, file: &str| locate(&known, folder, file).map(|(f, from)| (f.0, from));
-        assert_eq!(find("deploy", "a.yml"), Some((1, "deploy".into())));
-        assert_eq!(find("deploy", "../a.yml"), Some((0, "deploy".into())));
-        assert_eq!(find("docs", "a.yml"), Some((0, String::new())));
-        assert_eq!(find("", "only.yml"), Some((2, "deploy".into())));
-        assert_eq!(find("", "$HERE/only.yml"), Some((2, "deploy".into())));
-        assert_eq!(find("", "two.yml"), None);
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::load::{Loaded, load};
 use super::options::{Options, Spec, View};
 use super::project_env_files::{self, ProjectVariables};
+use super::starts::{Basis, Start};
 use super::store::Store;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
@@ -16,8 +17,6 @@ pub(super) struct Finder<'a> {
     view: View,
     /// The files that the user or a `.env` names.
     pub(super) named: HashSet<FileId>,
-    /// The files that were put on top of another one because they change its services.
-    pub(super) amending: HashSet<FileId>,
     /// The last variables, and the place that they are for: the projects of a folder share them.
     variables: Option<(Option<Place>, Rc<ProjectVariables>)>,
     /// Candidates that are not compose files, and why, as a noun phrase.
@@ -36,8 +35,8 @@ impl<'a> Finder<'a> {
         view: View,
     ) -> Finder<'a> {
         let store = Store::new(files, sources, view);
-        let (named, amending) = (HashSet::default(), HashSet::default());
-        Finder { store, files, options, view, named, amending, variables: None, skipped: Vec::new() }
+        
+        Finder { store, files, options, view, named: HashSet::default(), variables: None, skipped: Vec::new() }
     }
 
     pub(super) fn load(&mut self, spec: &Spec) -> Loaded {
@@ -45,8 +44,19 @@ impl<'a> Finder<'a> {
         load(&mut self.store, self.options, self.view, spec, &given)
     }
 
+    /// Loads a project whose files the user or a `.env` names.
+    pub(super) fn load_chosen(&mut self, spec: &Spec, basis: Basis) -> Loaded {
+        let mut loaded = self.load(spec);
+        let (env_files, profiles) = (spec.env_files.clone(), spec.profiles.clone());
+        loaded.starts.all.push(Start { env_files, profiles, ..Start::of(&loaded.project, basis) });
+        loaded
+    }
+
     /// The variables of a project.
     fn variables(&mut self, spec: &Spec) -> Rc<ProjectVariables> {
+        if !spec.variables.is_empty() {
+            return Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
+        }
         let is_bare =
             spec.home.is_none() && spec.env_files.is_empty() && self.files.lacks(&spec.folder, &[".env"]);
         if let Some((place, known)) = &self.variables {
@@ -81,8 +91,12 @@ impl<'a> Finder<'a> {
 
     /// The files of `COMPOSE_FILE`, which `--env` or the folder's `.env` may set.
     pub(super) fn compose_file(&mut self, folder: &str) -> Option<Vec<String>> {
-        let spec = Spec { folder: folder.to_owned(), ..Spec::default() };
-        let given = self.variables(&spec);
+        self.compose_file_of(&Spec { folder: folder.to_owned(), ..Spec::default() })
+    }
+
+    /// The same with the env files of `spec`.
+    pub(super) fn compose_file_of(&mut self, spec: &Spec) -> Option<Vec<String>> {
+        let given = self.variables(spec);
         let variables = &given.variables;
         let separator = variables.known("COMPOSE_PATH_SEPARATOR").filter(|s| !s.is_empty());
         // An empty part means the folder itself, which Compose rejects. For the rules, it is ignored.
@@ -92,6 +106,6 @@ impl<'a> Finder<'a> {
         let usual = if !is_compose && list.contains(';') { ";" } else { ":" };
         let separator = separator.unwrap_or(usual);
         let parts = list.split(separator).filter(|f| is_compose || !f.is_empty());
-        Some(parts.map(|f| path::join(folder, f)).collect())
+        Some(parts.map(|f| path::join(&spec.folder, f)).collect())
     }
 }

@@ -2,6 +2,7 @@
 
 use super::options::{Options, View};
 use super::projects::{self, Projects};
+use super::starts::Known;
 use crate::interpolate::Unset;
 use crate::source::{FileId, Files, Sources};
 
@@ -26,5 +27,5 @@ pub fn read(
         Unset::Empty => View::Compose,
         Unset::Hole => View::Rules,
     };
-    projects::read(files, sources, candidates, options, view).0
+    projects::read(files, sources, candidates, options, view, &Known::default()).0
 }

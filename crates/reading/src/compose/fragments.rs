@@ -1,20 +1,17 @@
 //! Files that Compose rejects on their own but that work together with others: an override without images, or a
 //! service on the network of a base file. They are read together with the files that complete them: those of
-//! their folder, those that a command in the repository names with them, or those of a folder above or below.
+//! their folder, or those of a folder above or below. `starts` then decides which of them are used together.
 //!
 //! Projects whose files the user named are left as they are.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use super::commands::{self, Command, Habits};
 use super::consistency::{Lack, Need};
 use super::finder::Finder;
 use super::load::Loaded;
 use super::options::Spec;
-use super::problem::Problem;
 use super::recognise::{MAIN, OVERRIDE};
-use crate::container::MountSource;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{self, Order as _};
 use crate::source::{FileId, Sources, path};
@@ -37,53 +34,21 @@ impl Finder<'_> {
                 matches!(lack.need, Need::Image(_)) && given.givers(&lack.need).next().is_none()
             };
             let is_in_doubt = one.lacks.iter().any(changes_other)
-                || i > 0 && one.lacks.iter().any(changes_first) && !joined.add(i, 0, false);
+                || i > 0 && one.lacks.iter().any(changes_first) && !joined.add(i, 0);
             joined.complete(i, one, &given, |_| !is_in_doubt);
         }
         let groups = joined.groups();
         self.load_groups(loaded, groups)
     }
 
-    /// Handles the fragments that are left after each folder was considered on its own: reads them with files
-    /// elsewhere that complete them, and keeps as missing what no file in the repository provides. The user
-    /// named the projects before `first`.
-    pub(super) fn complete(&mut self, loaded: Vec<Loaded>, first: usize) -> Vec<Loaded> {
-        let is_unset = |l: &Loaded| l.project.problems.iter().any(|p| matches!(p, Problem::Unset { .. }));
-        if !loaded.iter().skip(first).any(|l| !l.lacks.is_empty() || is_unset(l) || repeats_folder(l)) {
+    /// Reads the fragments that are left with files in a folder above or below that complete them.
+    pub(super) fn join_across_folders(&mut self, loaded: Vec<Loaded>) -> Vec<Loaded> {
+        if !may_join(&loaded) {
             return loaded;
         }
-        let unset = loaded.iter().flat_map(|l| &l.project.problems).filter_map(|p| match p {
-            Problem::Unset { name, .. } => Some(name.clone()),
-            _ => None,
-        });
-        let Habits { commands, given: set } = {
-            let used = self.store.used.iter().filter(|(_, what)| *what == "env file");
-            let inside = used.map(|(file, _)| *file).collect();
-            commands::find(self.files, self.store.sources, &unset.collect(), &inside)
-        };
         let given = Given::new(&loaded);
         let mut joined = Joined::new(&loaded);
-        // By group: the command that names its files together.
-        let mut by_command: HashMap<usize, usize> = HashMap::default();
-        let each = loaded.iter().enumerate().flat_map(|(i, l)| l.project.files.iter().map(move |f| (*f, i)));
-        let of_file: HashMap<FileId, usize> = each.collect();
-        for (i, one) in loaded.iter().enumerate().skip(first).filter(|(_, l)| !l.lacks.is_empty()) {
-            let own = &one.project.files;
-            let is_ours = |c: &Command| own.iter().all(|f| c.files.contains(f)) && c.files.len() > own.len();
-            if let Some((number, command)) = commands.iter().enumerate().find(|(_, c)| is_ours(c)) {
-                let others = command.files.iter().filter_map(|f| of_file.get(f).copied());
-                for other in others.filter(|other| *other >= first) {
-                    // Files that other commands combine with the same base are alternatives.
-                    let is_sure = [i, other]
-                        .iter()
-                        .all(|at| by_command.get(&joined.groups.find(*at)).is_none_or(|by| *by == number));
-                    if joined.add(i, other, is_sure) && is_sure {
-                        by_command.insert(joined.groups.find(i), number);
-                    }
-                }
-                joined.order(&command.files);
-                continue;
-            }
+        for (i, one) in loaded.iter().enumerate().filter(|(_, l)| !l.is_chosen()) {
             // Many projects have volumes and networks of the same name, whereas a service or an image must come
             // from a particular project.
             let is_certain = |l: &Lack| matches!(l.need, Need::Image(_) | Need::Service(_));
@@ -91,43 +56,26 @@ impl Finder<'_> {
                 continue;
             }
             let is_near = |other: usize| {
-                let folder = loaded.get(other).map_or("", |l| &l.project.folder);
-                other >= first && are_in_line(folder, &one.project.folder)
+                loaded.get(other).is_some_and(|l| !l.is_chosen() && are_in_line(&l.project.folder, &one.project.folder))
             };
             joined.complete(i, one, &given, is_near);
         }
         let groups = joined.groups();
-        let is_joined = groups.iter().any(|g| g.len() > 1);
-        let mut loaded = if is_joined { self.load_groups(loaded, groups) } else { loaded };
-        for one in loaded.iter_mut().skip(first).filter(|l| repeats_folder(l)) {
-            let own = &one.project.files;
-            let command = commands.iter().find(|c| own.iter().all(|f| c.files.contains(f)));
-            // All paths are relative to the first file of a command.
-            let folder = command
-                .and_then(|c| c.files.first())
-                .map(|f| path::parent(self.store.sources.name(*f)).to_owned());
-            if let Some(folder) = folder.filter(|folder| *folder != one.project.folder) {
-                *one = self.load(&Spec { folder, files: own.clone(), ..Spec::default() });
-            }
+        self.load_groups(loaded, groups)
+    }
+
+    /// Keeps as missing what no file in the repository provides. A project that lacks anything else is a fragment.
+    pub(super) fn mark_fragments(&mut self, mut loaded: Vec<Loaded>) -> Vec<Loaded> {
+        if loaded.iter().all(|l| l.lacks.is_empty() || l.is_chosen()) {
+            return loaded;
         }
-        for one in loaded.iter_mut().skip(first).filter(|l| is_unset(l)) {
-            if let Some(env_files) = env_files(&commands, &one.project.files) {
-                let (folder, files) = (one.project.folder.clone(), one.project.files.clone());
-                *one = self.load(&Spec { folder, files, env_files, ..Spec::default() });
-            }
-        }
-        // Whoever starts the project sets these variables.
-        for one in &mut loaded {
-            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if set.contains(name)));
-        }
-        self.leave_out(&mut loaded, first);
+        self.leave_out(&mut loaded);
         let givers = Givers::new(&loaded);
         let sources = &*self.store.sources;
         let lost: Vec<Vec<bool>> = loaded
             .iter()
-            .enumerate()
-            .map(|(i, one)| {
-                let is_lost = |lack: &Lack| i < first || is_lost(sources, one, &givers, lack);
+            .map(|one| {
+                let is_lost = |lack: &Lack| one.is_chosen() || is_lost(sources, one, &givers, lack);
                 one.lacks.iter().map(is_lost).collect()
             })
             .collect();
@@ -141,19 +89,17 @@ impl Finder<'_> {
 
     /// Removes files that only change services of projects whose files the user named, because Compose does not
     /// read them together.
-    fn leave_out(&mut self, loaded: &mut Vec<Loaded>, first: usize) {
+    fn leave_out(&mut self, loaded: &mut Vec<Loaded>) {
         let named: HashSet<String> =
-            loaded.iter().take(first).flat_map(|l| l.complete.iter().cloned()).collect();
+            loaded.iter().filter(|l| l.is_chosen()).flat_map(|l| l.complete.iter().cloned()).collect();
         let is_over = |one: &Loaded| {
             let mut names = one.project.services.iter().map(|s| s.name.as_str());
             one.complete.is_empty()
                 && !one.project.services.is_empty()
                 && names.all(|name| named.contains(name))
         };
-        let mut i = 0;
         loaded.retain(|one| {
-            i += 1;
-            let stays = i <= first || !is_over(one);
+            let stays = one.is_chosen() || !is_over(one);
             if !stays {
                 let why = "an override file that Compose does not read here";
                 self.skipped.extend(one.project.files.iter().map(|f| (*f, why.to_owned())));
@@ -174,34 +120,14 @@ impl Finder<'_> {
             let members = group.iter().filter_map(|i| slots.get(*i)?.as_ref());
             let files: Vec<FileId> = members.flat_map(|one| one.project.files.iter().copied()).collect();
             let folder = files.first().map_or("", |f| path::parent(self.store.sources.name(*f))).to_owned();
-            let amending = group.iter().filter_map(|i| slots.get(*i)?.as_ref()).filter(|one| amends(one));
-            self.amending.extend(amending.flat_map(|one| &one.project.files));
-            out.push(self.load(&Spec { folder, files, ..Spec::default() }));
+            let mut stack = self.load(&Spec { folder, files, ..Spec::default() });
+            for one in group.iter().filter_map(|i| slots.get(*i)?.as_ref()) {
+                stack.starts.guessed.extend(if amends(one) { &one.project.files } else { &one.starts.guessed });
+            }
+            out.push(stack);
         }
         out
     }
-}
-
-/// Does `kafka/compose.yaml` mount `./kafka/…`? Then it may be written for a command in the folder above.
-fn repeats_folder(one: &Loaded) -> bool {
-    let own = path::file_name(&one.project.folder);
-    let mut mounts = one.project.services.iter().flat_map(|service| &service.mounts);
-    mounts.any(|mount| {
-        let MountSource::Bind(written, _) = &mount.source else { return false };
-        written
-            .as_str()
-            .strip_prefix("./")
-            .and_then(|rest| rest.strip_prefix(own))
-            .is_some_and(|rest| rest.starts_with('/'))
-    })
-}
-
-/// The env files that commands use with these compose files, if the commands agree.
-fn env_files(commands: &[Command], files: &[FileId]) -> Option<Vec<String>> {
-    let mut given =
-        commands.iter().filter(|c| c.files.iter().all(|f| files.contains(f))).map(|c| &c.env_files);
-    let first = given.next().filter(|first| !first.is_empty())?;
-    given.all(|other| other == first).then(|| first.clone())
 }
 
 /// True if no file in the repository could provide `lack`, so Compose rejects the project however it is
@@ -270,7 +196,7 @@ pub(super) fn is_fragment(loaded: &Loaded) -> bool {
 }
 
 /// Does it change a service that another file defines? Then it goes on top of that file.
-fn amends(loaded: &Loaded) -> bool {
+pub(super) fn amends(loaded: &Loaded) -> bool {
     loaded.lacks.iter().any(|l| matches!(l.need, Need::Image(_)))
 }
 
@@ -306,14 +232,12 @@ struct Joined<'l> {
     groups: Groups,
     /// By index: whether it completes another project, and so comes before it.
     closers: Vec<bool>,
-    /// The position of files in a command.
-    order: HashMap<FileId, usize>,
 }
 
 impl<'l> Joined<'l> {
     fn new(loaded: &'l [Loaded]) -> Joined<'l> {
         let (groups, closers) = (Groups::new(loaded), vec![false; loaded.len()]);
-        Joined { loaded, groups, closers, order: HashMap::default() }
+        Joined { loaded, groups, closers }
     }
 
     /// Joins the project at `own` with those that together meet all of its `wanted` needs: the first project is
@@ -329,27 +253,19 @@ impl<'l> Joined<'l> {
         list.order_by_key(|(i, needs)| (*i != 0, std::cmp::Reverse(needs.len()), *i));
         let mut done: HashSet<&Need> = HashSet::default();
         for (closer, needs) in list {
-            if !needs.is_subset(&done) && self.add(own, closer, false) {
+            if !needs.is_subset(&done) && self.add(own, closer) {
                 done.extend(needs);
             }
         }
     }
 
-    /// Records that `closer` completes the project at `own`. Returns false if they are alternatives, unless
-    /// they are `sure` to belong together.
-    fn add(&mut self, own: usize, closer: usize, sure: bool) -> bool {
-        let is_joined = self.groups.union(own, closer, sure);
+    /// Records that `closer` completes the project at `own`. Returns false if they are alternatives.
+    fn add(&mut self, own: usize, closer: usize) -> bool {
+        let is_joined = self.groups.union(own, closer);
         if is_joined && let Some(closer) = self.closers.get_mut(closer) {
             *closer = true;
         }
         is_joined
-    }
-
-    /// Records the order in which a command names these files.
-    fn order(&mut self, files: &[FileId]) {
-        for (i, file) in files.iter().enumerate() {
-            self.order.entry(*file).or_insert(i);
-        }
     }
 
     /// The projects of each group, starting with the base.
@@ -359,13 +275,8 @@ impl<'l> Joined<'l> {
             members.add(self.groups.find(i), i);
         }
         let place = |i: &usize| {
-            let first = self.loaded.get(*i).and_then(|l| l.project.files.first());
             let is_closer = self.closers.get(*i).copied().unwrap_or(false);
-            let in_command = first.and_then(|f| self.order.get(f)).copied();
-            (
-                in_command.unwrap_or(if is_closer { 0 } else { usize::MAX }),
-                self.loaded.get(*i).is_some_and(amends),
-            )
+            (!is_closer, self.loaded.get(*i).is_some_and(amends))
         };
         members
             .into_values()
@@ -387,7 +298,7 @@ struct Groups {
 
 /// What can only be in one file of a project: complete services, and the names and host ports of their
 /// containers.
-fn claims(one: &Loaded) -> HashSet<String> {
+pub(super) fn claims(one: &Loaded) -> HashSet<String> {
     let mut all: HashSet<String> = one.complete.iter().cloned().collect();
     for service in one.project.services.iter().filter(|s| one.complete.iter().any(|w| w == s.name.as_str())) {
         all.extend(service.container_name.iter().filter_map(|n| Some(format!("container {}", n.known()?))));
@@ -410,16 +321,16 @@ impl Groups {
         i
     }
 
-    /// Joins two groups if they may be one or are `sure` to be. Files with the same claims are alternatives;
+    /// Joins two groups if they may be one. Files with the same claims are alternatives;
     /// only the first one counts.
-    fn union(&mut self, a: usize, b: usize, sure: bool) -> bool {
+    fn union(&mut self, a: usize, b: usize) -> bool {
         let (a, b) = (self.find(a), self.find(b));
         if a == b {
             return true;
         }
         let (first, second) = (a.min(b), a.max(b));
         let mut moved = self.claims.get_mut(second).map(std::mem::take).unwrap_or_default();
-        let Some(all) = self.claims.get_mut(first).filter(|all| sure || all.is_disjoint(&moved)) else {
+        let Some(all) = self.claims.get_mut(first).filter(|all| all.is_disjoint(&moved)) else {
             if let Some(slot) = self.claims.get_mut(second) {
                 *slot = moved;
             }

@@ -8,6 +8,7 @@ use super::options::{Options, Spec, View};
 use super::problem::{Problem, Problems};
 use super::project::{Project, Service};
 use super::project_env_files::ProjectVariables;
+use super::starts::{Basis, Starts};
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
@@ -23,6 +24,7 @@ use crate::yaml::Plain;
 /// A project, and what is needed to decide whether it is complete.
 pub(super) struct Loaded {
     pub(super) project: Project,
+    pub(super) starts: Starts,
     pub(super) lacks: Vec<Lack>,
     /// Part of it could not be read, so what it seems to lack may exist.
     pub(super) partly_seen: bool,
@@ -34,6 +36,17 @@ pub(super) struct Loaded {
     pub(super) referred: Vec<(FileId, bool)>,
     /// Services that others in this project extend: the file and name of each.
     pub(super) bases: HashSet<(FileId, String)>,
+}
+
+impl Loaded {
+    pub(super) fn has_basis(&self, basis: Basis) -> bool {
+        self.starts.all.iter().any(|start| start.basis == basis)
+    }
+
+    /// Has the user or a `.env` named its files?
+    pub(super) fn is_chosen(&self) -> bool {
+        self.has_basis(Basis::User) || self.has_basis(Basis::Dotenv)
+    }
 }
 
 /// Reads a project with these variables.
@@ -102,7 +115,7 @@ pub(super) fn load(
         problems: std::mem::take(&mut state.problems.list),
     };
     let declared = consistency::declared(&model);
-    Loaded { project, lacks, partly_seen, declared, complete, referred: state.referred, bases: state.bases }
+    Loaded { project, starts: Starts::default(), lacks, partly_seen, declared, complete, referred: state.referred, bases: state.bases }
 }
 
 /// An env file declares no service, network or volume.

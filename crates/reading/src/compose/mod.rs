@@ -15,6 +15,7 @@ mod finder;
 mod fragments;
 mod projects;
 mod recognise;
+mod starts;
 
 // One project: its variables, files and services.
 mod consistency;
@@ -70,16 +71,16 @@ pub mod former;
 mod tests;
 
 pub use command_line::CommandLine;
-pub use commands::{sets_project_directory, started_together};
+pub use commands::{Command, sets_project_directory};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{Options, ProjectFiles};
 pub use port_syntax::ports;
 pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
-pub use projects::{Projects, Resolved, project, projects, projects_with_guesses, resolve};
+pub use projects::{Projects, Resolved, project, projects, projects_with_starts, resolve};
 pub use recognise::is_default_file;
-pub use started::Started;
+pub use starts::{Basis, Known, Purpose, Start, Starts, stage_in};
 pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.

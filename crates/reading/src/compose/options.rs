@@ -2,6 +2,7 @@
 
 use crate::interpolate::Unset;
 use crate::source::{FileId, ReadError};
+use crate::text::Text;
 
 /// The user's options for projects. Paths are relative to the working directory.
 #[derive(Debug, Clone, Default)]
@@ -67,7 +68,9 @@ pub(super) struct Spec {
     pub(super) unreadable: Vec<(String, ReadError)>,
     /// Used instead of `.env`.
     pub(super) env_files: Vec<String>,
-    /// The last of these is that of one host.
+    /// Those of the shell, which win over env files.
+    pub(super) variables: Vec<(Text, Text)>,
+    /// The last env file is that of one host.
     pub(super) is_for_host: bool,
     /// `-p`, which wins over every other name.
     pub(super) name: Option<String>,

@@ -20,7 +20,7 @@ pub(super) struct ProjectVariables {
     pub(super) problems: Problems,
 }
 
-/// Reads the variables of a project. Only the folders and env files of `spec` matter.
+/// Reads the variables of a project. The compose files of `spec` do not matter.
 pub(super) fn of_project(
     store: &mut Store<'_>,
     options: &Options,
@@ -28,7 +28,11 @@ pub(super) fn of_project(
     spec: &Spec,
 ) -> ProjectVariables {
     let mut problems = Problems::default();
-    let given = Rc::new(given(store, options));
+    let mut given = given(store, options);
+    for (name, value) in &spec.variables {
+        given.set(name.as_str(), value.clone());
+    }
+    let given = Rc::new(given);
     let mut variables = Variables::inside(Rc::clone(&given));
     let named = [&spec.env_files, &options.env_files].into_iter().find(|f| !f.is_empty());
     let listed = given.known("COMPOSE_ENV_FILES").filter(|s| !s.is_empty());

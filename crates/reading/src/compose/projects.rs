@@ -1,7 +1,8 @@
 //! Which files make a project: what one `docker compose` call would read.
 //!
 //! The user, `COMPOSE_FILE` in a `.env` or Compose's default names decide. Every other compose file is a
-//! project of its own, except for those that only work together with others: see `fragments`.
+//! project of its own, except for those that only work together with others: see `fragments`. Where files can be
+//! started in several ways, `starts` makes a project for each.
 
 use super::finder::Finder;
 use super::fragments::{is_fragment, may_join};
@@ -10,6 +11,7 @@ use super::options::{Options, Spec, View};
 use super::problem::Problem;
 use super::project::Project;
 use super::recognise::{self, MAIN, OVERRIDE};
+use super::starts::{Basis, Known, Starts};
 use super::store::Store;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
@@ -36,17 +38,18 @@ pub fn projects(
     candidates: &[(FileId, bool)],
     options: &Options,
 ) -> Projects {
-    projects_with_guesses(files, sources, candidates, options).0
+    projects_with_starts(files, sources, candidates, options, &Known::default()).0
 }
 
-/// Like [`projects`]. Also gives the files that were put on top of another one only because they change its services.
-pub fn projects_with_guesses(
+/// Like [`projects`]. Also gives the starts of each.
+pub fn projects_with_starts(
     files: &dyn Files,
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
-) -> (Projects, HashSet<FileId>) {
-    read(files, sources, candidates, options, View::Rules)
+    known: &Known,
+) -> (Projects, Vec<Starts>) {
+    read(files, sources, candidates, options, View::Rules, known)
 }
 
 /// The same, with either view.
@@ -56,9 +59,10 @@ pub(super) fn read(
     candidates: &[(FileId, bool)],
     options: &Options,
     view: View,
-) -> (Projects, HashSet<FileId>) {
+    known: &Known,
+) -> (Projects, Vec<Starts>) {
     let mut finder = Finder::new(files, sources, options, view);
-    let mut loaded = finder.load_all(candidates);
+    let mut loaded = finder.load_all(candidates, known);
     finder.find_templates(&mut loaded);
 
     let mut projects = Vec::with_capacity(loaded.len());
@@ -82,14 +86,14 @@ pub(super) fn read(
                 one.project.problems.push(Problem::Undeclared { span, message, service });
             }
         }
-        projects.push(one.project);
+        projects.push((one.project, one.starts));
     }
 
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
-    let amending = finder.amending;
     let first = |p: &Project| p.files.first().map(|f| sources.name(*f));
-    projects.order_by(|a, b| first(a).cmp(&first(b)));
-    (Projects { projects, skipped, used, comments }, amending)
+    projects.order_by(|a, b| first(&a.0).cmp(&first(&b.0)));
+let (projects, starts) = projects.into_iter().unzip();
+    (Projects { projects, skipped, used, comments }, starts)
 }
 
 /// The project that `parts` give on one host. The `env_files` are used instead of `.env`, and the last one is the host's own.
@@ -205,7 +209,7 @@ impl Finder<'_> {
         None
     }
 
-    fn load_all(&mut self, candidates: &[(FileId, bool)]) -> Vec<Loaded> {
+    fn load_all(&mut self, candidates: &[(FileId, bool)], known: &Known) -> Vec<Loaded> {
         let options = self.options;
         if !options.files.is_empty() {
             let spec = self.named(&options.files, &[], &[]);
@@ -214,20 +218,20 @@ impl Finder<'_> {
                     self.skipped.push((*file, "not named by `-f`".to_owned()));
                 }
             }
-            return vec![self.load(&spec)];
+            return vec![self.load_chosen(&spec, Basis::User)];
         }
         let mut fixed = Vec::new();
         let mut taken: HashSet<FileId> = HashSet::default();
         for project in &options.projects {
             let spec = self.named(&project.files, &project.env_files, &project.profiles);
             taken.extend(&spec.files);
-            fixed.push(self.load(&spec));
+            fixed.push(self.load_chosen(&spec, Basis::User));
         }
         let by_user = taken.clone();
         for spec in self.by_compose_file(candidates) {
             if spec.files.iter().any(|f| !by_user.contains(f)) {
                 taken.extend(&spec.files);
-                fixed.push(self.load(&spec));
+                fixed.push(self.load_chosen(&spec, Basis::Dotenv));
             }
         }
         self.named.extend(&taken);
@@ -259,8 +263,7 @@ impl Finder<'_> {
         }
         fixed.reserve_exact(loose.len());
         let referrers = Referrers::new(fixed.iter().chain(loose.iter().flat_map(|f| &f.loaded)));
-        let first_loose = fixed.len();
-        let mut number = first_loose;
+        let mut number = fixed.len();
         for Folder { path, files, named_only, mut loaded } in loose {
             // A file that another project includes is part of that project. The same is true for an incomplete
             // file that others extend.
@@ -277,7 +280,9 @@ impl Finder<'_> {
             fixed.extend(joined);
             files.iter().for_each(|f| self.store.forget(*f));
         }
-        self.complete(fixed, first_loose)
+        let stacks = self.join_across_folders(fixed);
+let started = self.start_all(stacks, known);
+self.mark_fragments(started)
     }
 
     /// Marks services that other projects extend, if they are in files with which Compose is never started:

@@ -2,7 +2,7 @@
 
 use super::options::View;
 use super::projects::read;
-use super::{Options, Problem, Project, ProjectFiles, Projects, Service};
+use super::{Known, Options, Problem, Project, ProjectFiles, Projects, Service};
 use crate::container::MountSource;
 use crate::source::{MemoryFiles, Role, Sources, role_of};
 use crate::text::HOLE;
@@ -18,7 +18,7 @@ fn run_with(files: &[(&str, &str)], named: &[&str], options: &Options, view: Vie
         .filter(|(name, _)| role_of(name) == Some(Role::Yaml) && (named.is_empty() || named.contains(name)))
         .map(|(name, text)| (sources.add(name, text.as_bytes()), !named.is_empty()))
         .collect();
-    let out = read(&memory, &mut sources, &candidates, options, view).0;
+    let out = read(&memory, &mut sources, &candidates, options, view, &Known::default()).0;
     (out, sources)
 }
 
@@ -430,7 +430,7 @@ fn fragments_are_read_with_files_elsewhere() {
         "a:\n\tdocker compose -f base.yml -f one.yml up\nb:\n\tdocker compose -f base.yml -f two.yml up\n";
     let base = "services: {auth: {image: x}}\n";
     let files = [("d/base.yml", base), ("e/one.yml", one), ("e/two.yml", two), ("Makefile", commands)];
-    assert_eq!(grouped(&files), ["d/base.yml+e/one.yml", "e/two.yml (fragment)"]);
+    assert_eq!(grouped(&files), ["d/base.yml+e/one.yml", "d/base.yml+e/two.yml"]);
     // A base that declares things for files in other folders.
     let base = "volumes: {data: }\n";
     let db = "services: {db: {image: x, volumes: ['data:/v', 'more:/w']}}\n";

@@ -70,6 +70,8 @@ pub struct HelpLayout {
     pub(crate) former_owner: Option<(String, reading::source::FileId)>,
     /// The first key as they have it. It may be a part of a secret.
     pub(crate) former_key: Option<String>,
+    /// Those of its nodes that only repeat the others, in further stages.
+    pub(crate) in_other_stages: Vec<String>,
     /// The other findings of the same slip.
     pub(crate) notes: Vec<super::Diagnostic>,
 }

@@ -5,6 +5,7 @@ mod change;
 pub(crate) mod host_variables;
 mod overlay;
 pub(crate) mod sharing;
+pub(crate) mod stages;
 mod variables;
 
 use crate::base::diagnostic::trace;

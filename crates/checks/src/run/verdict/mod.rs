@@ -95,6 +95,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         uses_zookeeper: roster.is_for_zookeeper(),
         lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
+        stage: roster.stage(),
         is_named: roster.is_named(),
         places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
         tolerance: Vec::new(),

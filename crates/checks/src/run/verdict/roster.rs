@@ -4,6 +4,7 @@ use super::wiring::Wiring;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
+use model::stage::Stage;
 use model::quorum::{self, may_be_controller};
 
 pub(super) struct Roster<'m> {
@@ -65,6 +66,17 @@ impl<'m> Roster<'m> {
 
     pub(super) fn is_single_node(&self) -> bool {
         self.count(self.nodes.iter().copied()) == 1
+    }
+
+    /// The files of its stage. Of several hosts, it takes one that has a file of its own.
+    pub(super) fn stage(&self) -> Option<String> {
+        let stages = Vec::from_iter(self.nodes.iter().filter_map(|node| Stage::of(self.cx.model, node)));
+        let telling = stages.iter().find(|stage| stage.own_file.is_some()).or(stages.first())?;
+        Some(match distinct(stages.iter().map(|stage| &stage.title)).len() {
+            1 => telling.title.clone(),
+            2 => format!("{} and 1 more host", telling.title),
+            all => format!("{} and {} more hosts", telling.title, all - 1),
+        })
     }
 
     /// Has the user named it in a settings file?

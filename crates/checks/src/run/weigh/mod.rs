@@ -2,6 +2,7 @@
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
+mod stages;
 mod unset;
 
 use std::cell::OnceCell;
@@ -13,10 +14,12 @@ use model::inferred::Inferred;
 
 pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
     let places = Places::new();
-    for finding in found.iter_mut().filter(|finding| is_weighed(finding)) {
+    let of_stages = stages::doubts(found, cx, clusters);
+for (position, finding) in found.iter_mut().enumerate().filter(|(_, finding)| is_weighed(finding)) {
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
-        let Some(doubt) = beneath.chain(&unset).min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
+        let beneath = beneath.chain(&unset).chain(of_stages.get(&position));
+let Some(doubt) = beneath.min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
         lower(finding, doubt, cx);
     }
 }

@@ -7,6 +7,7 @@ use crate::doubts::notes::{Notes, Whom};
 use crate::host::script_files;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
+use model::stage::Stages;
 use model::doubts::{About, Doubt, Doubts, Program, Target};
 use model::{Form, cluster_of, commands};
 
@@ -32,9 +33,10 @@ fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;
     let mut seen = HashSet::default();
     let projects = LazyCell::new(|| script_files::projects(model, &reader.sources));
+    let followed = Stages::of(model).followed_variables();
     for (_, script) in commands::scripts(model) {
         let passing = script.commands.iter().filter(|one| one.is_export || !one.words.is_empty());
-        let assignments = passing.flat_map(|command| &command.assignments);
+        let assignments = passing.flat_map(|command| &command.assignments).filter(|(name, _)| !followed.contains(&name.span()));
         let given: HashMap<&str, &Text> = assignments.map(|(name, value)| (name.as_str(), value)).collect();
         if given.is_empty() {
             continue;

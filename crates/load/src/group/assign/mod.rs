@@ -5,6 +5,7 @@ pub(crate) mod beside;
 pub(crate) mod declared;
 mod formats;
 mod operated;
+mod stages;
 pub(crate) mod unproven;
 
 use std::cell::OnceCell;
@@ -24,6 +25,8 @@ use model::{
     cluster_of,
 };
 use reading::by_name::home;
+use stages::{Siblings, User};
+use model::stage::Stages;
 use unproven::Unproven;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
@@ -35,11 +38,13 @@ pub(crate) fn assign(
 ) {
     let (files, sources) = (reader.files, &reader.sources);
     let topic_files = Inferred::of_mut(model).topic_files.remove(&None).unwrap_or_default();
+    stages::record(model, clusters);
     let declared = Declared::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
     let for_tests = pipelines_with_own_kafka(sources, model);
     let near = Near::new(model, clusters, &cluster_of, &for_tests);
-    let mut search = Search::new(model, &cluster_of, &for_tests);
+    let first_stages = cluster_of.iter().map(|own| Some(Stages::of(model).first_cluster((*own)?))).collect();
+let mut search = Search::new(model, &first_stages, &for_tests);
 
     let services = OnceCell::new();
     let mut client = |client: &Client| {
@@ -96,6 +101,7 @@ pub(crate) fn assign(
     let mut homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
 
     // MirrorMaker and user interfaces have a setting for each cluster.
+    let siblings = Siblings::new(reader, model, clusters);
     let mut visits = Vec::new();
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
         let Some(home) = *home else { continue };
@@ -104,8 +110,10 @@ pub(crate) fn assign(
         }
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
             let named = search.named(std::iter::once(value), client.process, &client.folder);
-            let other = named.filter(|other| *other != home && meets(*other, client.process));
-            visits.extend(other.map(|other| (BootstrapRef { client: i, setting }, home, other)));
+            let other = named.filter(|other| *other != Stages::of(model).first_cluster(home) && meets(*other, client.process));
+            let user = User { process: client.process, file: client.anchor.file, profile: None, servers: Some(value) };
+            let in_stages = siblings.homes(Some(home), &user).into_iter().zip(siblings.homes(other, &user));
+            visits.extend(in_stages.map(|(home, other)| (BootstrapRef { client: i, setting }, home, other)));
         }
     }
 
@@ -194,6 +202,9 @@ pub(crate) fn assign(
     let topic_files = beside.place_topics(topic_files);
     let assumed = beside.assumed;
 
+    let homes = siblings.of_clients(homes);
+    let (neighbours, topics, tools) = (siblings.of_neighbours(neighbours), siblings.of_topics(topics), siblings.of_tools(tools));
+
     let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
     let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
     for user in of_processes.chain(scripts.iter().flat_map(|file| &file.script.scram_users)) {
@@ -209,12 +220,8 @@ pub(crate) fn assign(
         inferred.doubts.add(beside::doubt(sources.name(file)), [doubts::Target::File(file)]);
     }
     let mut homeless = Cluster::default();
-    for (client, home) in homes.into_iter().enumerate() {
-        match home.and_then(|c| clusters.get_mut(c)) {
-            Some(cluster) => cluster.clients.push(client),
-            None => homeless.clients.push(client),
-        }
-    }
+    homeless.clients.extend(homes.iter().enumerate().filter(|(_, homes)| homes.is_empty()).map(|(client, _)| client));
+    hand_out(homes, clusters, |cluster| &mut cluster.clients);
     for (setting, home, other) in visits {
         clusters.get_mut(home).into_iter().for_each(|home| home.elsewhere.push((setting, other)));
         clusters.get_mut(other).into_iter().for_each(|other| other.guests.push(setting));
@@ -272,15 +279,15 @@ fn is_elsewhere(model: &Model, servers: &Text) -> bool {
         })
 }
 
-/// Adds the position of each item to the `list` of the cluster that is its home.
+/// Adds the position of each item to the `list` of each cluster that is its home.
 fn hand_out(
-    homes: Vec<Option<ClusterRef>>,
+    homes: Vec<Vec<ClusterRef>>,
     clusters: &mut Clusters,
     list: fn(&mut Cluster) -> &mut Vec<usize>,
 ) {
-    for (item, home) in homes.into_iter().enumerate() {
-        if let Some(cluster) = home.and_then(|c| clusters.get_mut(c)) {
-            list(cluster).push(item);
+    for (item, homes) in homes.into_iter().enumerate() {
+        for home in homes {
+            clusters.get_mut(home).into_iter().for_each(|cluster| list(cluster).push(item));
         }
     }
 }
@@ -526,7 +533,7 @@ impl<'m> Near<'m> {
                     continue;
                 }
 
-                for folder in path::upwards(&node.folder) {
+                for folder in path::upwards(&node.folder).filter(|_| Stages::of(model).first_cluster(c) == c) {
                     let around = near.by_folder.entry(folder).or_default();
                     add(&mut around.clusters, c);
                     around.nodes.push(node.at);

@@ -1,21 +1,22 @@
 //! One compose file or property file for all hosts, with an env file for each: `hosts/heron1.env`, `.env.node1`. Env files for stages
-//! give a deployment each, too, but those are alternatives.
+//! are further ways to start a project, if no command names them.
 
 mod envsubst;
+mod projects;
 mod sourced;
 mod targets;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::compose::Started;
 use super::machines::Machines;
 use super::{copies, docker};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::image::variable::has_prefix;
 use model::Platform;
 use reading::budget::{Budget, beyond};
-use reading::compose::{self, Problem, Project};
+use reading::compose::{self, Problem, Project, Starts};
 use reading::{dotenv, jinja};
 use targets::{EnvFile, Target, Template};
 
@@ -28,7 +29,7 @@ const MAX_NEAR: usize = 8;
 /// Reads the `projects` and property files again for each of their hosts or stages. A project that only works that way is taken out.
 pub(super) fn read(
     reader: &mut Reader<'_>,
-    projects: &mut Vec<Project>,
+    projects: &mut Vec<Started>,
     candidates: &[(Candidate, FileId)],
 ) -> Machines {
     let (options, mut found) = (reader.options.compose, Machines::default());
@@ -47,24 +48,22 @@ pub(super) fn read(
 
     // A template does not run as it is.
     let finished = projects.len();
-    projects.extend(sourced::compose_templates(reader, projects, &fillers));
-    let lacks_env_file =
-        |project: &Project| project.services.iter().any(|service| service.environment_incomplete.is_some());
+    let unfinished = sourced::compose_templates(reader, projects, &fillers);
+    projects.extend(unfinished.into_iter().map(|project| Started::new(project, Starts::default())));
+    let bases = projects::by_base(projects);
     let is_template = |(candidate, file): &&(Candidate, FileId)| {
         matches!(candidate.role, Role::Properties | Role::Lookalike)
             && !jinja::is_template(&candidate.path)
             && reader.mentions(*file, &["$"])
     };
     let properties = Vec::from_iter(candidates.iter().filter(is_template).map(|(_, file)| *file));
-    let of_projects = projects
-        .iter()
-        .map(|project| Template::new(&reader.sources, &project.files, lacks_env_file(project)));
+    let of_projects = bases.iter().map(|base| projects::template(&reader.sources, projects, base));
     let templates = Vec::from_iter(
         of_projects.chain(properties.iter().map(|file| Template::new(&reader.sources, &[*file], false))),
     );
 
     let shares = share_out(&templates, &files);
-    let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::default());
+    let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::from_iter(finished..projects.len()));
     for (number, files) in shares {
         let Some(Some(template)) = templates.get(number) else { continue };
         let is_named = options.projects.iter().any(|project| project.files.contains(&template.name));
@@ -76,23 +75,22 @@ pub(super) fn read(
             .iter()
             .filter(|(c, file)| c.role == Role::Script && reader.script_mentions(*file, &[name]));
         let scripts =
-            if number < projects.len() { Vec::new() } else { Vec::from_iter(scripts.map(|(_, file)| *file)) };
+            if number < bases.len() { Vec::new() } else { Vec::from_iter(scripts.map(|(_, file)| *file)) };
         let targets = template.targets(&files);
         targets.iter().flat_map(|target| &target.env_files).for_each(|name| note(reader, name));
 
-        let source = match projects.get(number) {
-            Some(project) => {
-                let is_replaced = |target: &Target| !target.is_stage || !has_own_values(reader, project);
-                replaced.extend(targets.iter().any(is_replaced).then_some(number));
-                if number >= finished && !targets.is_empty() {
+        let names: HashSet<&str> = files.iter().flat_map(|file| &file.names).map(String::as_str).collect();
+        let jobs = match bases.get(number) {
+            Some(base) => {
+                if base.iter().any(|at| *at >= finished) && !targets.is_empty() {
                     reader.log.note(&template.name, true, "a template, filled in for each host");
                 }
-                let names = files.iter().flat_map(|file| &file.names).map(String::as_str);
-                Source::Project(project, names.collect())
+                let hosts = projects::share_out(reader, projects, base, targets, &mut replaced);
+                Vec::from_iter(hosts.into_iter().filter_map(|(at, host)| Some((Source::Project(&projects.get(at)?.project, &names), host))))
             }
-            None => Source::Properties(template.file, scripts),
+            None => targets.into_iter().map(|target| (Source::Properties(template.file, &scripts), target)).collect(),
         };
-        match budget.part(|| source.read_for_each(reader, targets, &budget)) {
+        match budget.part(|| read_for_each(reader, jobs, &budget)) {
             Ok((machines, _)) => found.append(machines),
             Err(limit) => {
                 let what = "this file was not checked with the env file of each host";
@@ -100,7 +98,6 @@ pub(super) fn read(
             }
         }
     }
-    projects.truncate(finished);
     let mut numbers = 0..;
     projects.retain(|_| numbers.next().is_some_and(|number| !replaced.contains(&number)));
     found
@@ -109,25 +106,25 @@ pub(super) fn read(
 /// What is read again for each host or stage.
 enum Source<'s> {
     /// With the variables that any of its env files sets.
-    Project(&'s Project, HashSet<&'s str>),
+    Project(&'s Project, &'s HashSet<&'s str>),
     /// With the scripts that name it.
-    Properties(FileId, Vec<FileId>),
+    Properties(FileId, &'s [FileId]),
+}
+
+fn read_for_each(reader: &mut Reader<'_>, jobs: Vec<(Source<'_>, Target)>, budget: &Budget) -> Machines {
+    let (are_few, mut all) = (jobs.len() <= copies::FEW, Machines::default());
+    for (source, target) in jobs {
+        let steps = source.steps(&reader.sources, &target);
+        let one = source.read(reader, target);
+        if !(are_few || budget.spend(steps) && budget.keep(one.bytes())) {
+            break;
+        }
+        all.append(one);
+    }
+    all
 }
 
 impl Source<'_> {
-    fn read_for_each(&self, reader: &mut Reader<'_>, targets: Vec<Target>, budget: &Budget) -> Machines {
-        let (are_few, mut all) = (targets.len() <= copies::FEW, Machines::default());
-        for target in targets {
-            let steps = self.steps(&reader.sources, &target);
-            let one = self.read(reader, target);
-            if !(are_few || budget.spend(steps) && budget.keep(one.bytes())) {
-                break;
-            }
-            all.append(one);
-        }
-        all
-    }
-
     fn read(&self, reader: &mut Reader<'_>, target: Target) -> Machines {
         let mut found = Machines::default();
         match self {
@@ -144,7 +141,7 @@ impl Source<'_> {
     fn steps(&self, sources: &Sources, target: &Target) -> usize {
         let mut files = match self {
             Source::Project(project, _) => project.files.clone(),
-            Source::Properties(file, scripts) => [&[*file], scripts.as_slice()].concat(),
+            Source::Properties(file, scripts) => [&[*file], *scripts].concat(),
         };
         files.extend(target.env_files.iter().filter_map(|name| sources.find(name)));
         files.iter().map(|file| sources.file(*file).bytes().len() / 4).sum()
@@ -163,18 +160,7 @@ fn note(reader: &mut Reader<'_>, name: &str) {
     }
 }
 
-/// Does the project also work without the env file of a stage?
-fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
-    let mut variables = project.services.iter().flat_map(|service| &service.environment);
-    match project.env_files.first() {
-        Some(file) => path::file_name(reader.sources.name(*file)) == ".env",
-        None => variables.all(|one| {
-            !has_prefix(one.name.as_str()) || one.value.iter().all(|value| value.known().is_some())
-        }),
-    }
-}
-
-/// The `project` on one host or stage. `set` has the variables of all of them.
+/// The `project` on one host. `set` has the variables of all of them.
 fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &HashSet<&str>) -> Deployment {
     let options = reader.options.compose;
     let mut own = compose::project(
@@ -188,7 +174,7 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
     // A variable that no host sets comes from elsewhere.
     own.problems.retain(|problem| match problem {
         Problem::Unset { name, .. } | Problem::Required { name, .. } => {
-            !target.is_stage && set.contains(name.as_str())
+            set.contains(name.as_str())
         }
         _ => true,
     });
@@ -197,15 +183,16 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
 }
 
 /// The env files that no service reads. Empty if all of them are in use already.
-fn env_files(reader: &Reader<'_>, projects: &[Project]) -> Vec<EnvFile> {
+fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
     let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
     names.retain(|name| by_name::is_env_file(name) && !by_name::is_sample(name));
-    if names.iter().all(|name| reader.sources.find(name).is_some()) {
+    let is_a_choice = |one: &Started| !one.starts.needs_env_files && one.starts.all.iter().any(|start| !start.env_files.is_empty());
+    if !projects.iter().any(is_a_choice) && names.iter().all(|name| reader.sources.find(name).is_some()) {
         return Vec::new();
     }
 
     let of_projects: HashSet<FileId> =
-        projects.iter().flat_map(|project| project.env_files.iter().copied()).collect();
+        projects.iter().flat_map(|one| one.project.env_files.iter().copied()).collect();
     let read = |path: String| {
         let is_wanted = match reader.sources.find(&path) {
             Some(file) => of_projects.contains(&file),

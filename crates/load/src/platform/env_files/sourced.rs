@@ -1,6 +1,7 @@
 //! What a script hands to `envsubst`: templates of compose files, and variables in shell files.
 
 use super::targets::EnvFile;
+use crate::platform::compose::Started;
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use reading::compose::{self, Project};
@@ -46,13 +47,13 @@ fn assigned(line: signs::Line<'_>) -> Option<String> {
 /// The files such as `compose.yml.tpl` that the `fillers` name, unless they are among the `known` projects.
 pub(super) fn compose_templates(
     reader: &mut Reader<'_>,
-    known: &[Project],
+    known: &[Started],
     fillers: &[FileId],
 ) -> Vec<Project> {
     if fillers.is_empty() {
         return Vec::new();
     }
-    let known: HashSet<FileId> = known.iter().flat_map(|project| project.files.iter().copied()).collect();
+    let known: HashSet<FileId> = known.iter().flat_map(|one| one.project.files.iter().copied()).collect();
     let mut by_home: HashMap<String, Vec<FileId>> = HashMap::default();
     for file in fillers {
         by_home.entry(home(reader.sources.name(*file)).to_owned()).or_default().push(*file);

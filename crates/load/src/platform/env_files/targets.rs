@@ -19,6 +19,7 @@ pub(super) struct Template {
 }
 
 /// A host or a stage.
+#[derive(Clone)]
 pub(super) struct Target {
     pub(super) host: Host,
     pub(super) is_stage: bool,

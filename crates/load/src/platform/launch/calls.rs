@@ -1,9 +1,11 @@
 //! Finds `docker compose up` and `down` in a routine, and the project that each is for.
 
+use std::collections::BTreeMap;
+
 use crate::shared::prelude::*;
-use crate::shared::routines::{Routine, assigned_name};
+use crate::shared::routines::{Purpose, Routine, Shell, assigned_name};
 use model::launch::StartOptions;
-use reading::compose::{self, CommandLine};
+use reading::compose::{self, Basis, CommandLine};
 use reading::text::{HOLE, Holes as _};
 
 /// A project is known by its first file.
@@ -79,17 +81,11 @@ impl Projects {
 pub(super) fn actions(sources: &Sources, projects: &Projects, routine: &Routine) -> Vec<Action> {
     let mut actions = Vec::from_iter(routine.needs.iter().cloned().map(Action::Make));
     for shell in &routine.shells {
-        let mut state = State {
-            sources,
-            projects,
-            file: sources.name(routine.file),
-            folder: path_in("", &shell.folder),
-            project_name: shell.project_name.clone(),
-        };
+        let mut state = State::new(sources, routine, shell);
         for command in shell.commands() {
             let is_conditional = command.is_conditional || shell.is_optional;
             state.follow(command);
-            match state.call(command, is_conditional) {
+            match state.call(projects, command, is_conditional) {
                 Some(call) => actions.push(Action::Call(call)),
                 None if is_conditional => {}
                 None => actions.extend(state.other_routines(command)),
@@ -99,17 +95,80 @@ pub(super) fn actions(sources: &Sources, projects: &Projects, routine: &Routine)
     actions
 }
 
+/// The calls of Compose as they are written, with the variables that each gets.
+pub(super) fn commands(sources: &Sources, routine: &Routine) -> Vec<compose::Command> {
+    let mut found = Vec::new();
+    for shell in &routine.shells {
+        let mut state = State::new(sources, routine, shell);
+        for command in shell.commands() {
+            state.follow(command);
+            state.note_exports(command);
+            found.extend(state.compose_command(routine, command));
+        }
+    }
+    found
+}
+
 /// A shell while it runs.
 struct State<'s> {
     sources: &'s Sources,
-    projects: &'s Projects,
     file: &'s str,
     /// Where it has gone from the folder in which it began.
     folder: String,
     project_name: Option<String>,
+    /// What it certainly exports, as far as the values are known.
+    exports: BTreeMap<String, (Text, Text)>,
 }
 
-impl State<'_> {
+impl<'s> State<'s> {
+    fn new(sources: &'s Sources, routine: &Routine, shell: &Shell) -> State<'s> {
+        let (file, folder) = (sources.name(routine.file), path_in("", &shell.folder));
+        State { sources, file, folder, project_name: shell.project_name.clone(), exports: BTreeMap::new() }
+    }
+
+    fn note_exports(&mut self, command: &Command) {
+        if command.program() == "unset" {
+            command.texts().for_each(|name| _ = self.exports.remove(name));
+        }
+        for (name, value) in command.assignments.iter().filter(|_| command.is_export || command.words.is_empty()) {
+            let is_exported = self.exports.remove(name.as_str()).is_some() || command.is_export;
+            if is_exported && !command.is_conditional && command.hosts.is_empty() && value.known().is_some() {
+                self.exports.insert(name.to_string(), (name.clone(), value.clone()));
+            }
+        }
+    }
+
+    fn compose_command(&self, routine: &Routine, command: &Command) -> Option<compose::Command> {
+        let start = first_word(command).filter(|_| !command.delegates)?;
+        let mut words = Vec::from_iter(command.texts().skip(start));
+        let is_variable = self.runs_variable(command, "COMPOSE");
+        if is_variable {
+            *words.first_mut()? = "compose";
+        }
+        let line = CommandLine::of(&words).or_else(|| CommandLine::of_stack(&words))?;
+
+        let basis = match routine.purpose {
+            Purpose::Test => Basis::Mentioned,
+            // The variable may have further files.
+            _ if is_variable && line.files().next().is_none() => Basis::Mentioned,
+            _ if is_variable => Basis::Described,
+            _ => Basis::Command,
+        };
+        let mut found = compose::Command::new(&line, &words, basis);
+        (found.file, found.routine, found.folders) = (self.file.to_owned(), routine.name.clone(), self.folders());
+        found.place = command.words.get(start + line.verb).map(|word| word.span);
+
+        // Neither ssh nor sudo passes variables on.
+        let gets_exports = command.hosts.is_empty() && !self.sources.text(command.span).starts_with("sudo ");
+        let mut variables = if gets_exports { self.exports.clone() } else { BTreeMap::new() };
+        variables.extend(command.assignments.iter().map(|pair| (pair.0.to_string(), pair.clone())));
+        for (name, value) in variables.into_values() {
+            found.set(name.as_str(), value.as_str());
+            found.variables.extend(value.known().is_some().then_some((name, value)));
+        }
+        Some(found)
+    }
+
     fn follow(&mut self, command: &Command) {
         match (command.program(), command.texts().last()) {
             ("cd" | "pushd", Some(folder)) if folder.starts_with(HOLE) => self.folder = path_in("", folder),
@@ -133,13 +192,8 @@ impl State<'_> {
         folders
     }
 
-    fn call(&self, command: &Command, is_conditional: bool) -> Option<Call> {
-        let start = match command.program() {
-            "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => {
-                command.texts().position(|word| word.ends_with("compose"))?
-            }
-            _ => 0,
-        };
+    fn call(&self, projects: &Projects, command: &Command, is_conditional: bool) -> Option<Call> {
+        let start = first_word(command)?;
         let mut words = Vec::from_iter(command.texts().skip(start));
 
         // `$(COMPOSE) up`: the variable may have options, too.
@@ -157,7 +211,7 @@ impl State<'_> {
         let (project, folder) = self
             .folders()
             .into_iter()
-            .find_map(|folder| Some((self.projects.find(&folder, &line)?, folder)))?;
+            .find_map(|folder| Some((projects.find(&folder, &line)?, folder)))?;
 
         let option = line.values("-p").chain(line.values("--project-name")).last();
         let name = match option {
@@ -202,6 +256,14 @@ impl State<'_> {
     fn runs_variable(&self, command: &Command, part: &str) -> bool {
         let Some(first) = command.words.first() else { return false };
         first.text.slice().is_all_hole() && self.sources.text(first.span).to_ascii_uppercase().contains(part)
+    }
+}
+
+/// The position of the program, after one that only starts it.
+fn first_word(command: &Command) -> Option<usize> {
+    match command.program() {
+        "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => command.texts().position(|word| word.ends_with("compose") || word == "stack"),
+        _ => Some(0),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Reads each Compose project with the `-p` and `--env-file` of the commands that start it. They choose its disks.
+//! The calls of Compose in scripts, makefiles, units and pipelines: which files they start, and which disks their `-p` and `--env-file` choose.
 
 mod calls;
 mod deploys;
@@ -12,12 +12,33 @@ use calls::{Action, Call, Projects, Verb};
 use deploys::{Read, leave_running};
 use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
+use model::stage::Stages;
+use reading::compose::Basis;
 use model::{DeploymentRef, Platform};
 use reading::budget::{Budget, beyond};
 use reading::text::Holes as _;
 
 /// A `docker compose up` that leaves its project running.
 type Up<'r> = (&'r Routine, &'r Call);
+
+/// All of them, before any project is known.
+pub(super) fn commands(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<reading::compose::Command> {
+    const WORDS: [&str; 3] = ["compose", "COMPOSE", "stack deploy"];
+    let mut all = Vec::new();
+    for (candidate, file) in candidates.iter().filter(|(one, _)| matches!(one.role, Role::Script | Role::Yaml)) {
+        let is_yaml = candidate.role == Role::Yaml;
+        let may_have_commands = !is_yaml || by_name::has_commands(&candidate.path);
+        if !may_have_commands || !reader.mentions(*file, &WORDS) {
+            continue;
+        }
+        for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
+            if !is_yaml || routine.shells.iter().flat_map(|shell| &shell.steps).any(|step| step.mentions(&WORDS)) {
+                all.extend(calls::commands(&reader.sources, routine));
+            }
+        }
+    }
+    all
+}
 
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let (mut projects, mut all) = (Projects::default(), Vec::new());
@@ -97,6 +118,10 @@ fn add_launches(
     let mut disks = KnownDisks { known: HashMap::default(), budget };
 
     for (at, first) in all {
+        let stages = Stages::of(model);
+        let stage = stages.all.get(at).filter(|stage| stage.basis != Basis::User).map(|stage| stage.name.clone());
+        let starts = stages.starts.get(at).map(|starts| starts.all.clone()).unwrap_or_default();
+        let was = stages.earlier.get(at).and_then(|was| Inferred::of(reader.options.earlier?.model).launches.get(was));
         let Some(project) = model.deployments.get_mut(*at) else { continue };
         let ups = ups.get(first).map_or(&[][..], Vec::as_slice);
         if !budget.keep(ups.len() * size_of::<Start>()) {
@@ -104,15 +129,23 @@ fn add_launches(
         }
 
         let own_file = env_file_of_host(reader, project);
+        let is_one_of_several = stage.is_some() || project.host.is_some() && !starts.is_empty();
         let is_own = |call: &Call| match &own_file {
+            _ if is_one_of_several => starts.iter().any(|start| start.place == Some(call.place)),
             Some(file) => call.options.env_files.contains(file),
             None => !call.options.env_files.iter().any(|file| of_hosts.contains(file)),
         };
         let own = Vec::from_iter(ups.iter().copied().filter(|(_, call)| is_own(call)));
 
-        let key = format!("{} {}", reader.sources.name(*first), own_file.as_deref().unwrap_or_default());
+        let own_name = stage.as_ref().or(own_file.as_ref()).or(project.host.as_ref().map(|host| &host.folder));
+        let key = match was {
+            Some(was) => was.key.clone(),
+            None => format!("{} {}", reader.sources.name(*first), own_name.map_or("", String::as_str)),
+        };
         let options = options_to_follow(reader, &own, earlier.get(key.as_str()).copied());
-        reread::follow(reader, project, &options);
+        if let Some(name) = &options.name {
+reread::rename(reader, project, starts.first(), name);
+}
 
         let mut launch = Launch { key, options, ..Launch::default() };
         if is_compared {
@@ -173,7 +206,7 @@ fn agreed<'o>(mut all: impl Iterator<Item = &'o StartOptions>) -> Option<&'o Sta
 
 /// Reads a project once for each set of options.
 struct KnownDisks<'r> {
-    known: HashMap<(FileId, &'r StartOptions), Arc<Disks>>,
+    known: HashMap<(Vec<FileId>, &'r StartOptions), Arc<Disks>>,
     budget: &'r Budget,
 }
 
@@ -185,7 +218,7 @@ impl<'r> KnownDisks<'r> {
         (routine, call): Up<'r>,
         is_own: bool,
     ) -> Start {
-        let disks = self.known.entry((call.project, &call.options)).or_insert_with(|| {
+        let disks = self.known.entry((project.files.clone(), &call.options)).or_insert_with(|| {
             let bytes = project.files.iter().map(|file| reader.sources.file(*file).bytes().len()).sum();
             if self.budget.spend(bytes) {
                 reread::disks(reader, project, &call.options)

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::platform::docker;
+use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use model::launch::{Disks, StartOptions};
 use model::storage::disks::behind_mount;
-use reading::compose::{Problem, Project, Started};
+use reading::compose::Start;
 use reading::source::Kind;
 use reading::text::Holes as _;
 
@@ -17,52 +17,22 @@ pub(super) fn unread(reader: &Reader<'_>, options: &StartOptions) -> Vec<String>
     options.env_files.iter().filter(|file| reader.files.kind(file) != Kind::File).cloned().collect()
 }
 
-/// Gives `project` these options. Its env files stay if they are those of a host, or the user has chosen them.
-pub(super) fn follow(reader: &mut Reader<'_>, project: &mut Deployment, options: &StartOptions) {
-    let uses_name =
-        options.name.is_some() && project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]));
-    let has_other_values =
-        uses_name || !(options.env_files.is_empty() || has_env_files(reader, project, options));
-
-    if has_other_values
-        && !is_settled(reader, project)
-        && let Some(mut again) = read(reader, project, options)
-    {
-        keep_context(project, &mut again);
+/// Gives `project` the `name` of `-p`, also where its files use that. It was read with the values of `first`.
+pub(super) fn rename(reader: &mut Reader<'_>, project: &mut Deployment, first: Option<&Start>, name: &str) {
+    if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME])) && !is_settled(reader, project) {
+        let mut again = compose::read(reader, &start_of(project, first), Some(name));
+        let templates = project.processes.iter().filter(|process| process.workload().is_template);
+        compose::keep_context(&mut again, &project.problems, &templates.map(|one| one.name.as_str()).collect());
+        again.fragment = project.fragment;
         *project = docker::deployment(Platform::Compose, again);
     }
-    if options.name.is_some() {
-        project.name.clone_from(&options.name);
-    }
-}
-
-/// Was the project read with the env files of these options?
-fn has_env_files(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> bool {
-    let mut own = project.env_files.iter().map(|file| reader.sources.name(*file));
-    if options.env_files.is_empty() {
-        return own.all(|name| path::file_name(name) == ".env");
-    }
-    own.eq(options.env_files.iter().map(String::as_str))
+    project.name = Some(name.to_owned());
 }
 
 fn is_settled(reader: &Reader<'_>, project: &Deployment) -> bool {
     project.host.is_some()
         || !reader.options.compose.env_files.is_empty()
         || project.files.iter().any(|file| reader.options_in(*file).has_projects)
-}
-
-/// Keeps what only the other files of the repository have shown about the project.
-fn keep_context(old: &Deployment, new: &mut Project) {
-    let unset =
-        |problem: &Problem| if let Problem::Unset { span, .. } = problem { Some(*span) } else { None };
-    let set_nowhere: HashSet<Span> = old.problems.iter().filter_map(unset).collect();
-    new.problems.retain(|problem| unset(problem).is_none_or(|span| set_nowhere.contains(&span)));
-    new.problems.extend(old.problems.iter().filter(|one| matches!(one, Problem::Undeclared { .. })).cloned());
-
-    new.fragment = old.fragment;
-    for (service, process) in new.services.iter_mut().zip(&old.processes) {
-        service.template |= process.workload().is_template && service.name.as_str() == process.name.as_str();
-    }
 }
 
 /// What the services mount with these options, apart from the env files that are not there.
@@ -76,10 +46,10 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     let copy =
         |file: &FileId| sources.add(reader.sources.name(*file), reader.sources.file(*file).bytes().to_vec());
     let files = Vec::from_iter(project.files.iter().map(copy));
-    let started = Started { files: &files, ..started(project, options) };
+    let start = Start { files, env_files: options.env_files.clone(), ..start_of(project, None) };
 
     let mut disks = Disks::default();
-    for again in started.read(reader.files, &mut sources, reader.options.compose).projects {
+    for again in start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).projects {
         let again = docker::deployment(Platform::Compose, again);
         for process in &again.processes {
             for mount in &process.mounts {
@@ -91,24 +61,12 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     Arc::new(disks)
 }
 
-fn started<'s>(project: &'s Deployment, options: &'s StartOptions) -> Started<'s> {
-    Started {
-        folder: &project.folder,
-        home: if project.host.is_none() { project.home.as_deref() } else { None },
-        files: &project.files,
-        name: options.name.as_deref(),
-        env_files: &options.env_files,
-    }
-}
 
-fn read(reader: &mut Reader<'_>, project: &Deployment, options: &StartOptions) -> Option<Project> {
-    let last_known = reader.sources.ids().last();
-    let mut found = started(project, options).read(reader.files, &mut reader.sources, reader.options.compose);
-
-    let is_new = |file: FileId| Some(file) > last_known;
-    for (file, what) in found.used.into_iter().filter(|(file, _)| is_new(*file)) {
-        reader.log.note(reader.sources.name(file), true, what);
+fn start_of(project: &Deployment, first: Option<&Start>) -> Start {
+    Start {
+        folder: project.folder.clone(),
+        home: project.home.clone().filter(|_| project.host.is_none()),
+        files: project.files.clone(),
+        ..first.cloned().unwrap_or_default()
     }
-    reader.log.comments.extend(found.comments.into_iter().filter(|comment| is_new(comment.file)));
-    found.projects.pop()
 }

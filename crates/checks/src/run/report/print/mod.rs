@@ -11,6 +11,8 @@ use crate::base::prelude::*;
 use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
+use crate::run::variants::stages::{StageNeeds, stage_of};
+use model::stage::Stages;
 use knowledge::script::unit_of_drop_in;
 use model::Variant;
 use model::finished::Finished;
@@ -23,6 +25,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
     let samples: HashSet<Span> = cx.model.nodes.iter().filter_map(|node| node.sample).collect();
 
     let mut same_faults = SameFaults::default();
+    let mut stage_needs = StageNeeds::new(cx.model);
     let mut known = Vec::with_capacity(faults.len());
     for mut fault in faults {
         blamed::move_label(cx, &mut fault.first);
@@ -31,6 +34,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         for variant in &variants {
             same_faults.add(&fault.first, &gist, variant);
         }
+        stage_needs.add(cx, &fault.first);
         known.push((fault, gist, variants));
     }
 
@@ -53,6 +57,8 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
             }
             _ => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
         }
+        stage_needs.redirect(cx, finding);
+        let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
         let saved = &Finished::of(cx.model).files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
@@ -65,7 +71,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         let mut diagnostic = diagnostic(cx, fault);
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
-        printed.push(Printed { diagnostic, gist, variants });
+        printed.push(Printed { diagnostic, gist, variants, stage });
     }
     printed
 }
@@ -113,6 +119,13 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     let mut workloads = Vec::new();
     if nodes.iter().any(|node| cx.model.is_numbered(node)) {
         workloads.extend(nodes.iter().map(|node| cx.model.workload_name(node).to_owned()));
+    } else {
+        // Settings also know the node of a stage by its plain name.
+        let names = || nodes.iter().map(|node| &node.name).chain(&finding.program);
+        let stages = Stages::of(cx.model);
+        if names().any(|name| stages.plain_name(name).is_some()) {
+            workloads.extend(names().map(|name| stages.plain_name(name).unwrap_or_else(|| name.clone())));
+        }
     }
     let compared =
         finding.compared.iter().filter_map(|(at, span)| Some((cx.model.node(*at)?.name.clone(), *span)));
@@ -141,6 +154,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             blamed,
             former_owner: finding.former_owner,
             former_key: None,
+in_other_stages: Vec::new(),
             notes: Vec::new(),
         },
         primary: finding.primary,

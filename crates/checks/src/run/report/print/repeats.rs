@@ -6,14 +6,17 @@ use super::names;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
 use crate::run::variants::sharing::short_names;
+use crate::run::variants::stages::stage_of;
 use model::Variant;
-use model::mention::{Mention, renamed, unmarked};
+use model::stage::{Stage, Stages};
+use model::mention::{Mention, names_in, renamed, unmarked};
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {
     pub(crate) diagnostic: Diagnostic,
     pub(super) gist: Gist,
     pub(super) variants: Vec<&'m Variant>,
+    pub(super) stage: Option<&'m Stage>,
 }
 
 /// What a finding says and where, whichever deployment it is about.
@@ -27,7 +30,9 @@ pub(super) struct Gist {
 impl Gist {
     pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> Gist {
         let mut message = names::message(finding);
-        if let Some(node) = finding.nodes.first().and_then(|at| cx.model.node(*at)) {
+        if stage_of(cx, finding).is_some() || names_in(&message).any(|name| Stages::of(cx.model).has_name(name)) {
+            message = renamed(&message, |one| Mention { name: one.name.rsplit(['/', ':']).next().unwrap_or(one.name), ..one });
+        } else if let Some(node) = finding.nodes.first().and_then(|at| cx.model.node(*at)) {
             if cx.model.is_numbered(node) {
                 message = names::for_workload(cx.model, &message, node);
             }
@@ -122,17 +127,27 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
     let mut positions: HashMap<_, HashMap<Severity, usize>> = HashMap::default();
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
-    for Printed { mut diagnostic, gist, variants } in all {
+    let mut stages: HashMap<usize, Vec<&Stage>> = HashMap::default();
+for Printed { mut diagnostic, gist, variants, stage } in all {
         let identity = (gist, diagnostic.policy.clone(), diagnostic.changed_cluster());
         let position =
             *positions.entry(identity).or_default().entry(diagnostic.severity).or_insert(kept.len());
+        let is_other_stage = stage.is_some_and(|stage| {
+            let known = stages.entry(position).or_default();
+            known.push(stage);
+            known.first().is_some_and(|first| first.name != stage.name)
+        });
         let Some((first, known)) = kept.get_mut(position) else {
             kept.push((diagnostic, variants));
             continue;
         };
 
         // Baselines know that of the first project in the alphabet.
-        if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
+        if is_other_stage {
+            let new = diagnostic.nodes.iter().filter(|node| !first.nodes.contains(node));
+            first.help_layout.in_other_stages.extend(new.cloned());
+            first.compared.append(&mut diagnostic.compared);
+        } else if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
             mem::swap(first, &mut diagnostic);
         }
         diagnostic.nodes.iter().for_each(|node| first.add_node(node));
@@ -149,8 +164,21 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
             twins.extend([(warning.clone(), hint.clone()), (hint, warning)]);
         }
     }
+    for (position, stages) in stages {
+        kept.get_mut(position).into_iter().for_each(|(diagnostic, _)| name_stages(diagnostic, &stages));
+    }
     let named = kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants)));
     (named.collect(), Twins(twins))
+}
+
+/// A line of a stage's own file needs no such remark.
+fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage]) {
+    let is_evident = stages.iter().all(|stage| stage.own_file == Some(diagnostic.primary.span.file));
+    match distinct(stages.iter().map(|stage| stage.label())).as_slice() {
+        [_] if is_evident => {}
+        [only] => diagnostic.message += &format!(" (in the deployment {only})"),
+        names => diagnostic.message += &format!(" (in the deployments {})", join_names(names)),
+    }
 }
 
 fn naming(mut diagnostic: Diagnostic, variants: &[&Variant]) -> Diagnostic {

@@ -1,0 +1,217 @@
+//! Finds each start in the earlier revision. A stage is only new if all earlier starts remain, and a command that is only added or
+//! removed moves no cluster.
+
+use std::collections::BTreeMap;
+
+use super::{Started, nodes};
+use crate::shared::prelude::*;
+use model::DeploymentRef;
+use model::stage::{Recorded, Stages};
+use reading::compose::{Basis, Start};
+use reading::source::Kind;
+
+/// An earlier start, with its project.
+type Old = (DeploymentRef, Recorded);
+
+/// A later one.
+struct New<'m> {
+    /// The position of its project.
+    project: usize,
+    start: Start,
+    recorded: Recorded,
+    /// The earlier starts that share a file with it.
+    related: Vec<&'m Old>,
+    was: Option<&'m Old>,
+}
+
+pub(super) fn record(sources: &Sources, one: &Started) -> Vec<Recorded> {
+    starts_of(one).iter().map(|start| recorded(sources, start)).collect()
+}
+
+fn starts_of(one: &Started) -> Vec<Start> {
+    let is_copy = one.stage.as_ref().is_some_and(|stage| !stage.name.is_empty()) && one.starts.all.is_empty();
+    if one.host.is_some() || is_copy || nodes::of(&one.project).next().is_none() {
+        return Vec::new();
+    }
+    // A base that another start stands for may have other values than the project.
+    let mut starts = one.starts.all.clone();
+    starts.retain(|start| start.basis != Basis::BaseAlone);
+    if starts.is_empty() { vec![one.whole()] } else { starts }
+}
+
+fn recorded(sources: &Sources, start: &Start) -> Recorded {
+    Recorded {
+        basis: start.basis,
+        routine: start.routine.clone().or(start.home.clone().map(|home| (home, String::new()))),
+        files: start.files.iter().map(|file| sources.name(*file).to_owned()).collect(),
+        env_files: start.env_files.clone(),
+        variables: start.variables.iter().map(|(name, value)| format!("{name}={value}")).collect(),
+    }
+}
+
+pub(super) fn follow(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
+    let Some(earlier) = reader.options.earlier else { return };
+    let olds = &Stages::of(earlier.model).recorded;
+    let mut news = with_related(&reader.sources, all, olds);
+
+    match_starts(&mut news);
+    match_rest(reader, all, &mut news);
+    split_by_origin(reader, all, &news);
+    carry_over(reader, all, &news);
+
+    // Nothing says that such a base has ever run alone.
+    let mut heirs: HashMap<DeploymentRef, usize> = HashMap::default();
+    all.iter().filter_map(|one| one.earlier).for_each(|was| *heirs.entry(was).or_default() += 1);
+    let is_spare = |new: &&New<'_>| {
+        let has_other_heir = |(was, old): &Old| old.basis != Basis::BaseAlone && heirs.get(was) > Some(&1);
+        new.start.basis == Basis::BaseAlone && !new.related.is_empty() && new.was.is_none_or(has_other_heir)
+    };
+    let spare: HashSet<usize> = news.iter().filter(is_spare).map(|new| new.project).collect();
+    let mut positions = 0..;
+    all.retain(|_| positions.next().is_some_and(|at| !spare.contains(&at)));
+}
+
+fn with_related<'m>(sources: &Sources, all: &[Started], olds: &'m [Old]) -> Vec<New<'m>> {
+    let mut by_file: HashMap<&str, Vec<usize>> = HashMap::default();
+    for (at, (_, old)) in olds.iter().enumerate() {
+        old.files.iter().for_each(|file| by_file.entry(file).or_default().push(at));
+    }
+
+    let mut news = Vec::new();
+    for (project, one) in all.iter().enumerate() {
+        for start in starts_of(one) {
+            let recorded = recorded(sources, &start);
+            let positions = distinct(recorded.files.iter().filter_map(|file| by_file.get(file.as_str())).flatten());
+            let related = positions.into_iter().filter_map(|at| olds.get(*at)).collect();
+            news.push(New { project, start, recorded, related, was: None });
+        }
+    }
+    news
+}
+
+fn has_same_inputs(one: &Recorded, other: &Recorded) -> bool {
+    one.files == other.files && one.env_files == other.env_files && one.variables == other.variables
+}
+
+/// How much two starts have in common, and then how little the earlier one has besides.
+fn likeness(old: &Recorded, new: &Recorded) -> (usize, usize) {
+    let lists = [(&old.files, &new.files), (&old.env_files, &new.env_files), (&old.variables, &new.variables)];
+    let shared = lists.iter().map(|(was, is)| was.iter().filter(|one| is.contains(one)).count()).sum();
+    (shared, usize::MAX - old.files.len())
+}
+
+fn match_starts(news: &mut [New<'_>]) {
+    // The most telling first. Each earlier start is only given once.
+    let signs: [fn(&Recorded, &Recorded) -> bool; 4] = [
+        |old, new| old.routine == new.routine && has_same_inputs(old, new),
+        // Its command was edited, moved, or both.
+        |old, new| old.routine == new.routine && are_commands(old, new),
+        |old, new| !new.basis.is_guess() && has_same_inputs(old, new),
+        are_commands,
+    ];
+    let mut taken = HashSet::default();
+    for sign in signs {
+        for new in news.iter_mut().filter(|new| new.was.is_none()) {
+            let open = new.related.iter().copied().filter(|old| !taken.contains(&std::ptr::from_ref(*old)));
+            new.was = most_like(open.filter(|(_, old)| sign(old, &new.recorded)), &new.recorded);
+            taken.extend(new.was.map(std::ptr::from_ref));
+        }
+    }
+    for new in news.iter_mut().filter(|new| new.was.is_none()) {
+        new.was = new.related.iter().copied().find(|(_, old)| has_same_inputs(old, &new.recorded));
+    }
+}
+
+fn are_commands(old: &Recorded, new: &Recorded) -> bool {
+    old.basis.max(new.basis) < Basis::Mentioned
+}
+
+fn most_like<'m>(olds: impl DoubleEndedIterator<Item = &'m Old>, new: &Recorded) -> Option<&'m Old> {
+    olds.rev().max_by_key(|(_, old)| (old.basis != Basis::BaseAlone, likeness(old, new)))
+}
+
+/// For the projects of which no start was there before.
+fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]) {
+    let matched: HashSet<usize> = news.iter().filter(|new| new.was.is_some()).map(|new| new.project).collect();
+    let is_in_use = |new: &&New<'_>| new.start.basis != Basis::BaseAlone;
+    let mut continued: HashSet<DeploymentRef> = news.iter().filter(is_in_use).filter_map(|new| Some(new.was?.0)).collect();
+
+    for new in news.iter_mut().filter(|new| !matched.contains(&new.project) && new.start.basis != Basis::BaseAlone) {
+        let in_use = new.related.iter().copied().filter(|(_, old)| old.basis != Basis::BaseAlone);
+        let gone = most_like(in_use.clone().filter(|(was, _)| !continued.contains(was)), &new.recorded);
+        let had_stages = distinct(in_use.clone().map(|(was, _)| *was)).len() > 1;
+
+        new.was = match (gone, new.start.basis) {
+            (Some((_, old)), _) if only_names_old_files(reader, old, &new.recorded) => None,
+            (Some(_), _) => gone,
+            // Such an overlay may well go on top of what runs.
+            (None, Basis::Stacked | Basis::Mentioned) => most_like(in_use, &new.recorded),
+            (None, Basis::Rival) if !had_stages => most_like(in_use, &new.recorded),
+            (None, _) => None,
+        };
+
+        // Its command has come or gone, so the cluster still runs with the earlier values.
+        if let (Some((was, old)), Some(one)) = (gone, all.get_mut(new.project))
+            && old.files == new.recorded.files
+            && let Some(start) = as_it_was(reader, old, &new.start)
+        {
+            *one = one.again(reader, Start { env_files: start.env_files, variables: Vec::new(), ..one.whole() });
+            continued.insert(*was);
+        }
+    }
+}
+
+/// A new command shows that the earlier stack was a wrong guess. That is no change to what runs.
+fn only_names_old_files(reader: &Reader<'_>, old: &Recorded, new: &Recorded) -> bool {
+    old.basis.is_guess()
+        && !new.basis.is_guess()
+        && old.files != new.files
+        && new.files.iter().all(|file| old.files.contains(file))
+        && old.files.iter().all(|file| reader.sources.find(file).is_some())
+}
+
+/// `None` if a part of it is gone.
+fn as_it_was(reader: &Reader<'_>, old: &Recorded, like: &Start) -> Option<Start> {
+    let files = old.files.iter().map(|file| reader.sources.find(file)).collect::<Option<_>>()?;
+    let has_values = old.variables.is_empty() && old.env_files.iter().all(|file| reader.files.kind(file) == Kind::File);
+    let (folder, env_files) = (path::parent(old.files.first()?).to_owned(), old.env_files.clone());
+    has_values.then(|| Start { basis: old.basis, folder, home: like.home.clone(), files, env_files, ..Start::default() })
+}
+
+/// Stages that have become alike are still compared one by one.
+fn split_by_origin(reader: &mut Reader<'_>, all: &mut Vec<Started>, news: &[New<'_>]) {
+    let mut seen = HashSet::default();
+    for new in news {
+        let (Some((was, _)), Some(one)) = (new.was, all.get_mut(new.project)) else { continue };
+        if seen.insert((new.project, *was)) && *one.earlier.get_or_insert(*was) != *was {
+            let copy = one.again(reader, new.start.clone());
+            all.push(Started { earlier: Some(*was), ..copy });
+        }
+    }
+}
+
+/// Adds the earlier projects that nothing continues, although their base is still there.
+fn carry_over(reader: &mut Reader<'_>, all: &mut Vec<Started>, news: &[New<'_>]) {
+    let continued: HashSet<DeploymentRef> = all.iter().filter_map(|one| one.earlier).collect();
+    let mut left: BTreeMap<DeploymentRef, (&Recorded, &New<'_>)> = BTreeMap::new();
+    for new in news {
+        // With a `.env` for each host, it is that host which is gone.
+        let is_left = |(was, old): &&&Old| !continued.contains(was) && old.basis > Basis::Dotenv;
+        for (was, old) in new.related.iter().filter(is_left).copied() {
+            let best = left.entry(*was).or_insert((old, new));
+            if likeness(&new.recorded, old) > likeness(&best.1.recorded, best.0) {
+                *best = (old, new);
+            }
+        }
+    }
+
+    for (was, (old, new)) in left {
+        // An overlay is gone, and the base is all that is left to start.
+        let is_successor = old.basis == Basis::Stacked || new.start.basis == Basis::Stacked && new.was.is_some_and(|(_, own)| own.basis == Basis::BaseAlone);
+        let start = as_it_was(reader, old, &new.start).or_else(|| is_successor.then(|| new.start.clone()));
+        if let (Some(start), Some(like)) = (start, all.get(new.project)) {
+            let copy = like.again(reader, start);
+            all.push(Started { earlier: Some(was), ..copy });
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! A deployment for each way in which compose files are started. `reading::compose` lists those ways; here they become stages and hosts.
+
+mod earlier;
+mod hosts;
+mod nodes;
+mod stages;
+
+pub(super) use stages::word_for;
+
+use std::sync::Arc;
+
+use super::docker;
+use crate::shared::prelude::*;
+use model::inferred::Inferred;
+use model::stage::Stage;
+use model::{DeploymentRef, Host, Platform};
+use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
+
+/// A project, and how it is started.
+#[derive(Default)]
+pub(super) struct Started {
+    pub(super) project: Project,
+    pub(super) starts: Starts,
+    /// The name of its stage, if an env file gives it one.
+    pub(super) name: Option<String>,
+    stage: Option<Stage>,
+    /// It is the same for all stages of the same nodes.
+    family: usize,
+    host: Option<Host>,
+    earlier: Option<DeploymentRef>,
+}
+
+pub(super) fn projects(reader: &mut Reader<'_>, files: &[(Candidate, FileId)], commands: Vec<Command>) -> Vec<Started> {
+    let yaml = Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
+    let known = Known { commands, is_node: nodes::is_node, purpose: nodes::purpose };
+    let (found, starts) = compose::projects_with_starts(reader.files, &mut reader.sources, &yaml, reader.options.compose, &known);
+
+    for (file, why) in found.skipped {
+        reader.log.note(reader.sources.name(file), false, why);
+    }
+    for (file, what) in found.used {
+        reader.log.note(reader.sources.name(file), true, what);
+    }
+    reader.log.comments.extend(found.comments);
+    found.projects.into_iter().zip(starts).map(|(project, starts)| Started::new(project, starts)).collect()
+}
+
+pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Started>) {
+    for family in stages::families(&all) {
+        hosts::find(&reader.sources, &mut all, &family);
+    }
+    earlier::follow(reader, &mut all);
+    for family in stages::families(&all) {
+        stages::name(&reader.sources, &mut all, &family);
+    }
+    hosts::add_peers(reader, &mut all);
+
+    let mut firsts = HashMap::default();
+    model.deployments.reserve(all.len());
+    for one in all {
+        let at = model.deployments.next();
+        let stages = &mut Inferred::of_mut(model).stages;
+        if reader.options.is_compared {
+            stages.recorded.extend(earlier::record(&reader.sources, &one).into_iter().map(|start| (at, start)));
+        }
+
+        let Started { mut project, starts, stage, family, host, earlier, .. } = one;
+        stages.all.extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
+        stages.earlier.extend(earlier.map(|earlier| (at, earlier)));
+        stages.starts.extend((!starts.all.is_empty()).then_some((at, starts)));
+
+        project.home = host.as_ref().map(|host| host.folder.clone()).or(project.home);
+        model.deployments.push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
+    }
+}
+
+impl Started {
+    pub(super) fn new(project: Project, starts: Starts) -> Started {
+        Started { project, starts, ..Started::default() }
+    }
+
+    /// All of its files, with the values that it was read with.
+    pub(super) fn whole(&self) -> Start {
+        match self.starts.all.first() {
+            Some(first) => Start { files: self.project.files.clone(), basis: self.starts.basis(), ..first.clone() },
+            None => Start::of(&self.project, Basis::Stacked),
+        }
+    }
+
+    /// The project of a `start` that is much like its own.
+    pub(super) fn again(&self, reader: &mut Reader<'_>, start: Start) -> Started {
+        let mut project = read(reader, &start, None);
+        let templates = self.project.services.iter().filter(|service| service.template);
+        keep_context(&mut project, &self.project.problems, &templates.map(|service| service.name.as_str()).collect());
+        project.fragment = self.project.fragment;
+        Started::new(project, Starts { all: vec![start], ..self.starts.clone() })
+    }
+}
+
+/// The project of one start, with `-p name`.
+pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -> Project {
+    let last_known = reader.sources.ids().last();
+    let mut found = start.read(name, reader.files, &mut reader.sources, reader.options.compose);
+
+    let is_new = |file: FileId| Some(file) > last_known;
+    for (file, what) in found.used.into_iter().filter(|(file, _)| is_new(*file)) {
+        reader.log.note(reader.sources.name(file), true, what);
+    }
+    reader.log.comments.extend(found.comments.into_iter().filter(|comment| is_new(comment.file)));
+    found.projects.pop().unwrap_or_default()
+}
+
+/// Gives a project that was read again what only the other files of the repository have shown about it.
+pub(super) fn keep_context(new: &mut Project, problems: &[Problem], templates: &HashSet<&str>) {
+    let unset = |problem: &Problem| if let Problem::Unset { span, .. } = problem { Some(*span) } else { None };
+    let set_nowhere: HashSet<Span> = problems.iter().filter_map(unset).collect();
+    new.problems.retain(|problem| unset(problem).is_none_or(|span| set_nowhere.contains(&span)));
+    new.problems.extend(problems.iter().filter(|one| matches!(one, Problem::Undeclared { .. })).cloned());
+
+    for service in &mut new.services {
+        service.template |= templates.contains(service.name.as_str());
+    }
+}

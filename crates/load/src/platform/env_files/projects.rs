@@ -1,0 +1,132 @@
+//! Which of the projects on one base an env file is for: that whose command names it, else that of its stage.
+
+use super::targets::{Target, Template};
+use crate::platform::compose::{Started, word_for};
+use crate::shared::prelude::*;
+use knowledge::image::variable::has_prefix;
+use model::Host;
+use reading::compose::{Basis, Problem, Project, Start, stage_in};
+
+/// The positions of the projects that have the same first file.
+pub(super) fn by_base(projects: &[Started]) -> Vec<Vec<usize>> {
+    let mut bases = Groups::default();
+    for (at, Started { project, .. }) in projects.iter().enumerate() {
+        bases.add((project.files.first(), project.home.as_ref().unwrap_or(&project.folder)), at);
+    }
+    bases.into_values().collect()
+}
+
+pub(super) fn template(sources: &Sources, projects: &[Started], base: &[usize]) -> Option<Template> {
+    let own = || base.iter().filter_map(|at| projects.get(*at)).map(|one| &one.project);
+    let mut seen = HashSet::default();
+    let files = Vec::from_iter(own().flat_map(|project| &project.files).copied().filter(|file| seen.insert(*file)));
+    let lacks_env_file = own().flat_map(|project| &project.services).any(|service| service.environment_incomplete.is_some());
+    Template::new(sources, &files, lacks_env_file)
+}
+
+/// Adds a project for each stage, and returns each host with its project. Projects that only run with one of these env files are `replaced`.
+pub(super) fn share_out(
+    reader: &mut Reader<'_>,
+    projects: &mut Vec<Started>,
+    base: &[usize],
+    targets: Vec<Target>,
+    replaced: &mut HashSet<usize>,
+) -> Vec<(usize, Target)> {
+    let users = Vec::from_iter(targets.iter().map(|target| users(&reader.sources, projects, base, target)));
+    let mut hosts = Vec::new();
+    for (target, users) in targets.into_iter().zip(users) {
+        for (number, at) in users.into_iter().enumerate() {
+            let Some(one) = projects.get_mut(at) else { continue };
+            if target.is_stage {
+                let stage = stage(reader, one, &target, number == 0);
+                replaced.extend((stage.is_some() && !runs_without(reader, one, &target)).then_some(at));
+                projects.extend(stage);
+                continue;
+            }
+
+            let mut target = target.clone();
+            if let Some(overlay) = one.project.files.last().filter(|_| number > 0) {
+                let word = word_for(reader.sources.name(*overlay), &one.project.folder);
+                target.host = Host::new(&target.host.name, &path::child(&target.host.inventory, &word));
+            }
+            hosts.push((at, target));
+        }
+    }
+
+    let of_hosts: HashSet<&[FileId]> = hosts.iter().filter_map(|(at, _)| Some(&*projects.get(*at)?.project.files)).collect();
+    let is_template = |one: &Started| of_hosts.contains(&*one.project.files) || !hosts.is_empty() && one.starts.basis() == Basis::BaseAlone;
+    replaced.extend(base.iter().filter(|at| projects.get(**at).is_some_and(is_template)));
+    hosts
+}
+
+fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Target) -> Vec<usize> {
+    let own = target.env_files.last();
+    let tests: [&dyn Fn(&Started) -> bool; 4] = [
+        &|one| one.starts.all.iter().any(|start| start.env_files.last() == own),
+        &|one| has_overlay_for(sources, &one.project, target),
+        &|one| one.starts.basis() != Basis::BaseAlone && stages_of(sources, &one.project).next().is_none(),
+        &|one| one.starts.basis() != Basis::BaseAlone || base.len() == 1,
+    ];
+
+    for is_user in tests {
+        let mut seen = HashSet::default();
+        let mut found = base.to_vec();
+        found.retain(|at| projects.get(*at).is_some_and(|one| is_user(one) && seen.insert(&one.project.files)));
+        if !found.is_empty() {
+            return found;
+        }
+    }
+    Vec::new()
+}
+
+fn stages_of(sources: &Sources, project: &Project) -> impl Iterator<Item = String> {
+    project.files.iter().skip(1).filter_map(|file| stage_in(&word_for(sources.name(*file), &project.folder)))
+}
+
+fn name_of<'t>(target: &'t Target, project: &Project) -> &'t str {
+    let inventory = &target.host.inventory;
+    inventory.strip_prefix(&project.folder).unwrap_or(inventory).trim_start_matches('/')
+}
+
+fn has_overlay_for(sources: &Sources, project: &Project, target: &Target) -> bool {
+    stage_in(name_of(target, project)).is_some_and(|stage| stages_of(sources, project).any(|own| own == stage))
+}
+
+/// The project with the env file of a stage. `None` if it was read with that file already.
+fn stage(reader: &mut Reader<'_>, one: &mut Started, target: &Target, is_first: bool) -> Option<Started> {
+    let name = is_first.then(|| name_of(target, &one.project).to_owned());
+    let own = target.env_files.last()?;
+    if one.whole().env_files.contains(own) {
+        one.name = name;
+        return None;
+    }
+
+    let start = Start { env_files: target.env_files.clone(), ..Start::of(&one.project, Basis::StageName) };
+    let mut stage = one.again(reader, Start { is_copied: true, ..start });
+    // What the file lacks may come from the shell.
+    stage.project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
+    stage.name = name;
+
+    if one.starts.all.is_empty() {
+        let has_dotenv = !one.project.env_files.is_empty();
+        one.starts.all.push(Start::of(&one.project, if has_dotenv { Basis::Stacked } else { Basis::BaseAlone }));
+    }
+    Some(stage)
+}
+
+fn runs_without(reader: &Reader<'_>, one: &Started, target: &Target) -> bool {
+    let is_same_stage = one.starts.basis().is_guess() && has_overlay_for(&reader.sources, &one.project, target);
+    !one.whole().env_files.is_empty() || !is_same_stage && has_own_values(reader, &one.project)
+}
+
+/// Does the project also work without the env file of a stage?
+fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
+    let mut variables = project.services.iter().flat_map(|service| &service.environment);
+    match project.env_files.first() {
+        Some(file) => path::file_name(reader.sources.name(*file)) == ".env",
+        None => variables.all(|one| {
+            !has_prefix(one.name.as_str()) || one.value.iter().all(|value| value.known().is_some())
+        }),
+    }
+}
+

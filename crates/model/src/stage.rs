@@ -1,0 +1,122 @@
+//! Compose projects that share the lines of their nodes, such as a base with the overlay for prod or with that for staging.
+
+use crate::node::Node;
+use crate::table::{ClusterRef, DeploymentRef, ProcessRef};
+use crate::tables::{Cluster, Model};
+use reading::compose::{Basis, Starts};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, Span, path};
+
+/// One of several ways to start the same nodes.
+#[derive(Debug, Clone)]
+pub struct Stage {
+    /// `prod`, which its nodes have in their names. It is empty for the plain start, and for those of the user.
+    pub name: String,
+    /// What it is made of: `compose.yml + compose.prod.yml`.
+    pub title: String,
+    /// The last file that not all the others have.
+    pub own_file: Option<FileId>,
+    /// The first of these stages.
+    pub first: DeploymentRef,
+    /// How it is known.
+    pub basis: Basis,
+}
+
+/// A start, in a form that another revision can read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Recorded {
+    /// How it is known.
+    pub basis: Basis,
+    /// The file with its command, and the target or job in there.
+    pub routine: Option<(String, String)>,
+    /// Its compose files.
+    pub files: Vec<String>,
+    /// Its env files.
+    pub env_files: Vec<String>,
+    /// Each as `NAME=value`.
+    pub variables: Vec<String>,
+}
+
+/// How the Compose projects of a run are started.
+#[derive(Debug, Default)]
+pub struct Stages {
+    /// A project that has only one way to start is not here.
+    pub all: HashMap<DeploymentRef, Stage>,
+    /// The starts that each project stands for.
+    pub starts: HashMap<DeploymentRef, Starts>,
+    /// The same for the projects with nodes. Only collected when two revisions are compared.
+    pub recorded: Vec<(DeploymentRef, Recorded)>,
+    /// What each of those was in the earlier revision. Several may come from one.
+    pub earlier: HashMap<DeploymentRef, DeploymentRef>,
+    /// For the folder in the names of each stage, that without the stage: `mq` for `mq/prod`.
+    pub plain_folders: HashMap<String, String>,
+    /// For each cluster of a stage, the project of its first node.
+    pub of_clusters: HashMap<ClusterRef, DeploymentRef>,
+    /// For each of these, the cluster of the first stage.
+    pub first_clusters: HashMap<ClusterRef, ClusterRef>,
+}
+
+impl Stages {
+    /// Those of a model.
+    pub fn of(model: &Model) -> &Stages {
+        &model.inferred.stages
+    }
+
+    /// `mq/kafka1` for `mq/prod/kafka1`. Settings know a node or a client of any stage by that.
+    pub fn plain_name(&self, name: &str) -> Option<String> {
+        let plain = path::child(self.plain_folders.get(path::parent(name))?, path::file_name(name));
+(plain != name).then_some(plain)
+    }
+
+    /// Is it the name of a container in a project with stages?
+    pub fn has_name(&self, name: &str) -> bool {
+        self.plain_folders.contains_key(path::parent(name))
+    }
+
+    /// The names of the variables that were followed into a project, where their commands set them.
+    pub fn followed_variables(&self) -> HashSet<Span> {
+        let starts = self.starts.values().flat_map(|starts| &starts.all);
+        starts.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect()
+    }
+
+    /// The cluster that stands for all stages of this one.
+    pub fn first_cluster(&self, cluster: ClusterRef) -> ClusterRef {
+        self.first_clusters.get(&cluster).copied().unwrap_or(cluster)
+    }
+
+    /// May containers of `own` find those of `other`? A project outside the stages meets the first.
+    pub fn meet(&self, own: DeploymentRef, other: DeploymentRef) -> bool {
+        match (self.all.get(&own), self.all.get(&other)) {
+            (_, None) => true,
+            (None, Some(theirs)) => theirs.first == other,
+            (Some(own), Some(theirs)) => own.name == theirs.name,
+        }
+    }
+}
+
+impl Stage {
+    /// That of a container.
+    pub fn of_process(model: &Model, process: Option<ProcessRef>) -> Option<&Stage> {
+        Stages::of(model).all.get(&process?.deployment)
+    }
+
+    /// That of a node.
+    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Stage> {
+        Stage::of_process(model, node.process)
+    }
+
+    /// That of the first node of a cluster.
+    pub fn of_cluster<'m>(model: &'m Model, cluster: &Cluster) -> Option<&'m Stage> {
+        Stage::of(model, model.node(*cluster.nodes.first()?)?)
+    }
+
+    /// What a sentence calls it.
+    pub fn label(&self) -> &str {
+        if self.name.is_empty() { &self.title } else { &self.name }
+    }
+
+    /// Is it named like production? Saved files that fit several stages are probably from there.
+    pub fn is_live(&self) -> bool {
+        reading::compose::stage_in(&self.name).is_some_and(|word| reading::by_name::is_live(&word))
+    }
+}

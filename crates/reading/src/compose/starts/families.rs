@@ -1,0 +1,243 @@
+//! Gives each command and overlay to its files, and reads a project for each way to start them.
+//!
+//! A *stack* has the files that complete each other, whether or not they are ever used together. A *family* has the stacks that a command
+//! or an overlay connects.
+
+use std::collections::BTreeMap;
+
+use super::guess::{Part, stage_in};
+use super::merge::{Parts, Way};
+use super::outline::unset;
+use super::resolve::Resolver;
+use super::search::{self, Family};
+use super::{Basis, Known, Purpose, Start, Starts};
+use crate::budget::{Budget, beyond};
+use crate::by_name;
+use crate::compose::commands::{self, Command, Habits};
+use crate::compose::finder::Finder;
+use crate::compose::load::Loaded;
+use crate::compose::options::Spec;
+use crate::compose::problem::Problem;
+use crate::compose::project::Service;
+use crate::compose::recognise::is_default_file;
+use crate::hash::{HashMap, HashSet};
+use crate::sort::{Union, distinct};
+use crate::source::{FileId, Span, path};
+
+
+impl Finder<'_> {
+    /// Replaces the `stacks` by a project for each way to start them.
+    pub(in crate::compose) fn start_all(&mut self, stacks: Vec<Loaded>, known: &Known) -> Vec<Loaded> {
+        let Habits { commands, given } = self.habits(&stacks, known);
+        let has_overlays = stacks.iter().any(|stack| self.may_have_overlay(stack));
+        let mut all = stacks;
+
+        if has_overlays || !commands.is_empty() {
+            let budget = Budget::default();
+            for family in self.families(std::mem::take(&mut all), &commands, known) {
+                all.extend(self.start_family(family, known, &budget));
+            }
+        }
+        // Whoever starts the project sets these variables.
+        for one in &mut all {
+            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if given.contains(name)));
+        }
+        all
+    }
+
+    /// Guides are only searched if there is something to choose.
+    fn habits(&self, stacks: &[Loaded], known: &Known) -> Habits {
+        let open = || stacks.iter().filter(|stack| !stack.has_basis(Basis::User));
+        let is_other_env_file = |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
+        let has_choice = open().flat_map(|stack| &stack.project.files).nth(1).is_some()
+            || open().any(|stack| unset(&stack.project).next().is_some() || has_profiles(stack, known))
+            || known.commands.iter().any(|command| !command.variables.is_empty())
+            || open().next().is_some() && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
+        if !has_choice {
+            return Habits { commands: known.commands.clone(), ..Habits::default() };
+        }
+
+        let is_chosen = open().all(|stack| stack.has_basis(Basis::Dotenv));
+        let unset = stacks.iter().filter(|_| !is_chosen).flat_map(|stack| unset(&stack.project)).cloned().collect();
+        let inside = self.store.used.iter().filter(|(_, what)| *what == "env file").map(|(file, _)| *file).collect();
+        commands::find(self.files, self.store.sources, &known.commands, &unset, &inside)
+    }
+
+    fn may_have_overlay(&self, stack: &Loaded) -> bool {
+        let mut names = stack.project.files.iter().map(|file| path::file_name(self.store.sources.name(*file)));
+        !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
+    }
+
+    fn families(&mut self, stacks: Vec<Loaded>, commands: &[Command], known: &Known) -> Vec<Family> {
+        let mut stack_of: HashMap<FileId, usize> = HashMap::default();
+        for (number, stack) in stacks.iter().enumerate().rev() {
+            stack_of.extend(stack.project.files.iter().map(|file| (*file, number)));
+        }
+        let mut related = Union::new(stacks.len());
+
+        let mut resolver = Resolver::new(self, &stacks);
+        let mut starts = Vec::new();
+        for command in commands {
+            for start in resolver.starts(command) {
+                let own = match &start.home {
+                    Some(_) => Vec::from_iter(stacks.iter().position(|stack| stack.project.home == start.home)),
+                    None => start.files.iter().filter_map(|file| stack_of.get(file).copied()).collect(),
+                };
+                let is_chosen = own.iter().filter_map(|at| stacks.get(*at)).any(|stack| stack.has_basis(Basis::User));
+                if let Some(first) = own.first().filter(|_| !is_chosen) {
+                    own.iter().for_each(|other| related.join(*first, *other));
+                    starts.push((*first, start, command.services.clone()));
+                }
+            }
+        }
+
+        let mut loose: HashMap<usize, Vec<FileId>> = HashMap::default();
+        for (overlay, base) in self.loose_overlays(&stacks, known) {
+            related.join(overlay, base);
+            loose.entry(base).or_default().extend(stacks.get(overlay).into_iter().flat_map(|own| &own.project.files));
+        }
+
+        let mut families: BTreeMap<usize, Family> = BTreeMap::new();
+        for (number, stack) in stacks.into_iter().enumerate() {
+            let overlays = loose.remove(&number).unwrap_or_default();
+            families.entry(related.find(number)).or_default().stacks.push((stack, overlays));
+        }
+        for (number, start, services) in starts {
+            families.entry(related.find(number)).or_default().commands.push((start, services));
+        }
+        families.into_values().collect()
+    }
+
+    /// The single files that change a node of another stack in their folder, each with that stack.
+    fn loose_overlays(&self, stacks: &[Loaded], known: &Known) -> Vec<(usize, usize)> {
+        let has_role = |node: &Service| node.environment.iter().any(|one| (known.purpose)(one.name.as_str()) == Purpose::Role);
+        let has_image = |service: &Service| service.image.is_some() || service.build.is_some();
+        let name = |file: FileId| path::file_name(self.store.sources.name(file));
+
+        let mut patches = Vec::new();
+        for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| stack.starts.all.is_empty()) {
+            let [file] = *stack.project.files else { continue };
+            let is_stage = stage_in(name(file)).is_some();
+            let is_patch = |service: &&Service| !has_image(service) || is_stage && !has_role(service) && !service.has_command();
+            patches.extend(stack.project.services.iter().filter(is_patch).map(|patch| (number, &stack.project.folder, patch)));
+        }
+        if patches.is_empty() {
+            return Vec::new();
+        }
+
+        let mut nodes = HashMap::default();
+        for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| !stack.has_basis(Basis::User)) {
+            for node in stack.project.services.iter().filter(|service| has_image(service) && (known.is_node)(service)) {
+                if stage_in(name(node.file)).is_none() {
+                    nodes.entry((&stack.project.folder, node.name.as_str())).or_insert((number, node));
+                }
+            }
+        }
+
+        let mut found = Vec::new();
+        for (number, folder, patch) in patches {
+            if let Some((base, node)) = nodes.get(&(folder, patch.name.as_str()))
+                && (!has_image(patch) || has_role(node) && repository(patch) == repository(node))
+            {
+                found.push((number, *base));
+            }
+        }
+        found.dedup_by_key(|(overlay, _)| *overlay);
+        found
+    }
+
+    fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
+        if let [(only, _)] = family.stacks.as_mut_slice() {
+            let is_plain = |(start, _): &(Start, _)| start.files == only.project.files && !start.has_values();
+            let has_choice = only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
+            if !has_choice && family.commands.iter().all(is_plain) {
+                only.starts.all.extend(family.commands.into_iter().map(|(start, _)| start));
+                return family.stacks.into_iter().map(|(stack, _)| stack).collect();
+            }
+        }
+
+        let parts = self.parts(&family, known);
+        match budget.part(|| search::ways(self, known, budget, &family, &parts)) {
+            Ok((ways, _)) => self.projects_of(ways, family, &parts),
+            Err(limit) => {
+                // Stacked as they are, they would be checked as a cluster that nobody runs.
+                let mut stacks = Vec::from_iter(family.stacks.into_iter().map(|(stack, _)| stack));
+                for Loaded { project, .. } in &mut stacks {
+                    let what = "this file was not checked in each way in which it is started";
+                    let gap = project.files.first().map(|file| beyond(limit, Span::new(*file, 0..0), what));
+                    project.services.clear();
+                    project.problems = Vec::from_iter(gap.map(Problem::NotSeen));
+                }
+                stacks
+            }
+        }
+    }
+
+    fn parts(&mut self, family: &Family, known: &Known) -> Parts {
+        let of_stacks = family.stacks.iter().flat_map(|(stack, _)| &stack.project.files);
+        let files = distinct(of_stacks.chain(family.commands.iter().flat_map(|(start, _)| &start.files)).copied());
+        let folders = files.iter().map(|file| path::parent(self.store.sources.name(*file)));
+        let top = folders.reduce(path::common).unwrap_or_default().to_owned();
+
+        let mut parts = Parts::default();
+        for file in files {
+            let name = self.store.sources.name(file).to_owned();
+            let alone = self.load(&Spec { folder: path::parent(&name).to_owned(), files: vec![file], ..Spec::default() });
+            parts.insert(file, Part::new(file, name.strip_prefix(&top).unwrap_or(&name), &alone, known));
+        }
+        parts
+    }
+
+    fn projects_of(&mut self, ways: Vec<Way>, family: Family, parts: &Parts) -> Vec<Loaded> {
+        let stacks = || family.stacks.iter().map(|(stack, _)| stack);
+        let needs_env_files = ways.len() == 1 && stacks().any(|stack| unset(&stack.project).next().is_some());
+        let independent = stacks().filter(|stack| stack.lacks.is_empty() || ways.len() > 1);
+        let independent: HashSet<FileId> = independent.filter_map(|stack| stack.project.files.first().copied()).collect();
+
+        let mut projects = Vec::new();
+        for Way { mut whole, starts, mut loaded, .. } in ways {
+            // Merging must not change the order of files that are only stacked.
+            if starts.iter().all(|start| start.basis.is_guess())
+                && let Some(stack) = stacks().find(|stack| is_reordered(&stack.project.files, &whole.files))
+            {
+                (whole.files, loaded) = (stack.project.files.clone(), None);
+            }
+            let mut project = loaded.unwrap_or_else(|| self.load(&whole.spec()));
+            project.starts = Starts {
+                guessed: guessed_files(&whole, &starts, parts),
+                independent: whole.files.iter().copied().filter(|file| independent.contains(file)).collect(),
+                all: starts,
+                needs_env_files,
+            };
+            projects.push(project);
+        }
+        parts.keys().for_each(|file| self.store.forget(*file));
+        projects
+    }
+}
+
+fn has_profiles(stack: &Loaded, known: &Known) -> bool {
+    stack.project.services.iter().any(|service| !service.profiles.is_empty() && (known.is_node)(service))
+}
+
+/// Its image without the tag.
+fn repository(service: &Service) -> Option<&str> {
+    service.image.as_ref()?.as_str().split(':').next()
+}
+
+fn is_reordered(one: &[FileId], other: &[FileId]) -> bool {
+    one.len() == other.len() && one != other && distinct(one) == distinct(other)
+}
+
+fn guessed_files(whole: &Start, starts: &[Start], parts: &Parts) -> Vec<FileId> {
+    let commands = Vec::from_iter(starts.iter().filter(|start| !start.basis.is_guess()));
+    if commands.iter().any(|start| start.files == whole.files) {
+        return Vec::new();
+    }
+    let is_guessed = |file: &FileId| {
+        let users = commands.iter().filter(|start| start.files.contains(file)).count();
+        (1..commands.len()).contains(&users) || parts.get(file).is_some_and(|part| part.amends && !part.is_override())
+    };
+    whole.files.iter().copied().filter(is_guessed).collect()
+}
+

@@ -1,0 +1,168 @@
+//! The rule for overlays that no command names.
+//!
+//! Two overlays are alternatives if their names have different stages, or if they give one setting of a node different values. The override
+//! file is an alternative to each stage. Other overlays go on top of every alternative. No subsets are tried.
+
+use std::collections::BTreeMap;
+
+use super::outline::{self, Key};
+use super::{Basis, Known, Purpose};
+use crate::by_name;
+use crate::compose::fragments::{amends, claims};
+use crate::compose::load::Loaded;
+use crate::compose::recognise::OVERRIDE;
+use crate::hash::{HashMap, HashSet};
+use crate::source::{FileId, path};
+
+/// What the override file counts as.
+const DEFAULT_STAGE: &str = "override";
+
+/// One compose file, read by itself.
+pub(super) struct Part {
+    pub(super) file: FileId,
+    pub(super) stage: Option<String>,
+    pub(super) services: HashSet<String>,
+    pub(super) nodes: Vec<String>,
+    /// What only one file of a project can have.
+    pub(super) claims: HashSet<String>,
+    /// It has a service without an image.
+    pub(super) amends: bool,
+    pub(super) is_complete: bool,
+    /// The variables and mounts of its services, and whether each is a size limit.
+    values: Vec<(Key, String, bool)>,
+}
+
+impl Part {
+    /// `name` is its path below the folder that it shares with its base.
+    pub(super) fn new(file: FileId, name: &str, alone: &Loaded, known: &Known) -> Part {
+        let services = &alone.project.services;
+        let mut values = Vec::new();
+        for service in services {
+            for variable in &service.environment {
+                let is_limit = (known.purpose)(variable.name.as_str()) == Purpose::SizeLimit;
+                values.push((outline::key(service, variable), outline::value(variable).to_owned(), is_limit));
+            }
+            for mount in &service.mounts {
+                let key = (service.name.to_string(), mount.target.to_string());
+                values.push((key, outline::source(mount).to_owned(), false));
+            }
+        }
+
+        let by_default = OVERRIDE.contains(&path::file_name(name)).then(|| DEFAULT_STAGE.to_owned());
+        Part {
+            file,
+            stage: stage_in(name).or(by_default),
+            services: services.iter().map(|service| service.name.to_string()).collect(),
+            nodes: services.iter().filter(|service| (known.is_node)(service)).map(|node| node.name.to_string()).collect(),
+            claims: claims(alone),
+            amends: amends(alone),
+            is_complete: alone.lacks.is_empty(),
+            values,
+        }
+    }
+
+    pub(super) fn is_override(&self) -> bool {
+        self.stage.as_deref() == Some(DEFAULT_STAGE)
+    }
+}
+
+/// The stage that a path or a name has among its words, in lower case.
+pub fn stage_in(name: &str) -> Option<String> {
+    name.rsplit(|c: char| !c.is_ascii_alphanumeric()).find(|word| by_name::is_stage(word)).map(str::to_ascii_lowercase)
+}
+
+/// The files on top of one base.
+pub(super) struct Overlays<'p> {
+    /// Those that go with every alternative.
+    pub(super) shared: Vec<&'p Part>,
+    /// Those that change a node of an earlier file.
+    pub(super) of_nodes: HashSet<FileId>,
+    /// The files of each stage, or of each host of a stage.
+    stages: Vec<(Vec<&'p Part>, Basis)>,
+    /// Those that contradict each other, but no stage.
+    rivals: Vec<&'p Part>,
+}
+
+impl<'p> Overlays<'p> {
+    /// `parts` start with the base.
+    pub(super) fn of(parts: &[&'p Part]) -> Overlays<'p> {
+        let nodes: HashSet<&String> = parts.iter().flat_map(|part| &part.nodes).collect();
+        let (mut defined, mut of_nodes) = (HashSet::default(), HashSet::default());
+        let (mut shared, mut general) = (Vec::new(), Vec::new());
+        let mut by_stage: BTreeMap<&str, Vec<&Part>> = BTreeMap::new();
+
+        for (position, &part) in parts.iter().enumerate() {
+            let changed = Vec::from_iter(part.services.iter().filter(|name| !defined.insert(*name)));
+            if changed.iter().any(|name| nodes.contains(name)) {
+                of_nodes.insert(part.file);
+            }
+            let is_base = position == 0 || changed.is_empty() && part.is_complete && !part.is_override();
+            match &part.stage {
+                Some(stage) if !is_base => by_stage.entry(stage).or_default().push(part),
+                _ if is_base || changed.is_empty() => shared.push(part),
+                _ => general.push(part),
+            }
+        }
+
+        let of_stages = Values::of(by_stage.values().flatten().copied(), &nodes);
+        let against_stages = general.extract_if(.., |part| of_stages.contradict(part));
+        let mut stages = Vec::from_iter(against_stages.map(|part| (vec![part], Basis::Rival)));
+        let named = by_stage.keys().filter(|stage| **stage != DEFAULT_STAGE).count();
+        for (stage, files) in by_stage {
+            let basis = if named > 1 && stage != DEFAULT_STAGE { Basis::StageName } else { Basis::Stacked };
+            match split(files, &nodes) {
+                (rivals, rest) if rivals.is_empty() => stages.push((rest, basis)),
+                (rivals, rest) => stages.extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), Basis::Rival))),
+            }
+        }
+
+        let (rivals, rest) = split(general, &nodes);
+        shared.extend(rest);
+        Overlays { shared, of_nodes, stages, rivals }
+    }
+
+    /// The files that each alternative has beside the shared ones. There is at least one.
+    pub(super) fn alternatives(&self) -> impl Iterator<Item = (Vec<&'p Part>, Basis)> {
+        let without_stage = self.stages.is_empty().then(|| (Vec::new(), Basis::Stacked));
+        self.stages.iter().cloned().chain(without_stage).flat_map(|(files, basis)| {
+            if self.rivals.is_empty() {
+                return vec![(files, basis)];
+            }
+            self.rivals.iter().map(|rival| ([&files[..], &[*rival]].concat(), Basis::Rival)).collect()
+        })
+    }
+}
+
+/// Those that contradict another one, and the rest.
+fn split<'p>(parts: Vec<&'p Part>, nodes: &HashSet<&String>) -> (Vec<&'p Part>, Vec<&'p Part>) {
+    let values = Values::of(parts.iter().copied(), nodes);
+    parts.into_iter().partition(|part| values.contradict(part))
+}
+
+/// What some overlays set. An entry is `None` if they disagree.
+#[derive(Default)]
+struct Values<'p> {
+    settings: HashMap<&'p Key, Option<&'p String>>,
+    claims: HashMap<&'p String, Option<FileId>>,
+}
+
+impl<'p> Values<'p> {
+    fn of(parts: impl Iterator<Item = &'p Part>, nodes: &HashSet<&String>) -> Values<'p> {
+        let mut all = Values::default();
+        for part in parts {
+            for (key, value, _) in part.values.iter().filter(|(key, _, is_limit)| *is_limit || nodes.contains(&key.0)) {
+                let known = all.settings.entry(key).or_insert(Some(value));
+                *known = known.filter(|known| *known == value);
+            }
+            for claim in &part.claims {
+                all.claims.entry(claim).and_modify(|owner| *owner = None).or_insert(Some(part.file));
+            }
+        }
+        all
+    }
+
+    fn contradict(&self, part: &Part) -> bool {
+        part.values.iter().any(|(key, value, _)| self.settings.get(key).is_some_and(|known| *known != Some(value)))
+            || part.claims.iter().any(|claim| self.claims.get(claim).is_some_and(|owner| *owner != Some(part.file)))
+    }
+}

@@ -1,0 +1,135 @@
+//! Starts that give the nodes the same files and values are one project, with the other services of all.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use super::guess::Part;
+use super::outline::Outline;
+use super::{Basis, Start};
+use crate::compose::load::Loaded;
+use crate::hash::HashMap;
+use crate::sort::Order as _;
+use crate::source::FileId;
+
+pub(super) type Parts = HashMap<FileId, Part>;
+
+/// A project, and the starts that it stands for.
+pub(super) struct Way {
+    /// All of their files, with the values of the first.
+    pub(super) whole: Start,
+    pub(super) starts: Vec<Start>,
+    pub(super) outline: Outline,
+    /// `None` once it has more files than were read.
+    pub(super) loaded: Option<Loaded>,
+}
+
+impl Way {
+    fn is_only(&self, bases: &[Basis]) -> bool {
+        self.starts.iter().all(|start| bases.contains(&start.basis))
+    }
+
+    /// Is it just the base of `other`, without something that its nodes need?
+    fn is_unfinished(&self, other: &Way) -> bool {
+        let (own, theirs) = (&self.outline.required, &other.outline.required);
+        own.values().all(|file| other.whole.files.contains(file))
+            && theirs.keys().any(|key| self.outline.nodes.contains_key(&key.0) && !own.contains_key(key))
+    }
+
+    fn accepts(&self, other: &Way, parts: &Parts) -> bool {
+        let (own, theirs) = (&self.whole, &other.whole);
+        if !agree(&self.outline.nodes, &other.outline.nodes) || !agree(&self.outline.limits, &other.outline.limits) {
+            return false;
+        }
+        let is_same_place = own.folder == theirs.folder && home(own) == home(theirs);
+        if !is_same_place || !theirs.files.iter().any(|file| own.files.contains(file)) {
+            return false;
+        }
+        // Its nodes would be read with the wrong values.
+        let brings_nodes = other.outline.nodes.keys().any(|node| !self.outline.nodes.contains_key(node));
+        if brings_nodes && values(own) != values(theirs) {
+            return false;
+        }
+
+        let (only_own, only_theirs) = (only_in(own, theirs, parts), only_in(theirs, own, parts));
+        let is_stage_for = |part: &&Part, way: &Way| {
+            part.stage.is_some() && way.outline.nodes.keys().any(|node| part.services.contains(node))
+        };
+        let has_stage = only_own.iter().any(|part| is_stage_for(part, self))
+            || only_theirs.iter().any(|part| is_stage_for(part, other));
+        let both_have_nodes = !self.outline.nodes.is_empty() && !other.outline.nodes.is_empty();
+        !(has_stage && both_have_nodes)
+            && only_theirs.iter().all(|new| only_own.iter().all(|old| old.claims.is_disjoint(&new.claims)))
+    }
+
+    fn take_in(&mut self, mut other: Way) {
+        for file in other.whole.files {
+            if !self.whole.files.contains(&file) {
+                self.whole.files.push(file);
+                self.loaded = None;
+            }
+        }
+        self.starts.append(&mut other.starts);
+        self.outline.nodes.append(&mut other.outline.nodes);
+        self.outline.limits.append(&mut other.outline.limits);
+    }
+}
+
+fn agree<K: Ord>(one: &BTreeMap<K, String>, other: &BTreeMap<K, String>) -> bool {
+    other.iter().all(|(key, value)| one.get(key).is_none_or(|own| own == value))
+}
+
+fn only_in<'p>(one: &Start, other: &Start, parts: &'p Parts) -> Vec<&'p Part> {
+    one.files.iter().filter(|file| !other.files.contains(file)).filter_map(|file| parts.get(file)).collect()
+}
+
+pub(super) fn home(start: &Start) -> &str {
+    start.home.as_ref().unwrap_or(&start.folder)
+}
+
+/// Its env files and variables, as text.
+pub(super) fn values(start: &Start) -> Vec<String> {
+    let variables = start.variables.iter().map(|(name, value)| format!("{name}={value}"));
+    start.env_files.iter().cloned().chain(variables).collect()
+}
+
+/// Removes the ways that cannot be meant as they stand: a guide may leave out a step, or the caller's shell may set variables.
+pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
+    let Some(fullest) = ways.iter().max_by_key(|way| way.outline.required.len()) else { return };
+    let with_values = ways.iter().filter(|way| way.whole.has_values());
+    let with_values: HashMap<&[FileId], &Way> = with_values.map(|way| (way.whole.files.as_slice(), way)).collect();
+
+    let is_meant = |way: &Way| {
+        let filled = with_values.get(way.whole.files.as_slice()).filter(|_| !way.whole.has_values());
+        let has_dotenv = way.loaded.as_ref().is_some_and(|loaded| !loaded.project.env_files.is_empty());
+        if !has_dotenv && filled.is_some_and(|other| !way.outline.unset.is_subset(&other.outline.unset)) {
+            return false;
+        }
+        if way.is_only(&[Basis::BaseAlone]) && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty()) {
+            return false;
+        }
+        !(way.is_only(&[Basis::Described, Basis::Mentioned, Basis::BaseAlone]) && way.is_unfinished(fullest))
+    };
+    let mut verdicts = Vec::from_iter(ways.iter().map(is_meant)).into_iter();
+    ways.retain(|_| verdicts.next().unwrap_or(true));
+}
+
+/// The plainest way that is in use comes first.
+pub(super) fn merged(mut ways: Vec<Way>, parts: &Parts) -> Vec<Way> {
+    ways.order_by_key(|way| {
+        let Way { whole, outline, .. } = way;
+        (way.is_only(&[Basis::BaseAlone]), outline.nodes.is_empty(), Reverse(whole.files.len()), whole.has_values())
+    });
+
+    let mut all: Vec<Way> = Vec::new();
+    for way in ways {
+        // A base that may never run alone is only worth a look if its overlays could hide a founding fault.
+        let is_spare = way.is_only(&[Basis::BaseAlone]);
+        let stands_for_it = |other: &Way| is_spare && other.outline.founding == way.outline.founding;
+        match all.iter_mut().find(|other| stands_for_it(other) || other.accepts(&way, parts)) {
+            Some(other) => other.take_in(way),
+            None => all.push(way),
+        }
+    }
+    all.order_by_key(|way| (way.is_only(&[Basis::BaseAlone]), way.whole.has_values(), way.whole.files.len()));
+    all
+}

@@ -1,0 +1,115 @@
+//! What a start gives its nodes, in a form that can be compared with other starts.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Known, Purpose};
+use crate::compose::problem::Problem;
+use crate::compose::project::{Project, Service};
+use crate::container::{Mount, MountSource, Variable};
+use crate::source::FileId;
+use crate::text::Text;
+
+/// A service, and one of its variables.
+pub(super) type Key = (String, String);
+
+#[derive(Default)]
+pub(super) struct Outline {
+    /// All that each node gets.
+    pub(super) nodes: BTreeMap<String, String>,
+    /// The part of that which decides whether the cluster forms.
+    pub(super) founding: String,
+    /// The variables that each node needs, with the files of their values.
+    pub(super) required: BTreeMap<Key, FileId>,
+    /// The size limits of all services.
+    pub(super) limits: BTreeMap<Key, String>,
+    /// The variables of Compose that have no value.
+    pub(super) unset: BTreeSet<String>,
+}
+
+impl Outline {
+    pub(super) fn of(project: &Project, known: &Known) -> Outline {
+        let mut outline = Outline { unset: unset(project).cloned().collect(), ..Outline::default() };
+        for service in &project.services {
+            for variable in &service.environment {
+                if (known.purpose)(variable.name.as_str()) == Purpose::SizeLimit {
+                    outline.limits.insert(key(service, variable), value(variable).to_owned());
+                }
+            }
+            if (known.is_node)(service) {
+                outline.nodes.insert(service.name.to_string(), definition(project, service));
+                outline.add_founding(service, known);
+            }
+        }
+        outline
+    }
+
+    fn add_founding(&mut self, node: &Service, known: &Known) {
+        for variable in &node.environment {
+            let purpose = (known.purpose)(variable.name.as_str());
+            if purpose != Purpose::Other {
+                self.founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
+            }
+            if let (Purpose::Role | Purpose::Voters | Purpose::Required, Some(value)) = (purpose, &variable.value) {
+                self.required.insert(key(node, variable), value.span().file);
+            }
+            // Only peers on other machines need a published port.
+            if purpose == Purpose::Voters && !value(variable).contains(&format!("@{}:", node.name)) {
+                let ports = node.ports.iter().filter_map(|port| Some(format!(":{}", port.published?.start)));
+                self.founding.extend(ports.filter(|port| value(variable).contains(port)));
+            }
+        }
+        let files = node.mounts.iter().filter(|mount| mount.target.as_str().ends_with(".properties"));
+        self.founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
+    }
+}
+
+pub(in crate::compose) fn unset(project: &Project) -> impl Iterator<Item = &String> {
+    project.problems.iter().filter_map(|problem| match problem {
+        Problem::Unset { name, .. } | Problem::Required { name, .. } => Some(name),
+        _ => None,
+    })
+}
+
+pub(super) fn key(service: &Service, variable: &Variable) -> Key {
+    (service.name.to_string(), variable.name.to_string())
+}
+
+pub(super) fn value(variable: &Variable) -> &str {
+    variable.value.as_ref().map_or("", Text::as_str)
+}
+
+pub(super) fn source(mount: &Mount) -> &str {
+    match &mount.source {
+        MountSource::Bind(text, _) | MountSource::Volume(text) | MountSource::Named(text) | MountSource::Content(text) => {
+            text.as_str()
+        }
+        MountSource::Anonymous | MountSource::Other => "",
+    }
+}
+
+/// Its settings, addresses and disks. Labels, health checks and the like do not make another cluster.
+fn definition(project: &Project, node: &Service) -> String {
+    let Service { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
+    let mut texts = Vec::from_iter([image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten());
+    texts.extend(node.words().chain(&node.profiles).chain(node.ports.iter().map(|port| &port.text)));
+    texts.extend(node.networks.iter().flat_map(|network| network.aliases.iter().chain(&network.address)));
+    texts.extend(node.extra_hosts.iter().flat_map(|(name, address)| [name, address]));
+    if let Some(build) = &node.build {
+        texts.extend(build.args.iter().flat_map(|(_, value)| value).chain(&build.dockerfile).chain(&build.target));
+    }
+
+    let mut lines = vec![project.name.clone().unwrap_or_default()];
+    for mount in &node.mounts {
+        lines.push(format!("{}:{}", source(mount), mount.target));
+        let volume = project.volumes.iter().find(|volume| volume.name.as_str() == source(mount));
+        texts.extend(volume.into_iter().flat_map(|volume| volume.fixed_name.iter().chain(&volume.device)));
+    }
+    // Two overlays or env files with the same values are still two.
+    for variable in &node.environment {
+        let spans = variable.value.iter().flat_map(|value| value.slice().spans());
+        let env_file = spans.map(|span| span.file).find(|file| project.env_files.contains(file));
+        lines.push(format!("{}={} {:?} {env_file:?}", variable.name, value(variable), variable.name.file()));
+    }
+    lines.extend(texts.into_iter().map(Text::to_string));
+    lines.join("\n")
+}

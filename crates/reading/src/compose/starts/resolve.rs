@@ -1,0 +1,227 @@
+//! Finds the files that a command names. An unknown part of a path matches the files that exist.
+
+use std::cell::OnceCell;
+
+use super::guess::stage_in;
+use super::{Basis, Start};
+use crate::budget::Budget;
+use crate::by_name;
+use crate::compose::commands::Command;
+use crate::compose::finder::Finder;
+use crate::compose::load::Loaded;
+use crate::compose::options::Spec;
+use crate::compose::recognise::{MAIN, OVERRIDE};
+use crate::hash::HashMap;
+use crate::sort::distinct;
+use crate::source::{FileId, Kind, Sources, Span, path};
+use crate::text::{HOLE, Holes as _, Text};
+
+pub(super) struct Resolver<'r, 'f> {
+    finder: &'r mut Finder<'f>,
+    /// What Compose reads in each folder without `-f`.
+    defaults: HashMap<String, Start>,
+    /// The compose files by their names, without folders.
+    by_name: HashMap<String, Vec<FileId>>,
+    paths: Vec<String>,
+    env_files: OnceCell<Vec<String>>,
+    budget: Budget,
+}
+
+impl<'r, 'f> Resolver<'r, 'f> {
+    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded]) -> Resolver<'r, 'f> {
+        let sources = &*finder.store.sources;
+        let mut by_name: HashMap<String, Vec<FileId>> = HashMap::default();
+        let mut paths = Vec::new();
+        for file in distinct(stacks.iter().flat_map(|stack| &stack.project.files)) {
+            by_name.entry(path::file_name(sources.name(*file)).to_owned()).or_default().push(*file);
+            paths.push(sources.name(*file).to_owned());
+        }
+
+        let mut defaults = HashMap::default();
+        for start in stacks.iter().flat_map(|stack| &stack.starts.all) {
+            defaults.extend(start.home.clone().map(|home| (home, start.clone())));
+        }
+        Resolver { finder, defaults, by_name, paths, env_files: OnceCell::new(), budget: Budget::for_guesses() }
+    }
+
+    pub(super) fn starts(&mut self, command: &Command) -> Vec<Start> {
+        let mut command = command.clone();
+        for written in command.files.iter_mut().chain(&mut command.env_files) {
+            // A variable at the start of a path usually holds a folder.
+            if let Some(rest) = written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')) {
+                *written = rest.to_owned();
+            }
+        }
+        if !self.finder.options.env_files.is_empty() {
+            command.env_files.clear();
+        }
+        self.filled_in(command).iter().filter_map(|command| self.start(command)).collect()
+    }
+
+    /// The command once for each file that fits its first path with a variable.
+    fn filled_in(&self, command: Command) -> Vec<Command> {
+        let has_hole = |written: &&String| written.has_hole();
+        let (pattern, among) = match (command.files.iter().find(has_hole), command.env_files.iter().find(has_hole)) {
+            (Some(pattern), _) => (pattern, &self.paths),
+            (None, Some(pattern)) => (pattern, self.env_files.get_or_init(|| self.list_env_files())),
+            (None, None) => return vec![command],
+        };
+
+        let mut all = Vec::new();
+        for (file, value) in self.matches(&command, pattern, among) {
+            let mut one = command.clone();
+            for written in one.files.iter_mut().chain(&mut one.env_files) {
+                *written = if written == pattern { file.clone() } else { written.replace(HOLE, &value) };
+            }
+            if one.basis == Basis::Command {
+                one.basis = Basis::Described;
+            }
+            all.push(one);
+        }
+        if all.is_empty() { vec![command] } else { all }
+    }
+
+    fn list_env_files(&self) -> Vec<String> {
+        let files = self.finder.files;
+        let mut names = files.listed(&|name| name.contains("env") || !name.contains('.'));
+        names.retain(|name| by_name::is_env_file(name) && !by_name::is_spare(name) && !files.is_ignored(name));
+        names
+    }
+
+    /// Each path as the command would have it, and what stands for the variable in it.
+    fn matches(&self, command: &Command, pattern: &str, among: &[String]) -> Vec<(String, String)> {
+        let (Some((start, _)), Some((_, end))) = (pattern.split_once(HOLE), pattern.rsplit_once(HOLE)) else {
+            return Vec::new();
+        };
+        if start.is_empty() && end.is_empty() {
+            return Vec::new();
+        }
+
+        for folder in command.folders.iter().take_while(|_| self.budget.spend(among.len())) {
+            let whole = path::join(folder, pattern);
+            let lead = whole.split(HOLE).next().unwrap_or_default();
+            let mut found = Vec::new();
+            for file in among.iter().filter(|file| path::fits(&whole, file)) {
+                let Some(value) = file.strip_prefix(lead).and_then(|rest| rest.strip_suffix(end)) else { continue };
+                let written = format!("{start}{value}{end}");
+                let is_as_deep = file.matches('/').count() == whole.matches('/').count();
+                if is_as_deep && !command.files.contains(&written) && !OVERRIDE.contains(&path::file_name(file)) {
+                    found.push((written, value.to_owned()));
+                }
+            }
+            // Beside `prod` and `staging`, `monitoring` is hardly meant.
+            if found.iter().any(|(_, value)| stage_in(value).is_some()) {
+                found.retain(|(_, value)| stage_in(value).is_some());
+            }
+            if !found.is_empty() {
+                return found;
+            }
+        }
+        Vec::new()
+    }
+
+    fn start(&mut self, command: &Command) -> Option<Start> {
+        let mut start = match command.files.first() {
+            Some(first) => self.with_files(command, first)?,
+            None => command.folders.iter().find_map(|folder| self.without_files(command, folder))?,
+        };
+        // The missing file may choose other compose files, or complete these.
+        let is_partly_seen = start.env_files.len() < command.env_files.len();
+        start.basis = if is_partly_seen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
+        start.variables = self.variables(command, &start);
+        start.profiles.clone_from(&command.profiles);
+        (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
+        Some(start)
+    }
+
+    fn with_files(&self, command: &Command, first: &str) -> Option<Start> {
+        let (base, from) = self.locate(command, first)?;
+        let mut files = vec![base];
+        for written in command.files.iter().skip(1) {
+            let beside = self.sources().find(&path::join(&from, written));
+            files.push(beside.or_else(|| Some(self.locate(command, written)?.0))?);
+        }
+        let folder = path::parent(self.sources().name(base)).to_owned();
+        Some(Start { folder, files, env_files: self.env_files_in(&from, command), ..Start::default() })
+    }
+
+    /// What Compose finds by itself in `folder`.
+    fn without_files(&mut self, command: &Command, folder: &str) -> Option<Start> {
+        let env_files = self.env_files_in(folder, command);
+        if env_files.is_empty()
+            && let Some(start) = self.defaults.get(folder)
+        {
+            return Some(start.clone());
+        }
+
+        let names_files = |file: &String| {
+            self.finder.files.read(file).is_ok_and(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some())
+        };
+        let spec = Spec { folder: folder.to_owned(), env_files: env_files.clone(), ..Spec::default() };
+        let listed = if env_files.iter().any(names_files) { self.finder.compose_file_of(&spec) } else { None };
+
+        let sources = self.sources();
+        let find = |names: [&str; 4]| names.iter().find_map(|name| sources.find(&path::child(folder, name)));
+        let files: Vec<FileId> = match listed {
+            Some(listed) => listed.iter().map(|file| sources.find(file)).collect::<Option<_>>()?,
+            None => [find(MAIN)?].into_iter().chain(find(OVERRIDE)).collect(),
+        };
+        let folder = path::parent(sources.name(*files.first()?)).to_owned();
+        Some(Start { folder, files, env_files, ..Start::default() })
+    }
+
+    /// None, unless all of them are there.
+    fn env_files_in(&self, folder: &str, command: &Command) -> Vec<String> {
+        let files = Vec::from_iter(command.env_files.iter().map(|file| path::join(folder, file)));
+        if files.iter().all(|file| self.finder.files.kind(file) == Kind::File) { files } else { Vec::new() }
+    }
+
+    /// The file, and the folder from which its path starts.
+    fn locate(&self, command: &Command, written: &str) -> Option<(FileId, String)> {
+        let sources = self.sources();
+        let in_folders = |file: &str| {
+            command.folders.iter().find_map(|from| Some((sources.find(&path::join(from, file))?, from.clone())))
+        };
+        if written.starts_with(['/', '~']) {
+            // A file on a server is a copy of the one whose path ends in the same way.
+            return written.match_indices('/').find_map(|(at, _)| in_folders(written.get(at + 1..)?));
+        }
+        in_folders(written).or_else(|| self.only_below(path::parent(&command.file), &path::normalise(written)))
+    }
+
+    /// The command may change to a folder further down first.
+    fn only_below(&self, top: &str, written: &str) -> Option<(FileId, String)> {
+        let namesakes = self.by_name.get(path::file_name(written)).filter(|all| self.budget.spend(all.len()))?;
+        let mut fitting = namesakes.iter().filter_map(|file| {
+            let from = self.sources().name(*file).strip_suffix(written)?.strip_suffix('/')?;
+            path::is_below(from, top).then(|| (*file, from.to_owned()))
+        });
+        fitting.next().filter(|_| fitting.next().is_none())
+    }
+
+    /// Those that the files use, unless the user gives them.
+    fn variables(&mut self, command: &Command, start: &Start) -> Vec<(Text, Text)> {
+        let is_used = |name: &str| {
+            let has_it = |file: &FileId| memchr::memmem::find(self.sources().file(*file).bytes(), name.as_bytes()).is_some();
+            !name.starts_with("COMPOSE_")
+                && start.files.iter().any(has_it)
+                && self.finder.options.env.iter().all(|(given, _)| given != name)
+        };
+        let mut used = Vec::from_iter(command.variables.iter().filter(|(name, _)| is_used(name.as_str())).cloned());
+        let in_text = Vec::from_iter(command.assignments.iter().filter(|(name, _)| is_used(name)));
+
+        for (name, value) in in_text {
+            let Ok(file) = self.finder.store.open(&command.file) else { break };
+            let written = format!("{name}={value}");
+            if let Some(at) = memchr::memmem::find(self.sources().file(file).bytes(), written.as_bytes()) {
+                let text = |text: &str, at: usize| Text::decoded(text, Span::new(file, at..at + text.len()));
+                used.push((text(name, at), text(value, at + name.len() + 1)));
+            }
+        }
+        used
+    }
+
+    fn sources(&self) -> &Sources {
+        self.finder.store.sources
+    }
+}
