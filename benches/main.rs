@@ -13,7 +13,8 @@
 //!
 //! A second table shows how the cost grows if many nodes have something in common (`growth.rs`). `cargo bench
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
-//! `-- machines` prints the time and memory for one cluster with 50 and with 500 machines (`machines.rs`).
+//! `-- machines` prints the time and memory for one cluster with 50 and with 500 machines (`machines.rs`), and `-- overlays`
+//! for one base with 30 and with 300 overlays.
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions, and `-- hook` what the hook for changes
 //! costs beside many source files.
@@ -36,6 +37,7 @@ mod growth;
 mod inputs;
 mod machines;
 mod monorepo;
+mod overlays;
 mod state;
 
 use std::error::Error;
@@ -81,6 +83,7 @@ fn main() -> Outcome<()> {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
         }
         ["machines", "--bench"] => many_machines(),
+        ["overlays", "--bench"] => many_overlays(),
         ["render", "--bench"] => render(),
         ["ansible", "--bench"] => ansible(),
         ["against", old, rest @ .., "--bench"] => {
@@ -98,6 +101,7 @@ fn main() -> Outcome<()> {
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
             .and_then(|()| many_machines())
+            .and_then(|()| many_overlays())
             .and_then(|()| render())
             .and_then(|()| ansible()),
         _ => Ok(()),
@@ -414,16 +418,31 @@ fn grow(nodes: usize) -> Outcome<()> {
 
 /// Prints the time and the memory for a cluster with 50 machines, and for one with 500.
 fn many_machines() -> Outcome<()> {
+    ten_times(50, "nodes", &machines::ALL)?;
+    println!("\nTargets: a factor of at most 15 for the time, and 2 for the memory.");
+    Ok(())
+}
+
+fn many_overlays() -> Outcome<()> {
+    ten_times(30, "overlays", &overlays::ALL)?;
+    println!("\nTarget: a factor of at most 12 for the time.");
+    Ok(())
+}
+
+fn ten_times(few: usize, what: &str, inputs: &[(&str, growth::Write)]) -> Outcome<()> {
     let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
     // Not below `target`, because some searches skip the files that git ignores.
     let scratch = tempfile::tempdir()?;
     let folders = ["few", "many"].map(|size| scratch.path().join(size));
 
-    println!("\nuser + system time and peak memory for 50 and 500 nodes, median of {RUNS} runs in turns\n");
-    println!("{:<32} {:>15} {:>7} {:>15} {:>7}", "one cluster with", "ms", "factor", "MiB", "factor");
-    for (name, write) in machines::ALL {
-        write(&mut growth::Folder::new(&folders[0])?, 50)?;
-        write(&mut growth::Folder::new(&folders[1])?, 500)?;
+    println!(
+        "\nuser + system time and peak memory for {few} and {} {what}, median of {RUNS} runs in turns\n",
+        10 * few
+    );
+    println!("{:<32} {:>15} {:>7} {:>15} {:>7}", "input", "ms", "factor", "MiB", "factor");
+    for (name, write) in inputs {
+        write(&mut growth::Folder::new(&folders[0])?, few)?;
+        write(&mut growth::Folder::new(&folders[1])?, 10 * few)?;
         let mut taken: [Vec<Usage>; 2] = Default::default();
         for at in (0..2 * RUNS).map(|turn| (turn + turn / 2) % 2) {
             taken[at].push(measure(kraftlint, &[OsStr::new("--isolated")], &folders[at])?);
@@ -435,7 +454,6 @@ fn many_machines() -> Outcome<()> {
         let memory = columns(medians.map(|used| used.memory as f64 / f64::from(1 << 20)));
         println!("{name:<32} {time} {memory}");
     }
-    println!("\nTargets: a factor of at most 15 for the time, and 2 for the memory.");
     Ok(())
 }
 

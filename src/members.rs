@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::names::Names;
 use engine::cluster::{ClusterRef, Table};
-use engine::diagnostic::Diagnostic;
+use engine::diagnostic::{Diagnostic, layout};
 use engine::report::Report;
 use reading::hash::HashMap;
 
@@ -42,7 +42,7 @@ impl<'r> Members<'r> {
 
     /// What a text about `d` calls the nodes. If it is about several clusters, they keep their long names.
     pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &Names<'r> {
-        let clusters = self.clusters(d, report);
+        let clusters = self.clusters_with(layout::own_nodes(d), d, report);
         if clusters.len() == 1
             && let Some(&at) = clusters.first()
             && let Some(names) = self.short_names.get(at)
@@ -55,7 +55,11 @@ impl<'r> Members<'r> {
 
     /// Its own cluster, and those of all of its nodes.
     pub(crate) fn clusters(&self, d: &Diagnostic, report: &Report) -> BTreeSet<ClusterRef> {
-        let of_nodes = d.nodes.iter().filter_map(|name| self.names.get(name.as_str()).copied());
+        self.clusters_with(&d.nodes, d, report)
+    }
+
+    fn clusters_with(&self, nodes: &[String], d: &Diagnostic, report: &Report) -> BTreeSet<ClusterRef> {
+        let of_nodes = nodes.iter().filter_map(|name| self.names.get(name.as_str()).copied());
         of_nodes.chain(self.cluster(d, report)).collect()
     }
 

@@ -56,7 +56,11 @@ impl<'r> ClusterNames<'r> {
         let (sources, counts) = (&self.report.sources, self.counts.get_or_init(|| Counts::of(self.report)));
         let Some(&first) = places(cluster).first() else { return cluster.name.clone() };
         if let Some(stage) = stage(cluster) {
-            return if counts.stages.get(stage) == Some(&1) { stage.to_owned() } else { format!("{stage} ({})", cluster.name) };
+            return if counts.stages.get(stage) == Some(&1) {
+                stage.to_owned()
+            } else {
+                format!("{stage} ({})", cluster.name)
+            };
         }
         let (file, folder) = (sources.name(first.file), folder_of(cluster));
 
@@ -99,8 +103,8 @@ impl<'r> Counts<'r> {
             *counts.folders.entry(folder_of(cluster)).or_default() += 1;
             *counts.files.entry(first.file).or_default() += 1;
             if let Some(stage) = stage(cluster) {
-*counts.stages.entry(stage).or_default() += 1;
-}
+                *counts.stages.entry(stage).or_default() += 1;
+            }
             *counts.places.entry(*first).or_default() += 1;
         }
         counts

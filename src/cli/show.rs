@@ -11,8 +11,8 @@ use crate::input::Input;
 use crate::names::Names;
 use crate::output;
 use crate::output::show::Wanted;
-use engine::cluster::stage::Stages;
 use engine::cluster::Model;
+use engine::cluster::stage::Stages;
 use engine::report::{Node, Report};
 use engine::rules::join_names;
 use engine::settings::Detail;
@@ -63,8 +63,10 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
     let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
-    let has_plain_name = |node: &str| Stages::of(model).plain_name(node).is_some_and(|plain| glob.matches(&plain));
-let pods = model.nodes.iter().filter(|node| model.workload_name(node) == name || has_plain_name(&node.name));
+    let has_plain_name =
+        |node: &str| Stages::of(model).plain_name(node).is_some_and(|plain| glob.matches(&plain));
+    let pods =
+        model.nodes.iter().filter(|node| model.workload_name(node) == name || has_plain_name(&node.name));
     let mut others: HashSet<String> = pods.map(|node| node.name.clone()).collect();
     for cluster in report.clusters.iter() {
         let short = Names::of(cluster);
@@ -73,7 +75,11 @@ let pods = model.nodes.iter().filter(|node| model.workload_name(node) == name ||
         );
     }
     let is_meant = |n: &Node| {
-        if is_name { n.name == name || Stages::of(model).plain_name(&n.name).as_deref() == Some(name) } else { glob.matches(&n.name) || others.contains(&n.name) }
+        if is_name {
+            n.name == name || Stages::of(model).plain_name(&n.name).as_deref() == Some(name)
+        } else {
+            glob.matches(&n.name) || others.contains(&n.name)
+        }
     };
     if report.node_count() > 0 && !nodes().any(is_meant) {
         return Err(Failure(format!("--node: there is no node `{name}`, only {}", names(report))));

@@ -81,6 +81,7 @@ mod shell;
 mod slips;
 mod snapshot;
 mod spares;
+mod stages;
 mod starts;
 mod storage;
 mod storage_tool;
@@ -121,6 +122,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(stages::trials());
     trials.extend(project_names::trials());
     trials.extend(pasted_commands::trials(&cases));
     trials.extend(unfollowed::trials());

@@ -90,7 +90,6 @@ const BESIDE_SERVICES: &[Edit] = &[
 const WITH_OVERLAY: &[Edit] = &[
     (".env", "A=1\n«COMPOSE_FILE=compose.yml:compose.fast.yml¦»", 2),
     ("live.env", "COMPOSE_FILE=compose.yml«:compose.fast.yml¦»", 1),
-    ("justfile", "up:\n  DC -f compose.yml «-f compose.fast.yml¦» up", 2),
     ("justfile", "all := '-f compose.yml «-f compose.fast.yml¦»'\nup:\n  DC {{all}} up", 3),
     (".env", "A=«1¦2»\nCOMPOSE_FILE=compose.yml:compose.fast.yml", 0),
 ];

@@ -31,7 +31,11 @@ const SIGNS: [Sign; 14] = [
     disks,
     |_, node| vec![node.name.clone()],
     // The stages have moved to another folder.
-    |model, node| Vec::from_iter(Stage::of(model, node).map(|stage| format!("{} {}", stage.name, own_name(model, node)))),
+    |model, node| {
+        Vec::from_iter(
+            Stage::of(model, node).map(|stage| format!("{} {}", stage.name, own_name(model, node))),
+        )
+    },
     // A name only has as much of its path as it needs, so another file may change it.
     |model, node| vec![format!("{} {}", node.folder, own_name(model, node))],
     |_, node| addresses(node).collect(),
@@ -65,7 +69,9 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
     // Stages have the same disks and addresses, so each is only compared with its earlier self.
     let (then, now) = (Stages::of(before), Stages::of(after));
     let mut pairs = HashMap::default();
-    for (is, was) in now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was)) {
+    for (is, was) in
+        now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was))
+    {
         pairs.extend(by_signs(before, before.nodes_of(*was).collect(), after, after.nodes_of(*is).collect()));
     }
 
@@ -75,7 +81,8 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
     let continued: HashSet<&DeploymentRef> = now.earlier.values().collect();
     for (is, was) in by_signs(before, old, after, new) {
         let is_in_stage = after.node(is).is_some_and(|node| Stage::of(after, node).is_some());
-        let is_of_other_stage = Stage::of(before, was).and(was.process).is_some_and(|at| continued.contains(&at.deployment));
+        let is_of_other_stage =
+            Stage::of(before, was).and(was.process).is_some_and(|at| continued.contains(&at.deployment));
         if !(is_in_stage && is_of_other_stage) {
             pairs.insert(is, was);
         }
@@ -83,7 +90,12 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
     pairs
 }
 
-fn by_signs<'m>(before: &Model, mut old: Vec<&'m Node>, after: &Model, mut new: Vec<&Node>) -> HashMap<NodeRef, &'m Node> {
+fn by_signs<'m>(
+    before: &Model,
+    mut old: Vec<&'m Node>,
+    after: &Model,
+    mut new: Vec<&Node>,
+) -> HashMap<NodeRef, &'m Node> {
     let mut pairs: HashMap<NodeRef, &Node> = HashMap::default();
     let mut taken = HashSet::default();
     for sign in SIGNS {

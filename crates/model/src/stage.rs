@@ -1,8 +1,6 @@
 //! Compose projects that share the lines of their nodes, such as a base with the overlay for prod or with that for staging.
 
-use crate::node::Node;
-use crate::table::{ClusterRef, DeploymentRef, ProcessRef};
-use crate::tables::{Cluster, Model};
+use crate::table::{ClusterRef, DeploymentRef};
 use reading::compose::{Basis, Starts};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span, path};
@@ -57,15 +55,10 @@ pub struct Stages {
 }
 
 impl Stages {
-    /// Those of a model.
-    pub fn of(model: &Model) -> &Stages {
-        &model.inferred.stages
-    }
-
     /// `mq/kafka1` for `mq/prod/kafka1`. Settings know a node or a client of any stage by that.
     pub fn plain_name(&self, name: &str) -> Option<String> {
         let plain = path::child(self.plain_folders.get(path::parent(name))?, path::file_name(name));
-(plain != name).then_some(plain)
+        (plain != name).then_some(plain)
     }
 
     /// Is it the name of a container in a project with stages?
@@ -95,21 +88,6 @@ impl Stages {
 }
 
 impl Stage {
-    /// That of a container.
-    pub fn of_process(model: &Model, process: Option<ProcessRef>) -> Option<&Stage> {
-        Stages::of(model).all.get(&process?.deployment)
-    }
-
-    /// That of a node.
-    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Stage> {
-        Stage::of_process(model, node.process)
-    }
-
-    /// That of the first node of a cluster.
-    pub fn of_cluster<'m>(model: &'m Model, cluster: &Cluster) -> Option<&'m Stage> {
-        Stage::of(model, model.node(*cluster.nodes.first()?)?)
-    }
-
     /// What a sentence calls it.
     pub fn label(&self) -> &str {
         if self.name.is_empty() { &self.title } else { &self.name }

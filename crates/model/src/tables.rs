@@ -26,8 +26,9 @@ use crate::place::index::Places;
 use crate::project_name::ProjectName;
 use crate::scripted::Scripted;
 use crate::scripts::Scripts;
+use crate::stage::{Stage, Stages};
 use crate::strimzi_details::StrimziDetails;
-use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
+use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::script::{DynamicSetting, Format, ScramUser};
@@ -215,6 +216,30 @@ impl Applied {
     /// The same, to change it.
     pub fn of_mut(model: &mut Model) -> &mut Applied {
         &mut model.applied
+    }
+}
+
+impl Stages {
+    /// Those of a model.
+    pub fn of(model: &Model) -> &Stages {
+        &model.inferred.stages
+    }
+}
+
+impl Stage {
+    /// That of a container.
+    pub fn of_process(model: &Model, process: Option<ProcessRef>) -> Option<&Stage> {
+        Stages::of(model).all.get(&process?.deployment)
+    }
+
+    /// That of a node.
+    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Stage> {
+        Stage::of_process(model, node.process)
+    }
+
+    /// That of the first node of a cluster.
+    pub fn of_cluster<'m>(model: &'m Model, cluster: &Cluster) -> Option<&'m Stage> {
+        Stage::of(model, model.node(*cluster.nodes.first()?)?)
     }
 }
 

@@ -1,3 +1,3 @@
 #!/bin/sh
-export BROKERS=bus:9092
+export BROKERS="$1"
 docker compose up -d

@@ -39,7 +39,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let first_own = stage.model.nodes.next();
-let places = Places::of(stage.reader, stage.model, at, deployment);
+        let places = Places::of(stage.reader, stage.model, at, deployment);
         let is_complete = !deployment.problems.iter().any(hides_something);
         // The first pod of the last workload that has numbered ones, with the name of that workload.
         let mut last: Option<(Arc<Instance>, String)> = None;
@@ -96,7 +96,10 @@ impl Places {
             path::child(&folder, path::file_name(&plain))
         };
         let independent = starts.get(&at).into_iter().flat_map(|starts| &starts.independent);
-        Places { first: in_stage(deployment.files.first()), own: independent.map(|file| (*file, in_stage(Some(file)))).collect() }
+        Places {
+            first: in_stage(deployment.files.first()),
+            own: independent.map(|file| (*file, in_stage(Some(file)))).collect(),
+        }
     }
 }
 

@@ -44,7 +44,12 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             continue;
         }
         let code = reader.code(file);
-        for (name, value) in code.slice().split(b'\n').flat_map(assignments).filter(|(name, _)| !followed.contains(&name.span())) {
+        for (name, value) in code
+            .slice()
+            .split(b'\n')
+            .flat_map(assignments)
+            .filter(|(name, _)| !followed.contains(&name.span()))
+        {
             let Some(users) = users.get(name.as_str()).filter(|users| notes.budget.spend(users.len())) else {
                 continue;
             };

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::saved::Saved;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::kafka::voter;
 use knowledge::kafka::cluster_id::IdValue;
+use knowledge::kafka::voter;
 use model::stage::Stage;
 use model::{Platform, quorum};
 
@@ -47,22 +47,38 @@ fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Nod
     let all = || nodes.iter().filter_map(|at| model.node(*at));
     let mut values: HashSet<(&str, &str)> = HashSet::default();
     for one in saved {
-        values.extend(one.server.iter().flat_map(|server| server.settings.iter()).map(|own| (own.key(), own.value.as_str())));
-        values.extend(one.metas.iter().filter_map(|meta| Some(("cluster.id", meta.cluster_id.as_ref()?.as_str()))));
+        values.extend(
+            one.server
+                .iter()
+                .flat_map(|server| server.settings.iter())
+                .map(|own| (own.key(), own.value.as_str())),
+        );
+        values.extend(
+            one.metas.iter().filter_map(|meta| Some(("cluster.id", meta.cluster_id.as_ref()?.as_str()))),
+        );
     }
 
     let mut scores: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
     for (node, stage) in all().filter_map(|node| Some((node, Stage::of(model, node)?))) {
-        let ids = node.cluster_ids.iter().filter_map(|id| if let IdValue::Known(id) = &id.value { Some(("cluster.id", id.as_str())) } else { None });
+        let ids = node.cluster_ids.iter().filter_map(|id| {
+            if let IdValue::Known(id) = &id.value { Some(("cluster.id", id.as_str())) } else { None }
+        });
         let own = node.settings.iter().map(|own| (own.key(), own.value.as_str())).chain(ids);
-        scores.entry(&stage.name).or_insert((0, stage.is_live())).0 += own.filter(|own| values.contains(own)).count();
+        scores.entry(&stage.name).or_insert((0, stage.is_live())).0 +=
+            own.filter(|own| values.contains(own)).count();
     }
 
-    let mut chosen = Vec::from_iter(scores.keys().copied().filter(|stage| saved.iter().any(|one| one.name.split('/').any(|part| part == *stage))));
+    let mut chosen = Vec::from_iter(
+        scores
+            .keys()
+            .copied()
+            .filter(|stage| saved.iter().any(|one| one.name.split('/').any(|part| part == *stage))),
+    );
     if chosen.is_empty() {
         chosen.extend(scores.iter().rev().max_by_key(|(_, score)| **score).map(|(stage, _)| *stage));
     }
-    let counts = |node: &&Node| Stage::of(model, node).is_none_or(|stage| chosen.contains(&stage.name.as_str()));
+    let counts =
+        |node: &&Node| Stage::of(model, node).is_none_or(|stage| chosen.contains(&stage.name.as_str()));
     all().filter(counts).map(|node| node.at).collect()
 }
 

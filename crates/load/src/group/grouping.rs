@@ -34,7 +34,9 @@ pub(crate) fn group(
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
     if options.one_cluster {
         let all = by_stage(model, std::mem::take(&mut free));
-        clusters.extend(all.map(|(_, nodes)| cluster(nodes, "all nodes are one cluster: --one-cluster".into(), true)));
+        clusters.extend(
+            all.map(|(_, nodes)| cluster(nodes, "all nodes are one cluster: --one-cluster".into(), true)),
+        );
     }
     for wanted in options.clusters {
         let inside = |n: &NodeRef| {
@@ -46,9 +48,9 @@ pub(crate) fn group(
         for (stage, nodes) in by_stage(model, nodes) {
             let mut declared = cluster(nodes, "declared in kraftlint.toml".into(), true);
             declared.name = match &wanted.name {
-Some(name) if !stage.is_empty() => path::child(name, stage),
-name => name.clone().unwrap_or_default(),
-};
+                Some(name) if !stage.is_empty() => path::child(name, stage),
+                name => name.clone().unwrap_or_default(),
+            };
             clusters.push(declared);
         }
     }

@@ -50,7 +50,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
         files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
     );
     let commands = launch::commands(reader, &rest);
-let mut projects = compose::projects(reader, &rest, commands);
+    let mut projects = compose::projects(reader, &rest, commands);
     let of_env_files = env_files::read(reader, &mut projects, &rest);
     templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
     machines.append(of_env_files);

@@ -11,7 +11,7 @@ use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site};
 use model::stage::Stages;
 use reading::compose::{Start, is_default_file, name_from_folder};
-use reading::text::HOLE;
+use reading::text::{HOLE, fits};
 use scripts::{Scripts, Transfer};
 
 /// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
@@ -45,7 +45,9 @@ pub(crate) fn add(
         let Some(deployment) = model.deployments.get(*at) else { continue };
         let mut sites = sites.get(at).cloned().unwrap_or_default();
         let stages = Stages::of(model);
-        if let Some(starts) = stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some()) {
+        if let Some(starts) =
+            stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some())
+        {
             sites.retain(|site| starts.all.iter().any(|start| may_be_start(&reader.sources, site, start)));
         }
         let project = Project { reader, deployment, launch, sites: &sites, copies: &scripts.copies };
@@ -77,12 +79,17 @@ fn name_on_host(site: &Site) -> Option<String> {
 fn may_be_start(sources: &Sources, site: &Site, start: &Start) -> bool {
     let fit = |option, own: Vec<&str>| {
         site.values(option).count() == own.len()
-            && site.values(option).zip(own).all(|(written, file)| path::fits(path::file_name(written), path::file_name(file)))
+            && site
+                .values(option)
+                .zip(own)
+                .all(|(written, file)| fits(path::file_name(written), path::file_name(file)))
     };
     let files = Vec::from_iter(start.files.iter().map(|file| sources.name(*file)));
-    let is_default = site.values("-f").next().is_none() && files.iter().all(|file| is_default_file(path::file_name(file)));
+    let is_default =
+        site.values("-f").next().is_none() && files.iter().all(|file| is_default_file(path::file_name(file)));
     (is_default || fit("-f", files))
-        && (start.env_files.is_empty() || fit("--env-file", start.env_files.iter().map(String::as_str).collect()))
+        && (start.env_files.is_empty()
+            || fit("--env-file", start.env_files.iter().map(String::as_str).collect()))
 }
 
 /// Compose finds the first file by itself, or it is given.
@@ -106,9 +113,7 @@ impl Project<'_, '_> {
         for (_, file) in
             site.options.iter_mut().filter(|(option, file)| *option == "--env-file" && file.contains(HOLE))
         {
-            if let Some(own) =
-                self.env_file(file).filter(|own| path::fits(file, own) && !file.ends_with(HOLE))
-            {
+            if let Some(own) = self.env_file(file).filter(|own| fits(file, own) && !file.ends_with(HOLE)) {
                 own.clone_into(file);
             }
         }

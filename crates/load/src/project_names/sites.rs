@@ -6,7 +6,7 @@ use model::project_name::Site;
 use model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use reading::budget::Budget;
 use reading::compose::is_default_file;
-use reading::text::HOLE;
+use reading::text::{HOLE, fits};
 
 /// It stands for all names that Compose finds by itself.
 const DEFAULT_FILE: &str = "compose.yaml";
@@ -95,7 +95,7 @@ impl Projects<'_> {
                     return Vec::new();
                 }
                 let pattern = path::join(start, written);
-                let found = Vec::from_iter(self.all.iter().filter(|one| path::fits(&pattern, &one.file)));
+                let found = Vec::from_iter(self.all.iter().filter(|one| fits(&pattern, &one.file)));
                 if !found.is_empty() {
                     return if pattern.contains(HOLE) { meant_among(found) } else { found };
                 }

@@ -25,7 +25,8 @@ pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], root_name: &str,
 
         let now = Side { model: &loaded.model, clusters: &loaded.clusters };
         let inherited = earlier.and_then(|earlier| heir(number, earlier, now));
-        let mut owner = inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), root_name, now));
+        let mut owner =
+            inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), root_name, now));
 
         let models = earlier.iter().chain([&now]).map(|side| side.model);
         secrets::hide(&mut state, models.flat_map(|model| model.nodes.iter()), &mut loaded.sources);

@@ -32,11 +32,15 @@ struct Fit {
 pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Side<'_>) -> Owner {
     let saved = Marks::of_state(state);
     let stages = Stages::of(files.model);
-    let mut clusters = Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
+    let mut clusters =
+        Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
     clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
-    clusters.order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));
+    clusters
+        .order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));
 
-    let mut fits = Vec::from_iter(clusters.into_iter().map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)));
+    let mut fits = Vec::from_iter(
+        clusters.into_iter().map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)),
+    );
     fits.order_by_key(|(fit, _)| Reverse(*fit));
     // The stage that fits best stands for the others.
     let mut seen = HashSet::default();
@@ -58,7 +62,9 @@ pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Si
 
 /// A name without a stage means any of them.
 fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> bool {
-    let Some(stage) = Stage::of_cluster(model, cluster).filter(|_| cluster.name != name) else { return cluster.name == name };
+    let Some(stage) = Stage::of_cluster(model, cluster).filter(|_| cluster.name != name) else {
+        return cluster.name == name;
+    };
     let numbered = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
     !stage.name.is_empty()
         && (numbered

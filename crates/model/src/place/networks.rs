@@ -25,7 +25,8 @@ impl Model {
                     .skip(first)
                     .take_while(|other| path::upwards(folder(other)).any(|f| f == above))
                     .filter(|(other, _)| {
-                        self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own)) && self.inferred.stages.meet(at.deployment, *other)
+                        self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own))
+                            && self.inferred.stages.meet(at.deployment, *other)
                     });
                 Some(match (below.next()?, below.next()) {
                     ((deployment, process), None) => self.behind(*deployment, *process),

@@ -2,7 +2,7 @@
 //! Such text is not interpreted; only the words of each line count.
 
 use super::command_line::{CommandLine, is_program};
-use super::starts::Basis;
+use super::start::Basis;
 use crate::by_name;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, Span, path};
@@ -40,11 +40,20 @@ impl Command {
     pub fn new(line: &CommandLine<'_>, words: &[&str], basis: Basis) -> Command {
         let owned = |option| line.values(option).map(str::to_owned).collect();
         Command {
-            basis: if matches!(words.get(line.verb), Some(&("up" | "deploy"))) { basis } else { Basis::Mentioned },
+            basis: if matches!(words.get(line.verb), Some(&("up" | "deploy"))) {
+                basis
+            } else {
+                Basis::Mentioned
+            },
             files: line.files().map(str::to_owned).collect(),
             env_files: owned("--env-file"),
             profiles: owned("--profile"),
-            services: words.iter().skip(line.verb + 1).take(MAX_SERVICES).map(|word| (*word).to_owned()).collect(),
+            services: words
+                .iter()
+                .skip(line.verb + 1)
+                .take(MAX_SERVICES)
+                .map(|word| (*word).to_owned())
+                .collect(),
             has_project_directory: line.values("--project-directory").next().is_some(),
             ..Command::default()
         }
@@ -52,7 +61,9 @@ impl Command {
 
     /// Applies a variable with which Compose chooses files or profiles. The options win.
     pub fn set(&mut self, name: &str, value: &str) {
-        let list = |separators: &[char]| value.split(separators).filter(|one| !one.is_empty()).map(str::to_owned).collect();
+        let list = |separators: &[char]| {
+            value.split(separators).filter(|one| !one.is_empty()).map(str::to_owned).collect()
+        };
         match name {
             "COMPOSE_FILE" if self.files.is_empty() => self.files = list(&[':', ';']),
             "COMPOSE_ENV_FILES" if self.env_files.is_empty() => self.env_files = list(&[',']),
@@ -138,11 +149,14 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
         if line.starts_with("```") {
             entered.clear();
         }
-        if !["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "].iter().any(|word| line.contains(word)) {
+        if !["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "].iter().any(|word| line.contains(word))
+        {
             continue;
         }
         let line = with_holes(line).replace('\\', "/");
-        let words = line.split([' ', '\t', '"', '\'', '`', '[', ']', '(', ')']).map(|word| word.trim_matches([',', ';']));
+        let words = line
+            .split([' ', '\t', '"', '\'', '`', '[', ']', '(', ')'])
+            .map(|word| word.trim_matches([',', ';']));
         let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
 
         let mut at = 0;
@@ -155,7 +169,9 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
                 continue;
             };
             command.folders.extend(path::folders_above(file).map(|above| path::join(above, &entered)));
-            command.folders.extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
+            command
+                .folders
+                .extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
             found.push(Command { file: file.to_owned(), ..command });
             at = next;
         }
@@ -180,7 +196,9 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
         _ => return None,
     };
     let mut command = Command::new(&line, rest, basis);
-    for (name, value) in before.iter().rev().skip_while(|word| **word == "docker").map_while(|word| word.split_once('=')) {
+    for (name, value) in
+        before.iter().rev().skip_while(|word| **word == "docker").map_while(|word| word.split_once('='))
+    {
         command.set(name, value);
         // A guide has placeholders for most other values.
         let is_meant = !file.ends_with(".md") || by_name::is_stage(value) || value.parse::<u32>().is_ok();
@@ -205,7 +223,10 @@ fn with_holes(line: &str) -> String {
     while let Some(first) = rest.chars().next() {
         let in_brackets = BRACKETS.iter().find_map(|(open, close)| {
             let inside = rest.strip_prefix(open)?.trim_start();
-            inside.trim_start_matches(|c| is_in_name(c) || ".:-|".contains(c)).trim_start().strip_prefix(close)
+            inside
+                .trim_start_matches(|c| is_in_name(c) || ".:-|".contains(c))
+                .trim_start()
+                .strip_prefix(close)
         });
         let plain = rest.strip_prefix('$').filter(|name| name.starts_with(is_in_name));
         let after = in_brackets.or(plain.map(|name| name.trim_start_matches(is_in_name)));
@@ -237,8 +258,8 @@ mod tests {
             "a.yml+b.yml e"
         );
         assert_eq!(told("COMPOSE_FILE=a.yml:b.yml"), "a.yml+b.yml");
-assert_eq!(told("docker stack deploy -c a.yml -c {{ stage }}.yml shop"), "a.yml+?.yml");
-assert_eq!(told("docker compose -f .\\a.yml `\r\n -f b.$(ENV).yml up"), "./a.yml+b.?.yml");
+        assert_eq!(told("docker stack deploy -c a.yml -c {{ stage }}.yml shop"), "a.yml+?.yml");
+        assert_eq!(told("docker compose -f .\\a.yml `\r\n -f b.$(ENV).yml up"), "./a.yml+b.?.yml");
         assert_eq!(told("\"start\": \"docker compose -f a.yml -f b.yml up\","), "a.yml+b.yml");
         assert_eq!(told("COMPOSE_FILES := -f a.yml -f b.yml"), "a.yml+b.yml");
         assert_eq!(told("compose_args=(-f a.yml -f b.yml)"), "a.yml+b.yml");

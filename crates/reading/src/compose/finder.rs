@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::load::{Loaded, load};
 use super::options::{Options, Spec, View};
 use super::project_env_files::{self, ProjectVariables};
-use super::starts::{Basis, Start};
+use super::start::{Basis, Start};
 use super::store::Store;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
@@ -35,8 +35,16 @@ impl<'a> Finder<'a> {
         view: View,
     ) -> Finder<'a> {
         let store = Store::new(files, sources, view);
-        
-        Finder { store, files, options, view, named: HashSet::default(), variables: None, skipped: Vec::new() }
+
+        Finder {
+            store,
+            files,
+            options,
+            view,
+            named: HashSet::default(),
+            variables: None,
+            skipped: Vec::new(),
+        }
     }
 
     pub(super) fn load(&mut self, spec: &Spec) -> Loaded {

@@ -56,7 +56,9 @@ impl Finder<'_> {
                 continue;
             }
             let is_near = |other: usize| {
-                loaded.get(other).is_some_and(|l| !l.is_chosen() && are_in_line(&l.project.folder, &one.project.folder))
+                loaded
+                    .get(other)
+                    .is_some_and(|l| !l.is_chosen() && are_in_line(&l.project.folder, &one.project.folder))
             };
             joined.complete(i, one, &given, is_near);
         }
@@ -122,7 +124,11 @@ impl Finder<'_> {
             let folder = files.first().map_or("", |f| path::parent(self.store.sources.name(*f))).to_owned();
             let mut stack = self.load(&Spec { folder, files, ..Spec::default() });
             for one in group.iter().filter_map(|i| slots.get(*i)?.as_ref()) {
-                stack.starts.guessed.extend(if amends(one) { &one.project.files } else { &one.starts.guessed });
+                stack.starts.guessed.extend(if amends(one) {
+                    &one.project.files
+                } else {
+                    &one.starts.guessed
+                });
             }
             out.push(stack);
         }

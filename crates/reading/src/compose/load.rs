@@ -8,7 +8,7 @@ use super::options::{Options, Spec, View};
 use super::problem::{Problem, Problems};
 use super::project::{Project, Service};
 use super::project_env_files::ProjectVariables;
-use super::starts::{Basis, Starts};
+use super::start::{Basis, Starts};
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
@@ -115,7 +115,16 @@ pub(super) fn load(
         problems: std::mem::take(&mut state.problems.list),
     };
     let declared = consistency::declared(&model);
-    Loaded { project, starts: Starts::default(), lacks, partly_seen, declared, complete, referred: state.referred, bases: state.bases }
+    Loaded {
+        project,
+        starts: Starts::default(),
+        lacks,
+        partly_seen,
+        declared,
+        complete,
+        referred: state.referred,
+        bases: state.bases,
+    }
 }
 
 /// An env file declares no service, network or volume.

@@ -7,6 +7,7 @@
 mod options;
 mod problem;
 mod project;
+mod start;
 
 // Which files make a project.
 mod command_line;
@@ -80,7 +81,8 @@ pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
 pub use projects::{Projects, Resolved, project, projects, projects_with_starts, resolve};
 pub use recognise::is_default_file;
-pub use starts::{Basis, Known, Purpose, Start, Starts, stage_in};
+pub use start::{Basis, Start, Starts, stage_in};
+pub use starts::{Known, Purpose};
 pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.

@@ -11,7 +11,8 @@ use super::options::{Options, Spec, View};
 use super::problem::Problem;
 use super::project::Project;
 use super::recognise::{self, MAIN, OVERRIDE};
-use super::starts::{Basis, Known, Starts};
+use super::start::{Basis, Starts};
+use super::starts::Known;
 use super::store::Store;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
@@ -92,7 +93,7 @@ pub(super) fn read(
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
     let first = |p: &Project| p.files.first().map(|f| sources.name(*f));
     projects.order_by(|a, b| first(&a.0).cmp(&first(&b.0)));
-let (projects, starts) = projects.into_iter().unzip();
+    let (projects, starts) = projects.into_iter().unzip();
     (Projects { projects, skipped, used, comments }, starts)
 }
 
@@ -281,8 +282,8 @@ impl Finder<'_> {
             files.iter().for_each(|f| self.store.forget(*f));
         }
         let stacks = self.join_across_folders(fixed);
-let started = self.start_all(stacks, known);
-self.mark_fragments(started)
+        let started = self.start_all(stacks, known);
+        self.mark_fragments(started)
     }
 
     /// Marks services that other projects extend, if they are in files with which Compose is never started:

@@ -3,12 +3,18 @@
 use super::finder::Finder;
 use super::options::{Options, Spec, View};
 use super::projects::Projects;
-use super::starts::Start;
+use super::start::Start;
 use crate::source::{Files, Sources};
 
 impl Start {
     /// This one project, with the files and comments that were read for it. `name` is that of `-p`.
-    pub fn read(&self, name: Option<&str>, files: &dyn Files, sources: &mut Sources, options: &Options) -> Projects {
+    pub fn read(
+        &self,
+        name: Option<&str>,
+        files: &dyn Files,
+        sources: &mut Sources,
+        options: &Options,
+    ) -> Projects {
         let mut finder = Finder::new(files, sources, options, View::Rules);
         let projects = vec![finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project];
         Projects { projects, skipped: Vec::new(), used: finder.store.used, comments: finder.store.comments }

@@ -4,14 +4,6 @@
 
 use std::cmp::Ordering;
 
-/// Does a path fit a pattern? A hole stands for any text.
-pub fn fits(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split(crate::text::HOLE);
-    let Some(rest) = parts.next().and_then(|start| text.strip_prefix(start)) else { return false };
-    let Some(end) = parts.next_back() else { return rest.is_empty() };
-    parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)).is_some_and(|rest| rest.ends_with(end))
-}
-
 #[cfg(test)]
 thread_local! {
     pub(super) static IS_WINDOWS: std::cell::Cell<bool> = const { std::cell::Cell::new(cfg!(windows)) };

@@ -84,8 +84,9 @@ impl Known {
 fn nodes_of(finding: &Diagnostic) -> Vec<String> {
     let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
     let all = if keeps_out || finding.workloads.is_empty() {
-        let repeated: BTreeSet<&str> = finding.help_layout.in_other_stages.iter().map(String::as_str).collect();
-Vec::from_iter(finding.not_compared().filter(|name| !repeated.contains(name)))
+        let repeated: BTreeSet<&str> =
+            finding.help_layout.in_other_stages.iter().map(String::as_str).collect();
+        Vec::from_iter(finding.not_compared().filter(|name| !repeated.contains(name)))
     } else {
         distinct(finding.workloads.iter().map(String::as_str))
     };

@@ -114,3 +114,8 @@ pub fn is_about(rule: Code, about: About) -> bool {
 pub fn lets_nodes_run(rule: Code) -> bool {
     rule.meta().harm.lets_nodes_run()
 }
+
+/// Its nodes, without those that only repeat them in further stages.
+pub fn own_nodes(d: &Diagnostic) -> &[String] {
+    d.nodes.get(..d.nodes.len().saturating_sub(d.help_layout.in_other_stages.len())).unwrap_or_default()
+}

@@ -3,11 +3,11 @@
 use super::command::{kubectl, object_name, path_or};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
-use model::stage::Stage;
 use model::deployer;
 use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::ProjectName;
+use model::stage::Stage;
 use reading::compose;
 use reading::source::Sources;
 
@@ -54,7 +54,7 @@ pub(super) fn compose_options(
     let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
     let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));
     // Without `-f`, the override file or `COMPOSE_FILE` may start another stage.
-if Stage::of(model, node).is_some() || !files.iter().all(|name| compose::is_default_file(name)) {
+    if Stage::of(model, node).is_some() || !files.iter().all(|name| compose::is_default_file(name)) {
         options.extend(files.into_iter().map(|name| ("-f", name)));
     }
     // Compose only finds the `.env` of a home when it starts there.

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::base::prelude::*;
+use crate::base::wording::form::Form;
+use model::DeploymentRef;
 use model::stage::{Stage, Stages};
-use model::{DeploymentRef, Platform};
 
 /// Which stages use each file, and which of them need each change.
 #[derive(Default)]
@@ -21,8 +22,10 @@ pub(crate) fn stage_of<'m>(cx: &Context<'m>, finding: &Finding) -> Option<&'m St
         return None;
     }
     let node = finding.culprits().first().or(finding.nodes.first()).and_then(|at| cx.model.node(*at));
-    let process = node.and_then(|node| node.process).or_else(|| cx.model.clients.get(finding.client?)?.process);
-    Stage::of_process(cx.model, process).or_else(|| stages.all.get(stages.of_clusters.get(&finding.cluster?)?))
+    let process =
+        node.and_then(|node| node.process).or_else(|| cx.model.clients.get(finding.client?)?.process);
+    Stage::of_process(cx.model, process)
+        .or_else(|| stages.all.get(stages.of_clusters.get(&finding.cluster?)?))
 }
 
 impl<'m> StageNeeds<'m> {
@@ -30,9 +33,12 @@ impl<'m> StageNeeds<'m> {
         let mut needs = StageNeeds::default();
         for (at, project) in model.deployments.entries() {
             let Some(stage) = Stages::of(model).all.get(&at) else { continue };
-            let variables = project.processes.iter().flat_map(|process| &process.environment).map(|one| one.name.file());
+            let variables =
+                project.processes.iter().flat_map(|process| &process.environment).map(|one| one.name.file());
             let of_nodes = model.nodes_of(at).flat_map(|node| node.files.iter().chain(&node.mounted_files));
-            for file in distinct(project.files.iter().chain(&project.env_files).chain(of_nodes).copied().chain(variables)) {
+            for file in distinct(
+                project.files.iter().chain(&project.env_files).chain(of_nodes).copied().chain(variables),
+            ) {
                 needs.users.entry(file).or_default().push((at, stage));
             }
         }
@@ -53,7 +59,10 @@ impl<'m> StageNeeds<'m> {
             return;
         }
         let own = stage_of(cx, finding);
-        if let Some(advice) = own.and_then(|own| self.keep_off_shared_lines(cx, own, finding)).or_else(|| keep_off_base(cx, finding)) {
+        if let Some(advice) = own
+            .and_then(|own| self.keep_off_shared_lines(cx, own, finding))
+            .or_else(|| keep_off_base(cx, finding))
+        {
             finding.advice.push(advice.into());
         }
     }
@@ -62,7 +71,9 @@ impl<'m> StageNeeds<'m> {
         let mut reached = None;
         finding.fixes.retain(|fix| {
             let mut edits = fix.edits.iter();
-            let shared = edits.find_map(|edit| self.spared(cx, edit.span, self.edits.get(&(edit.span, edit.replacement.clone()))?));
+            let shared = edits.find_map(|edit| {
+                self.spared(cx, edit.span, self.edits.get(&(edit.span, edit.replacement.clone()))?)
+            });
             let is_own = shared.is_none();
             reached = reached.take().or(shared);
             is_own
@@ -72,22 +83,37 @@ impl<'m> StageNeeds<'m> {
         }
 
         let place = finding.primary.span;
-        let (file, others) = reached.or_else(|| self.spared(cx, place, self.faults.get(&(finding.code, place))?))?;
+        let (file, others) =
+            reached.or_else(|| self.spared(cx, place, self.faults.get(&(finding.code, place))?))?;
         let how = match own.own_file.filter(|own| *own != file) {
-            Some(own) => format!("Make the change in {}.", cx.sources.name(own)),
-            None => "If the change does not suit them, first copy today's value into their own files.".to_owned(),
+            Some(own) => format!("Leave it as it is, and make the change in {}.", cx.sources.name(own)),
+            None => {
+                "If the change does not suit them, first copy today's value into their own files.".to_owned()
+            }
         };
         let name = cx.sources.name(file);
         Some(match others.as_slice() {
-            [only] if *only == name => format!("{name} also works alone, where this change is not needed. {how}"),
-            _ => format!("{name} is also used for {}, where this change is not needed. {how}", join_names(&others)),
+            [only] if *only == name => {
+                format!("{name} also works alone, where this change is not needed. {how}")
+            }
+            _ => format!(
+                "{name} is also used for {}, where this change is not needed. {how}",
+                join_names(&others)
+            ),
         })
     }
 
     /// The file of `place`, with the stages that a change there would reach although they are not `needy`.
-    fn spared(&self, cx: &Context<'m>, place: Span, needy: &BTreeSet<&str>) -> Option<(FileId, Vec<&'m str>)> {
+    fn spared(
+        &self,
+        cx: &Context<'m>,
+        place: Span,
+        needy: &BTreeSet<&str>,
+    ) -> Option<(FileId, Vec<&'m str>)> {
         let others = self.users.get(&place.file)?.iter().filter(|(_, stage)| !needy.contains(stage.label()));
-        let reached = distinct(others.filter(|(at, _)| !replaces(cx.model, *at, place)).map(|(_, stage)| stage.label()));
+        let reached = distinct(
+            others.filter(|(at, _)| !replaces(cx.model, *at, place)).map(|(_, stage)| stage.label()),
+        );
         (!reached.is_empty()).then_some((place.file, reached))
     }
 }
@@ -100,22 +126,39 @@ fn replaces(model: &Model, project: DeploymentRef, place: Span) -> bool {
     let is_default = |value: &Text| value.slice().uses().any(|usage| usage.span.contains(place));
 
     !variables().filter_map(|one| one.value.as_ref()).any(uses)
-        && variables().any(|one| one.overrides.iter().any(|old| old.contains(place)) || one.value.as_ref().is_some_and(is_default))
+        && variables().any(|one| {
+            one.overrides.iter().any(|old| old.contains(place)) || one.value.as_ref().is_some_and(is_default)
+        })
 }
 
 /// If an overlay replaces a variable of the other nodes, it is the overlay that lacks a line. The base may be right by itself.
 fn keep_off_base(cx: &Context<'_>, finding: &mut Finding) -> Option<String> {
     let node = cx.model.node(*finding.culprits().first()?)?;
-    let project = cx.model.deployment_of(node.process).filter(|one| matches!(one.platform, Platform::Compose) && one.files.len() > 1)?;
-    let is_edited = |value: &Text| finding.fixes.iter().flat_map(|fix| &fix.edits).any(|edit| value.place().contains(edit.span));
-    let own = cx.model.process_of(node)?.environment.iter().find(|one| one.value.as_ref().is_some_and(is_edited))?;
+    let project = cx
+        .model
+        .deployment_of(node.process)
+        .filter(|one| one.files.len() > 1 && Form::of(cx, node) == Form::Compose)?;
+    let is_edited = |value: &Text| {
+        finding.fixes.iter().flat_map(|fix| &fix.edits).any(|edit| value.place().contains(edit.span))
+    };
+    let own = cx
+        .model
+        .process_of(node)?
+        .environment
+        .iter()
+        .find(|one| one.value.as_ref().is_some_and(is_edited))?;
 
     let base = own.name.file();
     let mut of_peers = project.processes.iter().filter_map(|process| process.variable(own.name.as_str()));
-    let replaced = of_peers.find(|one| one.name.file() != base && one.overrides.iter().any(|old| old.file == base))?;
+    let replaced =
+        of_peers.find(|one| one.name.file() != base && one.overrides.iter().any(|old| old.file == base))?;
     if !finding.is_founding() && finding.blame.is_none() {
         return None;
     }
     finding.fixes.clear();
-    Some(format!("Make the change in {}, which sets {} for the other nodes.", cx.sources.name(replaced.name.file()), own.name))
+    Some(format!(
+        "Make the change in {}, which sets {} for the other nodes.",
+        cx.sources.name(replaced.name.file()),
+        own.name
+    ))
 }

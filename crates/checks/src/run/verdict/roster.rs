@@ -4,8 +4,8 @@ use super::wiring::Wiring;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::stage::Stage;
 use model::quorum::{self, may_be_controller};
+use model::stage::Stage;
 
 pub(super) struct Roster<'m> {
     pub(super) cx: &'m Context<'m>,

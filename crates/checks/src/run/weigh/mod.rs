@@ -15,11 +15,11 @@ use model::inferred::Inferred;
 pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
     let places = Places::new();
     let of_stages = stages::doubts(found, cx, clusters);
-for (position, finding) in found.iter_mut().enumerate().filter(|(_, finding)| is_weighed(finding)) {
+    for (position, finding) in found.iter_mut().enumerate().filter(|(_, finding)| is_weighed(finding)) {
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
         let beneath = beneath.chain(&unset).chain(of_stages.get(&position));
-let Some(doubt) = beneath.min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
+        let Some(doubt) = beneath.min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
         lower(finding, doubt, cx);
     }
 }

@@ -14,38 +14,59 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
     if stages.first_clusters.is_empty() {
         return HashMap::default();
     }
-    let cluster_of = |finding: &Finding| finding.cluster.or_else(|| cx.cluster_of(cx.model.node(*finding.nodes.first()?)?));
+    let cluster_of = |finding: &Finding| {
+        finding.cluster.or_else(|| cx.cluster_of(cx.model.node(*finding.nodes.first()?)?))
+    };
 
     let mut with_fault: HashMap<(Code, Span), HashSet<ClusterRef>> = HashMap::default();
     for finding in found {
         with_fault.entry((finding.code, finding.primary.span)).or_default().extend(cluster_of(finding));
     }
-    let (mut siblings, mut homes) = (HashMap::<ClusterRef, usize>::default(), HashMap::<FileId, usize>::default());
-    for (cluster, first) in stages.first_clusters.iter().filter_map(|(at, first)| Some((clusters.get(*at)?, first))) {
+    let (mut siblings, mut homes) =
+        (HashMap::<ClusterRef, usize>::default(), HashMap::<FileId, usize>::default());
+    for (cluster, first) in
+        stages.first_clusters.iter().filter_map(|(at, first)| Some((clusters.get(*at)?, first)))
+    {
         if basis(cx.model, cluster) != Basis::BaseAlone {
             *siblings.entry(*first).or_default() += 1;
-            files_outside(cx.model, cluster).into_iter().for_each(|file| *homes.entry(file).or_default() += 1);
+            files_outside(cx.model, cluster)
+                .into_iter()
+                .for_each(|file| *homes.entry(file).or_default() += 1);
         }
     }
 
     let mut doubts = HashMap::default();
     for (position, finding) in found.iter().enumerate() {
-        let Some((at, cluster)) = cluster_of(finding).and_then(|at| Some((at, clusters.get(at)?))) else { continue };
+        let Some((at, cluster)) = cluster_of(finding).and_then(|at| Some((at, clusters.get(at)?))) else {
+            continue;
+        };
         let Some(stage) = Stage::of_cluster(cx.model, cluster) else { continue };
         let count = with_fault.get(&(finding.code, finding.primary.span)).map_or(0, HashSet::len);
-        let outside = finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
+        let outside =
+            finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
 
         let (about, text) = match (basis(cx.model, cluster), outside) {
-            (Basis::BaseAlone, _) if count == 1 => {
-                (About::AsWritten, format!("This assumes that {} is also started alone, which no command shows. {SETTLE}", stage.title))
-            }
+            (Basis::BaseAlone, _) if count == 1 => (
+                About::AsWritten,
+                format!(
+                    "This assumes that {} is also started alone, which no command shows. {SETTLE}",
+                    stage.title
+                ),
+            ),
             (_, Some(file)) => {
                 let file = cx.sources.name(file);
-                (About::Together, format!("This assumes that {file} is used with {}, and not only with another stage.", stage.title))
+                (
+                    About::Together,
+                    format!(
+                        "This assumes that {file} is used with {}, and not only with another stage.",
+                        stage.title
+                    ),
+                )
             }
-            (Basis::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => {
-                (About::Placed, format!("This assumes that Compose gets {} and no other overlay. {SETTLE}", stage.title))
-            }
+            (Basis::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
+                About::Placed,
+                format!("This assumes that Compose gets {} and no other overlay. {SETTLE}", stage.title),
+            ),
             _ => continue,
         };
         doubts.insert(position, Doubt::assumed(about, text));
@@ -61,10 +82,23 @@ fn basis(model: &Model, cluster: &model::Cluster) -> Basis {
 
 /// The files of its clients, topics and tools that no container runs. These may be meant for any stage.
 fn files_outside(model: &Model, cluster: &model::Cluster) -> Vec<FileId> {
-    let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)).map(|one| (one.process, one.anchor.file));
-    let programs = cluster.neighbours.iter().filter_map(|at| model.neighbours.get(*at)).map(|one| (one.process, one.anchor.file));
-    let topics = cluster.topics.iter().filter_map(|at| model.topics.get(*at)).filter(|one| one.owner.is_none());
-    let tools = cluster.tools.iter().filter_map(|at| model.tools.get(*at)).map(|one| (one.process(), one.call.servers.file()));
+    let clients = cluster
+        .clients
+        .iter()
+        .filter_map(|at| model.clients.get(*at))
+        .map(|one| (one.process, one.anchor.file));
+    let programs = cluster
+        .neighbours
+        .iter()
+        .filter_map(|at| model.neighbours.get(*at))
+        .map(|one| (one.process, one.anchor.file));
+    let topics =
+        cluster.topics.iter().filter_map(|at| model.topics.get(*at)).filter(|one| one.owner.is_none());
+    let tools = cluster
+        .tools
+        .iter()
+        .filter_map(|at| model.tools.get(*at))
+        .map(|one| (one.process(), one.call.servers.file()));
 
     let all = clients.chain(programs).chain(topics.map(|one| (one.process, one.span.file))).chain(tools);
     distinct(all.filter(|(process, _)| process.is_none()).map(|(_, file)| file))

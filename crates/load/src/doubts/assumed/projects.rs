@@ -9,12 +9,18 @@ use model::stage::Stages;
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
-        let Some(starts) = Stages::of(model).starts.get(&at).filter(|starts| starts.guessed.len() > 1) else { continue };
-        let names = Vec::from_iter(project.files.iter().map(|file| path::file_name(reader.sources.name(*file))));
+        let Some(starts) = Stages::of(model).starts.get(&at).filter(|starts| starts.guessed.len() > 1) else {
+            continue;
+        };
+        let names =
+            Vec::from_iter(project.files.iter().map(|file| path::file_name(reader.sources.name(*file))));
         let text = format!(
             "This assumes that Compose gets these files, in this order: {}. Name the files with -f, or in a [[project]] in kraftlint.toml.",
             names.join(", ")
         );
-        doubts.add(Doubt::assumed(About::Merged(starts.guessed.clone()), text), starts.guessed.iter().copied().map(Target::File));
+        doubts.add(
+            Doubt::assumed(About::Merged(starts.guessed.clone()), text),
+            starts.guessed.iter().copied().map(Target::File),
+        );
     }
 }

@@ -7,8 +7,8 @@ use crate::doubts::notes::{Notes, Whom};
 use crate::host::script_files;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::stage::Stages;
 use model::doubts::{About, Doubt, Doubts, Program, Target};
+use model::stage::Stages;
 use model::{Form, cluster_of, commands};
 
 /// What scripts and templates change a file with.
@@ -36,7 +36,9 @@ fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
     let followed = Stages::of(model).followed_variables();
     for (_, script) in commands::scripts(model) {
         let passing = script.commands.iter().filter(|one| one.is_export || !one.words.is_empty());
-        let assignments = passing.flat_map(|command| &command.assignments).filter(|(name, _)| !followed.contains(&name.span()));
+        let assignments = passing
+            .flat_map(|command| &command.assignments)
+            .filter(|(name, _)| !followed.contains(&name.span()));
         let given: HashMap<&str, &Text> = assignments.map(|(name, value)| (name.as_str(), value)).collect();
         if given.is_empty() {
             continue;

@@ -20,13 +20,13 @@ use formats::{Formats, Target};
 use knowledge::kafka::hosted;
 use model::doubts;
 use model::inferred::Inferred;
+use model::stage::Stages;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
     cluster_of,
 };
 use reading::by_name::home;
 use stages::{Siblings, User};
-use model::stage::Stages;
 use unproven::Unproven;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
@@ -44,7 +44,7 @@ pub(crate) fn assign(
     let for_tests = pipelines_with_own_kafka(sources, model);
     let near = Near::new(model, clusters, &cluster_of, &for_tests);
     let first_stages = cluster_of.iter().map(|own| Some(Stages::of(model).first_cluster((*own)?))).collect();
-let mut search = Search::new(model, &first_stages, &for_tests);
+    let mut search = Search::new(model, &first_stages, &for_tests);
 
     let services = OnceCell::new();
     let mut client = |client: &Client| {
@@ -110,8 +110,15 @@ let mut search = Search::new(model, &first_stages, &for_tests);
         }
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
             let named = search.named(std::iter::once(value), client.process, &client.folder);
-            let other = named.filter(|other| *other != Stages::of(model).first_cluster(home) && meets(*other, client.process));
-            let user = User { process: client.process, file: client.anchor.file, profile: None, servers: Some(value) };
+            let other = named.filter(|other| {
+                *other != Stages::of(model).first_cluster(home) && meets(*other, client.process)
+            });
+            let user = User {
+                process: client.process,
+                file: client.anchor.file,
+                profile: None,
+                servers: Some(value),
+            };
             let in_stages = siblings.homes(Some(home), &user).into_iter().zip(siblings.homes(other, &user));
             visits.extend(in_stages.map(|(home, other)| (BootstrapRef { client: i, setting }, home, other)));
         }
@@ -203,7 +210,8 @@ let mut search = Search::new(model, &first_stages, &for_tests);
     let assumed = beside.assumed;
 
     let homes = siblings.of_clients(homes);
-    let (neighbours, topics, tools) = (siblings.of_neighbours(neighbours), siblings.of_topics(topics), siblings.of_tools(tools));
+    let (neighbours, topics, tools) =
+        (siblings.of_neighbours(neighbours), siblings.of_topics(topics), siblings.of_tools(tools));
 
     let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
     let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
@@ -220,7 +228,9 @@ let mut search = Search::new(model, &first_stages, &for_tests);
         inferred.doubts.add(beside::doubt(sources.name(file)), [doubts::Target::File(file)]);
     }
     let mut homeless = Cluster::default();
-    homeless.clients.extend(homes.iter().enumerate().filter(|(_, homes)| homes.is_empty()).map(|(client, _)| client));
+    homeless
+        .clients
+        .extend(homes.iter().enumerate().filter(|(_, homes)| homes.is_empty()).map(|(client, _)| client));
     hand_out(homes, clusters, |cluster| &mut cluster.clients);
     for (setting, home, other) in visits {
         clusters.get_mut(home).into_iter().for_each(|home| home.elsewhere.push((setting, other)));
@@ -280,11 +290,7 @@ fn is_elsewhere(model: &Model, servers: &Text) -> bool {
 }
 
 /// Adds the position of each item to the `list` of each cluster that is its home.
-fn hand_out(
-    homes: Vec<Vec<ClusterRef>>,
-    clusters: &mut Clusters,
-    list: fn(&mut Cluster) -> &mut Vec<usize>,
-) {
+fn hand_out(homes: Vec<Vec<ClusterRef>>, clusters: &mut Clusters, list: fn(&mut Cluster) -> &mut Vec<usize>) {
     for (item, homes) in homes.into_iter().enumerate() {
         for home in homes {
             clusters.get_mut(home).into_iter().for_each(|cluster| list(cluster).push(item));
@@ -533,7 +539,8 @@ impl<'m> Near<'m> {
                     continue;
                 }
 
-                for folder in path::upwards(&node.folder).filter(|_| Stages::of(model).first_cluster(c) == c) {
+                for folder in path::upwards(&node.folder).filter(|_| Stages::of(model).first_cluster(c) == c)
+                {
                     let around = near.by_folder.entry(folder).or_default();
                     add(&mut around.clusters, c);
                     around.nodes.push(node.at);

@@ -9,9 +9,16 @@ use reading::compose::stage_in;
 
 /// Records the clusters of the stages.
 pub(super) fn record(model: &mut Model, clusters: &Clusters) {
-    let (mut by_node, mut firsts, mut projects) = (HashMap::default(), HashMap::default(), HashMap::default());
+    let (mut by_node, mut firsts, mut projects) =
+        (HashMap::default(), HashMap::default(), HashMap::default());
     for (at, cluster) in clusters.entries() {
-        let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| Stage::of(model, node).is_some());
+        let nodes = || {
+            cluster
+                .nodes
+                .iter()
+                .filter_map(|at| model.node(*at))
+                .filter(|node| Stage::of(model, node).is_some())
+        };
         let first = nodes().find_map(|node| by_node.get(&node.anchor).copied()).unwrap_or(at);
         for node in nodes() {
             by_node.insert(node.anchor, first);
@@ -43,7 +50,9 @@ impl<'m> Siblings<'m> {
         let mut all: HashMap<_, Vec<_>> = HashMap::default();
         for (at, cluster) in clusters.entries() {
             if let Some(first) = Stages::of(model).first_clusters.get(&at) {
-                all.entry(*first).or_default().push((at, cluster.nodes.iter().filter_map(|at| model.node(*at)).collect()));
+                all.entry(*first)
+                    .or_default()
+                    .push((at, cluster.nodes.iter().filter_map(|at| model.node(*at)).collect()));
             }
         }
         Siblings { reader, model, all }
@@ -85,7 +94,12 @@ impl<'m> Siblings<'m> {
         })
     }
 
-    fn of_all<T>(&self, homes: Vec<Option<ClusterRef>>, all: &'m [T], user: impl Fn(&'m T) -> User<'m>) -> Vec<Vec<ClusterRef>> {
+    fn of_all<T>(
+        &self,
+        homes: Vec<Option<ClusterRef>>,
+        all: &'m [T],
+        user: impl Fn(&'m T) -> User<'m>,
+    ) -> Vec<Vec<ClusterRef>> {
         homes.into_iter().zip(all).map(|(home, one)| self.homes(home, &user(one))).collect()
     }
 
@@ -109,11 +123,17 @@ impl<'m> Siblings<'m> {
         }
         let file = self.reader.names.below_root(self.reader.sources.name(user.file));
         if let Some(word) = stage_in(user.profile.unwrap_or(file)) {
-            narrow(&|node| Stage::of(model, node).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word));
+            narrow(&|node| {
+                Stage::of(model, node).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word)
+            });
         }
-        if let Some((Some(host), port)) = user.servers.and_then(|list| grouping::servers(list).into_iter().next()) {
+        if let Some((Some(host), port)) =
+            user.servers.and_then(|list| grouping::servers(list).into_iter().next())
+        {
             narrow(&|node| model.claimed(&host).binary_search(&node.at).is_ok());
-            narrow(&|node| address::is_loopback(&host) && port.is_some_and(|port| model.is_machine_port(node, port)));
+            narrow(&|node| {
+                address::is_loopback(&host) && port.is_some_and(|port| model.is_machine_port(node, port))
+            });
         }
         left.into_iter().map(|(at, _)| *at).collect()
     }

@@ -81,7 +81,8 @@ fn with_related<'m>(sources: &Sources, all: &[Started], olds: &'m [Old]) -> Vec<
     for (project, one) in all.iter().enumerate() {
         for start in starts_of(one) {
             let recorded = recorded(sources, &start);
-            let positions = distinct(recorded.files.iter().filter_map(|file| by_file.get(file.as_str())).flatten());
+            let positions =
+                distinct(recorded.files.iter().filter_map(|file| by_file.get(file.as_str())).flatten());
             let related = positions.into_iter().filter_map(|at| olds.get(*at)).collect();
             news.push(New { project, start, recorded, related, was: None });
         }
@@ -95,7 +96,8 @@ fn has_same_inputs(one: &Recorded, other: &Recorded) -> bool {
 
 /// How much two starts have in common, and then how little the earlier one has besides.
 fn likeness(old: &Recorded, new: &Recorded) -> (usize, usize) {
-    let lists = [(&old.files, &new.files), (&old.env_files, &new.env_files), (&old.variables, &new.variables)];
+    let lists =
+        [(&old.files, &new.files), (&old.env_files, &new.env_files), (&old.variables, &new.variables)];
     let shared = lists.iter().map(|(was, is)| was.iter().filter(|one| is.contains(one)).count()).sum();
     (shared, usize::MAX - old.files.len())
 }
@@ -132,11 +134,15 @@ fn most_like<'m>(olds: impl DoubleEndedIterator<Item = &'m Old>, new: &Recorded)
 
 /// For the projects of which no start was there before.
 fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]) {
-    let matched: HashSet<usize> = news.iter().filter(|new| new.was.is_some()).map(|new| new.project).collect();
+    let matched: HashSet<usize> =
+        news.iter().filter(|new| new.was.is_some()).map(|new| new.project).collect();
     let is_in_use = |new: &&New<'_>| new.start.basis != Basis::BaseAlone;
-    let mut continued: HashSet<DeploymentRef> = news.iter().filter(is_in_use).filter_map(|new| Some(new.was?.0)).collect();
+    let mut continued: HashSet<DeploymentRef> =
+        news.iter().filter(is_in_use).filter_map(|new| Some(new.was?.0)).collect();
 
-    for new in news.iter_mut().filter(|new| !matched.contains(&new.project) && new.start.basis != Basis::BaseAlone) {
+    for new in
+        news.iter_mut().filter(|new| !matched.contains(&new.project) && new.start.basis != Basis::BaseAlone)
+    {
         let in_use = new.related.iter().copied().filter(|(_, old)| old.basis != Basis::BaseAlone);
         let gone = most_like(in_use.clone().filter(|(was, _)| !continued.contains(was)), &new.recorded);
         let had_stages = distinct(in_use.clone().map(|(was, _)| *was)).len() > 1;
@@ -155,7 +161,8 @@ fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]
             && old.files == new.recorded.files
             && let Some(start) = as_it_was(reader, old, &new.start)
         {
-            *one = one.again(reader, Start { env_files: start.env_files, variables: Vec::new(), ..one.whole() });
+            *one =
+                one.again(reader, Start { env_files: start.env_files, variables: Vec::new(), ..one.whole() });
             continued.insert(*was);
         }
     }
@@ -173,9 +180,17 @@ fn only_names_old_files(reader: &Reader<'_>, old: &Recorded, new: &Recorded) -> 
 /// `None` if a part of it is gone.
 fn as_it_was(reader: &Reader<'_>, old: &Recorded, like: &Start) -> Option<Start> {
     let files = old.files.iter().map(|file| reader.sources.find(file)).collect::<Option<_>>()?;
-    let has_values = old.variables.is_empty() && old.env_files.iter().all(|file| reader.files.kind(file) == Kind::File);
+    let has_values =
+        old.variables.is_empty() && old.env_files.iter().all(|file| reader.files.kind(file) == Kind::File);
     let (folder, env_files) = (path::parent(old.files.first()?).to_owned(), old.env_files.clone());
-    has_values.then(|| Start { basis: old.basis, folder, home: like.home.clone(), files, env_files, ..Start::default() })
+    has_values.then(|| Start {
+        basis: old.basis,
+        folder,
+        home: like.home.clone(),
+        files,
+        env_files,
+        ..Start::default()
+    })
 }
 
 /// Stages that have become alike are still compared one by one.
@@ -207,7 +222,9 @@ fn carry_over(reader: &mut Reader<'_>, all: &mut Vec<Started>, news: &[New<'_>])
 
     for (was, (old, new)) in left {
         // An overlay is gone, and the base is all that is left to start.
-        let is_successor = old.basis == Basis::Stacked || new.start.basis == Basis::Stacked && new.was.is_some_and(|(_, own)| own.basis == Basis::BaseAlone);
+        let is_successor = old.basis == Basis::Stacked
+            || new.start.basis == Basis::Stacked
+                && new.was.is_some_and(|(_, own)| own.basis == Basis::BaseAlone);
         let start = as_it_was(reader, old, &new.start).or_else(|| is_successor.then(|| new.start.clone()));
         if let (Some(start), Some(like)) = (start, all.get(new.project)) {
             let copy = like.again(reader, start);

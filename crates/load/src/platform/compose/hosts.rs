@@ -24,8 +24,10 @@ struct Seat {
 
 impl Seat {
     fn of(project: &Project) -> Seat {
-        let entries = |ends| nodes::values(project, ends).flat_map(|list| list.as_str().split(',')).map(str::trim);
-        let host = |entry: &str| address::host_of(entry.rsplit(['@', '/']).next().unwrap_or(entry)).to_owned();
+        let entries =
+            |ends| nodes::values(project, ends).flat_map(|list| list.as_str().split(',')).map(str::trim);
+        let host =
+            |entry: &str| address::host_of(entry.rsplit(['@', '/']).next().unwrap_or(entry)).to_owned();
 
         let voters: BTreeSet<String> = entries(&nodes::VOTERS).map(str::to_owned).collect();
         let hosts: BTreeSet<String> = voters.iter().map(|entry| host(entry)).collect();
@@ -46,7 +48,8 @@ impl Seat {
         let has_same_address = !self.addresses.is_empty() && self.addresses == other.addresses;
         (self.is_partial || other.is_partial)
             && !self.voters.is_disjoint(&other.voters)
-            && (differ(&self.ids, &other.ids) && !has_same_address || differ(&self.addresses, &other.addresses))
+            && (differ(&self.ids, &other.ids) && !has_same_address
+                || differ(&self.addresses, &other.addresses))
     }
 }
 
@@ -97,21 +100,30 @@ fn member(sources: &Sources, shared: &Shared, at: usize, one: &Started) -> Optio
     }
 
     let mut own = shared.own_files(sources, &start);
-    let values = nodes::values(&one.project, &nodes::IDS).chain(nodes::values(&one.project, &nodes::ADVERTISED));
+    let values =
+        nodes::values(&one.project, &nodes::IDS).chain(nodes::values(&one.project, &nodes::ADVERTISED));
     let mut places = values.flat_map(|value| value.slice().spans());
-    let file = places.find_map(|place| own.iter().position(|file| *file == place.file)).map(|at| own.remove(at));
+    let file =
+        places.find_map(|place| own.iter().position(|file| *file == place.file)).map(|at| own.remove(at));
 
     let word = |file: &FileId| stages::word_for(sources.name(*file), &start.folder);
     let id = seat.ids.first().and_then(|id| id.parse::<u32>().ok());
-    let name = file.as_ref().map(word).filter(|name| !name.is_empty()).unwrap_or_else(|| format!("node{}", id.unwrap_or_default()));
+    let name = file
+        .as_ref()
+        .map(word)
+        .filter(|name| !name.is_empty())
+        .unwrap_or_else(|| format!("node{}", id.unwrap_or_default()));
     let of_command = start.routine.iter().filter(|_| !start.variables.is_empty());
-    let stage = of_command.filter_map(|(file, routine)| stage_in(&format!("{} {routine}", path::file_name(file))));
+    let stage =
+        of_command.filter_map(|(file, routine)| stage_in(&format!("{} {routine}", path::file_name(file))));
     Some(Member { at, seat, name, rest: Vec::from_iter(own.iter().map(word).chain(stage)).join("-") })
 }
 
 /// A base that is started without an overlay or a variable is only a host if it has a voter's id to itself.
 fn drop_base_of_placeholders(all: &[Started], group: &mut Vec<Member>) {
-    let size = |one: &Member| all.get(one.at).map(stages::surest).map(|start| (start.has_values(), start.files.len()));
+    let size = |one: &Member| {
+        all.get(one.at).map(stages::surest).map(|start| (start.has_values(), start.files.len()))
+    };
     let Some((position, base)) = group.iter().enumerate().min_by_key(|(_, one)| size(one)) else { return };
     let mut others = group.iter().filter(|one| one.at != base.at);
     if others.clone().any(|one| size(one) == size(base)) {
@@ -134,7 +146,8 @@ pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
         }
         if peer.stage.is_none() {
             let (title, first) = (stages::title(&reader.sources, &peer.whole()), DeploymentRef::default());
-            peer.stage = Some(Stage { name: String::new(), title, own_file: None, first, basis: peer.starts.basis() });
+            peer.stage =
+                Some(Stage { name: String::new(), title, own_file: None, first, basis: peer.starts.basis() });
             peer.family = at;
         }
 
@@ -165,7 +178,8 @@ fn missing_peers(all: &[Started], budget: &Budget) -> Vec<(usize, String, Basis)
 
     let mut present: HashSet<_> = members.iter().map(|(at, one, _)| (family(*at, one), name(one))).collect();
     let mut missing = Vec::new();
-    for (at, one, seat) in members.iter().filter(|(.., seat)| seat.is_partial && budget.spend(members.len())) {
+    for (at, one, seat) in members.iter().filter(|(.., seat)| seat.is_partial && budget.spend(members.len()))
+    {
         for (other_at, other, other_seat) in &members {
             let is_near = path::parent(&one.project.folder) == path::parent(&other.project.folder);
             if !is_near || !seat.is_beside(other_seat) {

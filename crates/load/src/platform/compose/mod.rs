@@ -30,16 +30,31 @@ pub(super) struct Started {
     earlier: Option<DeploymentRef>,
 }
 
-pub(super) fn projects(reader: &mut Reader<'_>, files: &[(Candidate, FileId)], commands: Vec<Command>) -> Vec<Started> {
-    let yaml = Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
+pub(super) fn projects(
+    reader: &mut Reader<'_>,
+    files: &[(Candidate, FileId)],
+    commands: Vec<Command>,
+) -> Vec<Started> {
+    let yaml =
+        Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
     let known = Known { commands, is_node: nodes::is_node, purpose: nodes::purpose };
-    let (found, starts) = compose::projects_with_starts(reader.files, &mut reader.sources, &yaml, reader.options.compose, &known);
+    let (found, starts) = compose::projects_with_starts(
+        reader.files,
+        &mut reader.sources,
+        &yaml,
+        reader.options.compose,
+        &known,
+    );
 
     for (file, why) in found.skipped {
         reader.log.note(reader.sources.name(file), false, why);
     }
     for (file, what) in found.used {
         reader.log.note(reader.sources.name(file), true, what);
+    }
+    let variables = starts.iter().flat_map(|starts| &starts.all).flat_map(|start| &start.variables);
+    for file in distinct(variables.map(|(name, _)| name.file())) {
+        reader.log.note(reader.sources.name(file), true, "sets variables for Compose");
     }
     reader.log.comments.extend(found.comments);
     found.projects.into_iter().zip(starts).map(|(project, starts)| Started::new(project, starts)).collect()
@@ -61,16 +76,22 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
         let at = model.deployments.next();
         let stages = &mut Inferred::of_mut(model).stages;
         if reader.options.is_compared {
-            stages.recorded.extend(earlier::record(&reader.sources, &one).into_iter().map(|start| (at, start)));
+            stages
+                .recorded
+                .extend(earlier::record(&reader.sources, &one).into_iter().map(|start| (at, start)));
         }
 
         let Started { mut project, starts, stage, family, host, earlier, .. } = one;
-        stages.all.extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
+        stages
+            .all
+            .extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
         stages.earlier.extend(earlier.map(|earlier| (at, earlier)));
         stages.starts.extend((!starts.all.is_empty()).then_some((at, starts)));
 
         project.home = host.as_ref().map(|host| host.folder.clone()).or(project.home);
-        model.deployments.push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
+        model
+            .deployments
+            .push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
     }
 }
 
@@ -82,7 +103,9 @@ impl Started {
     /// All of its files, with the values that it was read with.
     pub(super) fn whole(&self) -> Start {
         match self.starts.all.first() {
-            Some(first) => Start { files: self.project.files.clone(), basis: self.starts.basis(), ..first.clone() },
+            Some(first) => {
+                Start { files: self.project.files.clone(), basis: self.starts.basis(), ..first.clone() }
+            }
             None => Start::of(&self.project, Basis::Stacked),
         }
     }
@@ -91,7 +114,11 @@ impl Started {
     pub(super) fn again(&self, reader: &mut Reader<'_>, start: Start) -> Started {
         let mut project = read(reader, &start, None);
         let templates = self.project.services.iter().filter(|service| service.template);
-        keep_context(&mut project, &self.project.problems, &templates.map(|service| service.name.as_str()).collect());
+        keep_context(
+            &mut project,
+            &self.project.problems,
+            &templates.map(|service| service.name.as_str()).collect(),
+        );
         project.fragment = self.project.fragment;
         Started::new(project, Starts { all: vec![start], ..self.starts.clone() })
     }
@@ -112,7 +139,8 @@ pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -
 
 /// Gives a project that was read again what only the other files of the repository have shown about it.
 pub(super) fn keep_context(new: &mut Project, problems: &[Problem], templates: &HashSet<&str>) {
-    let unset = |problem: &Problem| if let Problem::Unset { span, .. } = problem { Some(*span) } else { None };
+    let unset =
+        |problem: &Problem| if let Problem::Unset { span, .. } = problem { Some(*span) } else { None };
     let set_nowhere: HashSet<Span> = problems.iter().filter_map(unset).collect();
     new.problems.retain(|problem| unset(problem).is_none_or(|span| set_nowhere.contains(&span)));
     new.problems.extend(problems.iter().filter(|one| matches!(one, Problem::Undeclared { .. })).cloned());

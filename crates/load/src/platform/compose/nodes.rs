@@ -15,7 +15,8 @@ pub(super) fn of(project: &Project) -> impl Iterator<Item = &Service> {
 }
 
 pub(super) fn is_node(service: &Service) -> bool {
-    let is_of_server = |name: &str| image::variable::names_server(name) || ends_with_any(name, &["PROCESS_ROLES", "VOTERS"]);
+    let is_of_server =
+        |name: &str| image::variable::names_server(name) || ends_with_any(name, &["PROCESS_ROLES", "VOTERS"]);
     if service.environment.iter().any(|variable| is_of_server(variable.name.as_str()))
         || service.mounts.iter().any(|mount| mount.target.as_str().ends_with("server.properties"))
         || service.words().any(|word| word.as_str().contains("kafka-server-start"))
@@ -26,15 +27,21 @@ pub(super) fn is_node(service: &Service) -> bool {
     let has_kafka = service.image.as_ref().is_some_and(|name| image::identify(name, &[]).is_kafka())
         || service.build.is_some() && contains_any(service.name.as_str(), &["kafka", "broker", "controller"]);
     // With a command, such an image usually runs a tool, which needs no disk.
-    has_kafka && (!service.has_command() || service.mounts.iter().any(|mount| matches!(mount.source, MountSource::Volume(_))))
+    has_kafka
+        && (!service.has_command()
+            || service.mounts.iter().any(|mount| matches!(mount.source, MountSource::Volume(_))))
 }
 
 pub(super) fn purpose(name: &str) -> Purpose {
     match () {
-        () if ends_with_any(name, &["PROCESS_ROLES", "CONTROLLER_LISTENER_NAMES", "ZOOKEEPER_CONNECT"]) => Purpose::Role,
+        () if ends_with_any(name, &["PROCESS_ROLES", "CONTROLLER_LISTENER_NAMES", "ZOOKEEPER_CONNECT"]) => {
+            Purpose::Role
+        }
         () if ends_with_any(name, &VOTERS) => Purpose::Voters,
         () if ends_with_any(name, &IDS) || name.ends_with("LISTENERS") => Purpose::Required,
-        () if name.ends_with("CLUSTER_ID") || name.ends_with("INTER_BROKER_LISTENER_NAME") => Purpose::Compared,
+        () if name.ends_with("CLUSTER_ID") || name.ends_with("INTER_BROKER_LISTENER_NAME") => {
+            Purpose::Compared
+        }
         () if is_message_size_limit(name) => Purpose::SizeLimit,
         () => Purpose::Other,
     }
@@ -43,5 +50,7 @@ pub(super) fn purpose(name: &str) -> Purpose {
 /// The values of the nodes' variables whose names have one of these `ends`.
 pub(super) fn values<'p>(project: &'p Project, ends: &'p [&str]) -> impl Iterator<Item = &'p Text> {
     let variables = of(project).flat_map(|node| &node.environment);
-    variables.filter(|variable| ends_with_any(variable.name.as_str(), ends)).filter_map(|variable| variable.value.as_ref())
+    variables
+        .filter(|variable| ends_with_any(variable.name.as_str(), ends))
+        .filter_map(|variable| variable.value.as_ref())
 }

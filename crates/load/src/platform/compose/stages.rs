@@ -13,7 +13,9 @@ const BASE: &str = "base";
 /// The positions of the projects that are stages of each other.
 pub(super) fn families(all: &[Started]) -> Vec<Vec<usize>> {
     let mut by_node = Groups::default();
-    for (at, Started { project, .. }) in all.iter().enumerate().filter(|(_, one)| !one.starts.all.is_empty() && one.host.is_none()) {
+    for (at, Started { project, .. }) in
+        all.iter().enumerate().filter(|(_, one)| !one.starts.all.is_empty() && one.host.is_none())
+    {
         for node in nodes::of(project).filter(|node| project.files.contains(&node.file)) {
             by_node.add(node.name.span(), (at, project.home.as_ref()));
         }
@@ -58,14 +60,21 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
             _ => first_free(possible_names(sources, &start, &own), &mut taken),
         };
         let own_file = own.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
-        one.stage = Some(Stage { name, title: title(sources, &start), own_file, first: DeploymentRef::default(), basis });
+        one.stage = Some(Stage {
+            name,
+            title: title(sources, &start),
+            own_file,
+            first: DeploymentRef::default(),
+            basis,
+        });
         one.family = family.first().copied().unwrap_or_default();
     }
 }
 
 /// The start by which people know the project.
 pub(super) fn surest(one: &Started) -> Start {
-    let start = one.starts.all.iter().min_by_key(|start| (start.basis, start.files.len(), start.has_values()));
+    let start =
+        one.starts.all.iter().min_by_key(|start| (start.basis, start.files.len(), start.has_values()));
     start.cloned().unwrap_or_else(|| one.whole())
 }
 
@@ -94,7 +103,8 @@ fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<Strin
     let mut words = Vec::from_iter(own.iter().map(|file| word_for(sources.name(*file), &start.folder)));
     if let Some((file, routine)) = start.routine.as_ref().filter(|_| !start.variables.is_empty()) {
         // Any other value may be a secret.
-        let stage = start.variables.iter().map(|(_, value)| value.as_str()).find(|value| by_name::is_stage(value));
+        let stage =
+            start.variables.iter().map(|(_, value)| value.as_str()).find(|value| by_name::is_stage(value));
         words.push(word_for(stage.unwrap_or(if routine.is_empty() { file } else { routine }), &start.folder));
     }
     words.retain(|word| !word.is_empty());
@@ -113,7 +123,8 @@ fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<Strin
 pub(crate) fn word_for(file: &str, folder: &str) -> String {
     const USUAL: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", "yml"];
     let telling = |name: &str| {
-        Vec::from_iter(name.split(|c: char| !c.is_alphanumeric()).filter(|word| !USUAL.contains(word))).join("-")
+        Vec::from_iter(name.split(|c: char| !c.is_alphanumeric()).filter(|word| !USUAL.contains(word)))
+            .join("-")
     };
     let (own, above) = (telling(path::file_name(file)), telling(path::file_name(path::parent(file))));
     match own.as_str() {
@@ -132,7 +143,8 @@ pub(super) fn first_free(names: Vec<String>, taken: &mut HashSet<String>) -> Str
 
 pub(super) fn title(sources: &Sources, start: &Start) -> String {
     let folder = path::child(&start.folder, "");
-    let mut parts = Vec::from_iter(files_of(sources, start).iter().map(|file| sources.name(*file).to_owned()));
+    let mut parts =
+        Vec::from_iter(files_of(sources, start).iter().map(|file| sources.name(*file).to_owned()));
     match start.routine.as_ref().filter(|_| !start.variables.is_empty()) {
         Some((file, routine)) if !routine.is_empty() => parts.push(format!("{file} ({routine})")),
         Some((file, _)) => parts.push(file.clone()),

@@ -63,7 +63,8 @@ pub(super) fn read(
     );
 
     let shares = share_out(&templates, &files);
-    let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::from_iter(finished..projects.len()));
+    let (budget, mut replaced) =
+        (Budget::shared_by(shares.len()), HashSet::from_iter(finished..projects.len()));
     for (number, files) in shares {
         let Some(Some(template)) = templates.get(number) else { continue };
         let is_named = options.projects.iter().any(|project| project.files.contains(&template.name));
@@ -86,9 +87,14 @@ pub(super) fn read(
                     reader.log.note(&template.name, true, "a template, filled in for each host");
                 }
                 let hosts = projects::share_out(reader, projects, base, targets, &mut replaced);
-                Vec::from_iter(hosts.into_iter().filter_map(|(at, host)| Some((Source::Project(&projects.get(at)?.project, &names), host))))
+                Vec::from_iter(hosts.into_iter().filter_map(|(at, host)| {
+                    Some((Source::Project(&projects.get(at)?.project, &names), host))
+                }))
             }
-            None => targets.into_iter().map(|target| (Source::Properties(template.file, &scripts), target)).collect(),
+            None => targets
+                .into_iter()
+                .map(|target| (Source::Properties(template.file, &scripts), target))
+                .collect(),
         };
         match budget.part(|| read_for_each(reader, jobs, &budget)) {
             Ok((machines, _)) => found.append(machines),
@@ -173,9 +179,7 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
     );
     // A variable that no host sets comes from elsewhere.
     own.problems.retain(|problem| match problem {
-        Problem::Unset { name, .. } | Problem::Required { name, .. } => {
-            set.contains(name.as_str())
-        }
+        Problem::Unset { name, .. } | Problem::Required { name, .. } => set.contains(name.as_str()),
         _ => true,
     });
     (own.home, own.fragment) = (Some(target.host.folder.clone()), project.fragment);
@@ -186,7 +190,9 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
 fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
     let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
     names.retain(|name| by_name::is_env_file(name) && !by_name::is_sample(name));
-    let is_a_choice = |one: &Started| !one.starts.needs_env_files && one.starts.all.iter().any(|start| !start.env_files.is_empty());
+    let is_a_choice = |one: &Started| {
+        !one.starts.needs_env_files && one.starts.all.iter().any(|start| !start.env_files.is_empty())
+    };
     if !projects.iter().any(is_a_choice) && names.iter().all(|name| reader.sources.find(name).is_some()) {
         return Vec::new();
     }

@@ -19,8 +19,10 @@ pub(super) fn by_base(projects: &[Started]) -> Vec<Vec<usize>> {
 pub(super) fn template(sources: &Sources, projects: &[Started], base: &[usize]) -> Option<Template> {
     let own = || base.iter().filter_map(|at| projects.get(*at)).map(|one| &one.project);
     let mut seen = HashSet::default();
-    let files = Vec::from_iter(own().flat_map(|project| &project.files).copied().filter(|file| seen.insert(*file)));
-    let lacks_env_file = own().flat_map(|project| &project.services).any(|service| service.environment_incomplete.is_some());
+    let files =
+        Vec::from_iter(own().flat_map(|project| &project.files).copied().filter(|file| seen.insert(*file)));
+    let lacks_env_file =
+        own().flat_map(|project| &project.services).any(|service| service.environment_incomplete.is_some());
     Template::new(sources, &files, lacks_env_file)
 }
 
@@ -53,8 +55,11 @@ pub(super) fn share_out(
         }
     }
 
-    let of_hosts: HashSet<&[FileId]> = hosts.iter().filter_map(|(at, _)| Some(&*projects.get(*at)?.project.files)).collect();
-    let is_template = |one: &Started| of_hosts.contains(&*one.project.files) || !hosts.is_empty() && one.starts.basis() == Basis::BaseAlone;
+    let of_hosts: HashSet<&[FileId]> =
+        hosts.iter().filter_map(|(at, _)| Some(&*projects.get(*at)?.project.files)).collect();
+    let is_template = |one: &Started| {
+        of_hosts.contains(&*one.project.files) || !hosts.is_empty() && one.starts.basis() == Basis::BaseAlone
+    };
     replaced.extend(base.iter().filter(|at| projects.get(**at).is_some_and(is_template)));
     hosts
 }
@@ -71,7 +76,9 @@ fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Targe
     for is_user in tests {
         let mut seen = HashSet::default();
         let mut found = base.to_vec();
-        found.retain(|at| projects.get(*at).is_some_and(|one| is_user(one) && seen.insert(&one.project.files)));
+        found.retain(|at| {
+            projects.get(*at).is_some_and(|one| is_user(one) && seen.insert(&one.project.files))
+        });
         if !found.is_empty() {
             return found;
         }
@@ -89,7 +96,8 @@ fn name_of<'t>(target: &'t Target, project: &Project) -> &'t str {
 }
 
 fn has_overlay_for(sources: &Sources, project: &Project, target: &Target) -> bool {
-    stage_in(name_of(target, project)).is_some_and(|stage| stages_of(sources, project).any(|own| own == stage))
+    stage_in(name_of(target, project))
+        .is_some_and(|stage| stages_of(sources, project).any(|own| own == stage))
 }
 
 /// The project with the env file of a stage. `None` if it was read with that file already.
@@ -104,18 +112,24 @@ fn stage(reader: &mut Reader<'_>, one: &mut Started, target: &Target, is_first: 
     let start = Start { env_files: target.env_files.clone(), ..Start::of(&one.project, Basis::StageName) };
     let mut stage = one.again(reader, Start { is_copied: true, ..start });
     // What the file lacks may come from the shell.
-    stage.project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
+    stage
+        .project
+        .problems
+        .retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
     stage.name = name;
 
     if one.starts.all.is_empty() {
         let has_dotenv = !one.project.env_files.is_empty();
-        one.starts.all.push(Start::of(&one.project, if has_dotenv { Basis::Stacked } else { Basis::BaseAlone }));
+        one.starts
+            .all
+            .push(Start::of(&one.project, if has_dotenv { Basis::Stacked } else { Basis::BaseAlone }));
     }
     Some(stage)
 }
 
 fn runs_without(reader: &Reader<'_>, one: &Started, target: &Target) -> bool {
-    let is_same_stage = one.starts.basis().is_guess() && has_overlay_for(&reader.sources, &one.project, target);
+    let is_same_stage =
+        one.starts.basis().is_guess() && has_overlay_for(&reader.sources, &one.project, target);
     !one.whole().env_files.is_empty() || !is_same_stage && has_own_values(reader, &one.project)
 }
 
@@ -129,4 +143,3 @@ fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
         }),
     }
 }
-

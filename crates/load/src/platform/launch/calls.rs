@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::routines::{Purpose, Routine, Shell, assigned_name};
 use model::launch::StartOptions;
 use reading::compose::{self, Basis, CommandLine};
@@ -130,7 +131,9 @@ impl<'s> State<'s> {
         if command.program() == "unset" {
             command.texts().for_each(|name| _ = self.exports.remove(name));
         }
-        for (name, value) in command.assignments.iter().filter(|_| command.is_export || command.words.is_empty()) {
+        for (name, value) in
+            command.assignments.iter().filter(|_| command.is_export || command.words.is_empty())
+        {
             let is_exported = self.exports.remove(name.as_str()).is_some() || command.is_export;
             if is_exported && !command.is_conditional && command.hosts.is_empty() && value.known().is_some() {
                 self.exports.insert(name.to_string(), (name.clone(), value.clone()));
@@ -155,11 +158,12 @@ impl<'s> State<'s> {
             _ => Basis::Command,
         };
         let mut found = compose::Command::new(&line, &words, basis);
-        (found.file, found.routine, found.folders) = (self.file.to_owned(), routine.name.clone(), self.folders());
+        (found.file, found.routine, found.folders) =
+            (self.file.to_owned(), routine.name.clone(), self.folders());
         found.place = command.words.get(start + line.verb).map(|word| word.span);
 
         // Neither ssh nor sudo passes variables on.
-        let gets_exports = command.hosts.is_empty() && !self.sources.text(command.span).starts_with("sudo ");
+        let gets_exports = command.hosts.is_empty() && !self.has_sudo(command);
         let mut variables = if gets_exports { self.exports.clone() } else { BTreeMap::new() };
         variables.extend(command.assignments.iter().map(|pair| (pair.0.to_string(), pair.clone())));
         for (name, value) in variables.into_values() {
@@ -167,6 +171,14 @@ impl<'s> State<'s> {
             found.variables.extend(value.known().is_some().then_some((name, value)));
         }
         Some(found)
+    }
+
+    /// The parser leaves it out of the words.
+    fn has_sudo(&self, command: &Command) -> bool {
+        let before =
+            self.sources.file(command.span.file).bytes().get(..command.span.range().end).unwrap_or_default();
+        let line = before.rsplit(|byte| b"\n;&".contains(byte)).next().unwrap_or_default();
+        has_any(line, &["sudo "]) && !has_any(line, &["sudo -E"])
     }
 
     fn follow(&mut self, command: &Command) {
@@ -208,10 +220,8 @@ impl<'s> State<'s> {
 
         let line = CommandLine::of(&words)?;
         let (verb, place) = verb(&words, line.verb)?;
-        let (project, folder) = self
-            .folders()
-            .into_iter()
-            .find_map(|folder| Some((projects.find(&folder, &line)?, folder)))?;
+        let (project, folder) =
+            self.folders().into_iter().find_map(|folder| Some((projects.find(&folder, &line)?, folder)))?;
 
         let option = line.values("-p").chain(line.values("--project-name")).last();
         let name = match option {
@@ -262,7 +272,9 @@ impl<'s> State<'s> {
 /// The position of the program, after one that only starts it.
 fn first_word(command: &Command) -> Option<usize> {
     match command.program() {
-        "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => command.texts().position(|word| word.ends_with("compose") || word == "stack"),
+        "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => {
+            command.texts().position(|word| word.ends_with("compose") || word == "stack")
+        }
         _ => Some(0),
     }
 }

@@ -13,26 +13,33 @@ use deploys::{Read, leave_running};
 use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::stage::Stages;
-use reading::compose::Basis;
 use model::{DeploymentRef, Platform};
 use reading::budget::{Budget, beyond};
+use reading::compose::Basis;
 use reading::text::Holes as _;
 
 /// A `docker compose up` that leaves its project running.
 type Up<'r> = (&'r Routine, &'r Call);
 
 /// All of them, before any project is known.
-pub(super) fn commands(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<reading::compose::Command> {
+pub(super) fn commands(
+    reader: &Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+) -> Vec<reading::compose::Command> {
     const WORDS: [&str; 3] = ["compose", "COMPOSE", "stack deploy"];
     let mut all = Vec::new();
-    for (candidate, file) in candidates.iter().filter(|(one, _)| matches!(one.role, Role::Script | Role::Yaml)) {
+    for (candidate, file) in
+        candidates.iter().filter(|(one, _)| matches!(one.role, Role::Script | Role::Yaml))
+    {
         let is_yaml = candidate.role == Role::Yaml;
         let may_have_commands = !is_yaml || by_name::has_commands(&candidate.path);
         if !may_have_commands || !reader.mentions(*file, &WORDS) {
             continue;
         }
         for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
-            if !is_yaml || routine.shells.iter().flat_map(|shell| &shell.steps).any(|step| step.mentions(&WORDS)) {
+            if !is_yaml
+                || routine.shells.iter().flat_map(|shell| &shell.steps).any(|step| step.mentions(&WORDS))
+            {
                 all.extend(calls::commands(&reader.sources, routine));
             }
         }
@@ -119,9 +126,13 @@ fn add_launches(
 
     for (at, first) in all {
         let stages = Stages::of(model);
-        let stage = stages.all.get(at).filter(|stage| stage.basis != Basis::User).map(|stage| stage.name.clone());
+        let stage =
+            stages.all.get(at).filter(|stage| stage.basis != Basis::User).map(|stage| stage.name.clone());
         let starts = stages.starts.get(at).map(|starts| starts.all.clone()).unwrap_or_default();
-        let was = stages.earlier.get(at).and_then(|was| Inferred::of(reader.options.earlier?.model).launches.get(was));
+        let was = stages
+            .earlier
+            .get(at)
+            .and_then(|was| Inferred::of(reader.options.earlier?.model).launches.get(was));
         let Some(project) = model.deployments.get_mut(*at) else { continue };
         let ups = ups.get(first).map_or(&[][..], Vec::as_slice);
         if !budget.keep(ups.len() * size_of::<Start>()) {
@@ -137,15 +148,16 @@ fn add_launches(
         };
         let own = Vec::from_iter(ups.iter().copied().filter(|(_, call)| is_own(call)));
 
-        let own_name = stage.as_ref().or(own_file.as_ref()).or(project.host.as_ref().map(|host| &host.folder));
+        let own_name =
+            stage.as_ref().or(own_file.as_ref()).or(project.host.as_ref().map(|host| &host.folder));
         let key = match was {
             Some(was) => was.key.clone(),
             None => format!("{} {}", reader.sources.name(*first), own_name.map_or("", String::as_str)),
         };
         let options = options_to_follow(reader, &own, earlier.get(key.as_str()).copied());
         if let Some(name) = &options.name {
-reread::rename(reader, project, starts.first(), name);
-}
+            reread::rename(reader, project, starts.first(), name);
+        }
 
         let mut launch = Launch { key, options, ..Launch::default() };
         if is_compared {

@@ -19,10 +19,16 @@ pub(super) fn unread(reader: &Reader<'_>, options: &StartOptions) -> Vec<String>
 
 /// Gives `project` the `name` of `-p`, also where its files use that. It was read with the values of `first`.
 pub(super) fn rename(reader: &mut Reader<'_>, project: &mut Deployment, first: Option<&Start>, name: &str) {
-    if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME])) && !is_settled(reader, project) {
+    if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]))
+        && !is_settled(reader, project)
+    {
         let mut again = compose::read(reader, &start_of(project, first), Some(name));
         let templates = project.processes.iter().filter(|process| process.workload().is_template);
-        compose::keep_context(&mut again, &project.problems, &templates.map(|one| one.name.as_str()).collect());
+        compose::keep_context(
+            &mut again,
+            &project.problems,
+            &templates.map(|one| one.name.as_str()).collect(),
+        );
         again.fragment = project.fragment;
         *project = docker::deployment(Platform::Compose, again);
     }
@@ -49,7 +55,9 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     let start = Start { files, env_files: options.env_files.clone(), ..start_of(project, None) };
 
     let mut disks = Disks::default();
-    for again in start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).projects {
+    for again in
+        start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).projects
+    {
         let again = docker::deployment(Platform::Compose, again);
         for process in &again.processes {
             for mount in &process.mounts {
@@ -60,7 +68,6 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     }
     Arc::new(disks)
 }
-
 
 fn start_of(project: &Deployment, first: Option<&Start>) -> Start {
     Start {

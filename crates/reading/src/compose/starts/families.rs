@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::guess::{Part, stage_in};
+use super::guess::Part;
 use super::merge::{Parts, Way};
 use super::outline::unset;
 use super::resolve::Resolver;
@@ -20,10 +20,10 @@ use crate::compose::options::Spec;
 use crate::compose::problem::Problem;
 use crate::compose::project::Service;
 use crate::compose::recognise::is_default_file;
+use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{Union, distinct};
 use crate::source::{FileId, Span, path};
-
 
 impl Finder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.
@@ -40,7 +40,9 @@ impl Finder<'_> {
         }
         // Whoever starts the project sets these variables.
         for one in &mut all {
-            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if given.contains(name)));
+            one.project
+                .problems
+                .retain(|p| !matches!(p, Problem::Unset { name, .. } if given.contains(name)));
         }
         all
     }
@@ -48,23 +50,28 @@ impl Finder<'_> {
     /// Guides are only searched if there is something to choose.
     fn habits(&self, stacks: &[Loaded], known: &Known) -> Habits {
         let open = || stacks.iter().filter(|stack| !stack.has_basis(Basis::User));
-        let is_other_env_file = |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
+        let is_other_env_file =
+            |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
         let has_choice = open().flat_map(|stack| &stack.project.files).nth(1).is_some()
             || open().any(|stack| unset(&stack.project).next().is_some() || has_profiles(stack, known))
             || known.commands.iter().any(|command| !command.variables.is_empty())
-            || open().next().is_some() && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
+            || open().next().is_some()
+                && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
         if !has_choice {
             return Habits { commands: known.commands.clone(), ..Habits::default() };
         }
 
         let is_chosen = open().all(|stack| stack.has_basis(Basis::Dotenv));
-        let unset = stacks.iter().filter(|_| !is_chosen).flat_map(|stack| unset(&stack.project)).cloned().collect();
-        let inside = self.store.used.iter().filter(|(_, what)| *what == "env file").map(|(file, _)| *file).collect();
+        let unset =
+            stacks.iter().filter(|_| !is_chosen).flat_map(|stack| unset(&stack.project)).cloned().collect();
+        let inside =
+            self.store.used.iter().filter(|(_, what)| *what == "env file").map(|(file, _)| *file).collect();
         commands::find(self.files, self.store.sources, &known.commands, &unset, &inside)
     }
 
     fn may_have_overlay(&self, stack: &Loaded) -> bool {
-        let mut names = stack.project.files.iter().map(|file| path::file_name(self.store.sources.name(*file)));
+        let mut names =
+            stack.project.files.iter().map(|file| path::file_name(self.store.sources.name(*file)));
         !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
     }
 
@@ -80,10 +87,13 @@ impl Finder<'_> {
         for command in commands {
             for start in resolver.starts(command) {
                 let own = match &start.home {
-                    Some(_) => Vec::from_iter(stacks.iter().position(|stack| stack.project.home == start.home)),
+                    Some(_) => {
+                        Vec::from_iter(stacks.iter().position(|stack| stack.project.home == start.home))
+                    }
                     None => start.files.iter().filter_map(|file| stack_of.get(file).copied()).collect(),
                 };
-                let is_chosen = own.iter().filter_map(|at| stacks.get(*at)).any(|stack| stack.has_basis(Basis::User));
+                let is_chosen =
+                    own.iter().filter_map(|at| stacks.get(*at)).any(|stack| stack.has_basis(Basis::User));
                 if let Some(first) = own.first().filter(|_| !is_chosen) {
                     own.iter().for_each(|other| related.join(*first, *other));
                     starts.push((*first, start, command.services.clone()));
@@ -94,7 +104,10 @@ impl Finder<'_> {
         let mut loose: HashMap<usize, Vec<FileId>> = HashMap::default();
         for (overlay, base) in self.loose_overlays(&stacks, known) {
             related.join(overlay, base);
-            loose.entry(base).or_default().extend(stacks.get(overlay).into_iter().flat_map(|own| &own.project.files));
+            loose
+                .entry(base)
+                .or_default()
+                .extend(stacks.get(overlay).into_iter().flat_map(|own| &own.project.files));
         }
 
         let mut families: BTreeMap<usize, Family> = BTreeMap::new();
@@ -110,7 +123,9 @@ impl Finder<'_> {
 
     /// The single files that change a node of another stack in their folder, each with that stack.
     fn loose_overlays(&self, stacks: &[Loaded], known: &Known) -> Vec<(usize, usize)> {
-        let has_role = |node: &Service| node.environment.iter().any(|one| (known.purpose)(one.name.as_str()) == Purpose::Role);
+        let has_role = |node: &Service| {
+            node.environment.iter().any(|one| (known.purpose)(one.name.as_str()) == Purpose::Role)
+        };
         let has_image = |service: &Service| service.image.is_some() || service.build.is_some();
         let name = |file: FileId| path::file_name(self.store.sources.name(file));
 
@@ -118,8 +133,17 @@ impl Finder<'_> {
         for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| stack.starts.all.is_empty()) {
             let [file] = *stack.project.files else { continue };
             let is_stage = stage_in(name(file)).is_some();
-            let is_patch = |service: &&Service| !has_image(service) || is_stage && !has_role(service) && !service.has_command();
-            patches.extend(stack.project.services.iter().filter(is_patch).map(|patch| (number, &stack.project.folder, patch)));
+            let is_patch = |service: &&Service| {
+                !has_image(service) || is_stage && !has_role(service) && !service.has_command()
+            };
+            patches.extend(
+                stack
+                    .project
+                    .services
+                    .iter()
+                    .filter(is_patch)
+                    .map(|patch| (number, &stack.project.folder, patch)),
+            );
         }
         if patches.is_empty() {
             return Vec::new();
@@ -127,7 +151,9 @@ impl Finder<'_> {
 
         let mut nodes = HashMap::default();
         for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| !stack.has_basis(Basis::User)) {
-            for node in stack.project.services.iter().filter(|service| has_image(service) && (known.is_node)(service)) {
+            for node in
+                stack.project.services.iter().filter(|service| has_image(service) && (known.is_node)(service))
+            {
                 if stage_in(name(node.file)).is_none() {
                     nodes.entry((&stack.project.folder, node.name.as_str())).or_insert((number, node));
                 }
@@ -149,7 +175,8 @@ impl Finder<'_> {
     fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
         if let [(only, _)] = family.stacks.as_mut_slice() {
             let is_plain = |(start, _): &(Start, _)| start.files == only.project.files && !start.has_values();
-            let has_choice = only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
+            let has_choice =
+                only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
             if !has_choice && family.commands.iter().all(is_plain) {
                 only.starts.all.extend(family.commands.into_iter().map(|(start, _)| start));
                 return family.stacks.into_iter().map(|(stack, _)| stack).collect();
@@ -175,14 +202,19 @@ impl Finder<'_> {
 
     fn parts(&mut self, family: &Family, known: &Known) -> Parts {
         let of_stacks = family.stacks.iter().flat_map(|(stack, _)| &stack.project.files);
-        let files = distinct(of_stacks.chain(family.commands.iter().flat_map(|(start, _)| &start.files)).copied());
+        let files =
+            distinct(of_stacks.chain(family.commands.iter().flat_map(|(start, _)| &start.files)).copied());
         let folders = files.iter().map(|file| path::parent(self.store.sources.name(*file)));
         let top = folders.reduce(path::common).unwrap_or_default().to_owned();
 
         let mut parts = Parts::default();
         for file in files {
             let name = self.store.sources.name(file).to_owned();
-            let alone = self.load(&Spec { folder: path::parent(&name).to_owned(), files: vec![file], ..Spec::default() });
+            let alone = self.load(&Spec {
+                folder: path::parent(&name).to_owned(),
+                files: vec![file],
+                ..Spec::default()
+            });
             parts.insert(file, Part::new(file, name.strip_prefix(&top).unwrap_or(&name), &alone, known));
         }
         parts
@@ -191,8 +223,12 @@ impl Finder<'_> {
     fn projects_of(&mut self, ways: Vec<Way>, family: Family, parts: &Parts) -> Vec<Loaded> {
         let stacks = || family.stacks.iter().map(|(stack, _)| stack);
         let needs_env_files = ways.len() == 1 && stacks().any(|stack| unset(&stack.project).next().is_some());
-        let independent = stacks().filter(|stack| stack.lacks.is_empty() || ways.len() > 1);
-        let independent: HashSet<FileId> = independent.filter_map(|stack| stack.project.files.first().copied()).collect();
+        let independent = stacks().filter(|stack| {
+            stack.lacks.is_empty()
+                || ways.len() > 1 && ways.iter().all(|way| way.whole.folder == stack.project.folder)
+        });
+        let independent: HashSet<FileId> =
+            independent.filter_map(|stack| stack.project.files.first().copied()).collect();
 
         let mut projects = Vec::new();
         for Way { mut whole, starts, mut loaded, .. } in ways {
@@ -236,8 +272,8 @@ fn guessed_files(whole: &Start, starts: &[Start], parts: &Parts) -> Vec<FileId> 
     }
     let is_guessed = |file: &FileId| {
         let users = commands.iter().filter(|start| start.files.contains(file)).count();
-        (1..commands.len()).contains(&users) || parts.get(file).is_some_and(|part| part.amends && !part.is_override())
+        (1..commands.len()).contains(&users)
+            || parts.get(file).is_some_and(|part| part.amends && !part.is_override())
     };
     whole.files.iter().copied().filter(is_guessed).collect()
 }
-

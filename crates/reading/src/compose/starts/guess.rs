@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 
 use super::outline::{self, Key};
 use super::{Basis, Known, Purpose};
-use crate::by_name;
 use crate::compose::fragments::{amends, claims};
 use crate::compose::load::Loaded;
 use crate::compose::recognise::OVERRIDE;
+use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, path};
 
@@ -53,7 +53,11 @@ impl Part {
             file,
             stage: stage_in(name).or(by_default),
             services: services.iter().map(|service| service.name.to_string()).collect(),
-            nodes: services.iter().filter(|service| (known.is_node)(service)).map(|node| node.name.to_string()).collect(),
+            nodes: services
+                .iter()
+                .filter(|service| (known.is_node)(service))
+                .map(|node| node.name.to_string())
+                .collect(),
             claims: claims(alone),
             amends: amends(alone),
             is_complete: alone.lacks.is_empty(),
@@ -64,11 +68,6 @@ impl Part {
     pub(super) fn is_override(&self) -> bool {
         self.stage.as_deref() == Some(DEFAULT_STAGE)
     }
-}
-
-/// The stage that a path or a name has among its words, in lower case.
-pub fn stage_in(name: &str) -> Option<String> {
-    name.rsplit(|c: char| !c.is_ascii_alphanumeric()).find(|word| by_name::is_stage(word)).map(str::to_ascii_lowercase)
 }
 
 /// The files on top of one base.
@@ -112,7 +111,9 @@ impl<'p> Overlays<'p> {
             let basis = if named > 1 && stage != DEFAULT_STAGE { Basis::StageName } else { Basis::Stacked };
             match split(files, &nodes) {
                 (rivals, rest) if rivals.is_empty() => stages.push((rest, basis)),
-                (rivals, rest) => stages.extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), Basis::Rival))),
+                (rivals, rest) => {
+                    stages.extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), Basis::Rival)))
+                }
             }
         }
 
@@ -150,7 +151,9 @@ impl<'p> Values<'p> {
     fn of(parts: impl Iterator<Item = &'p Part>, nodes: &HashSet<&String>) -> Values<'p> {
         let mut all = Values::default();
         for part in parts {
-            for (key, value, _) in part.values.iter().filter(|(key, _, is_limit)| *is_limit || nodes.contains(&key.0)) {
+            for (key, value, _) in
+                part.values.iter().filter(|(key, _, is_limit)| *is_limit || nodes.contains(&key.0))
+            {
                 let known = all.settings.entry(key).or_insert(Some(value));
                 *known = known.filter(|known| *known == value);
             }
@@ -162,7 +165,12 @@ impl<'p> Values<'p> {
     }
 
     fn contradict(&self, part: &Part) -> bool {
-        part.values.iter().any(|(key, value, _)| self.settings.get(key).is_some_and(|known| *known != Some(value)))
-            || part.claims.iter().any(|claim| self.claims.get(claim).is_some_and(|owner| *owner != Some(part.file)))
+        part.values
+            .iter()
+            .any(|(key, value, _)| self.settings.get(key).is_some_and(|known| *known != Some(value)))
+            || part
+                .claims
+                .iter()
+                .any(|claim| self.claims.get(claim).is_some_and(|owner| *owner != Some(part.file)))
     }
 }

@@ -37,7 +37,9 @@ impl Way {
 
     fn accepts(&self, other: &Way, parts: &Parts) -> bool {
         let (own, theirs) = (&self.whole, &other.whole);
-        if !agree(&self.outline.nodes, &other.outline.nodes) || !agree(&self.outline.limits, &other.outline.limits) {
+        if !agree(&self.outline.nodes, &other.outline.nodes)
+            || !agree(&self.outline.limits, &other.outline.limits)
+        {
             return false;
         }
         let is_same_place = own.folder == theirs.folder && home(own) == home(theirs);
@@ -96,7 +98,8 @@ pub(super) fn values(start: &Start) -> Vec<String> {
 pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
     let Some(fullest) = ways.iter().max_by_key(|way| way.outline.required.len()) else { return };
     let with_values = ways.iter().filter(|way| way.whole.has_values());
-    let with_values: HashMap<&[FileId], &Way> = with_values.map(|way| (way.whole.files.as_slice(), way)).collect();
+    let with_values: HashMap<&[FileId], &Way> =
+        with_values.map(|way| (way.whole.files.as_slice(), way)).collect();
 
     let is_meant = |way: &Way| {
         let filled = with_values.get(way.whole.files.as_slice()).filter(|_| !way.whole.has_values());
@@ -104,7 +107,9 @@ pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
         if !has_dotenv && filled.is_some_and(|other| !way.outline.unset.is_subset(&other.outline.unset)) {
             return false;
         }
-        if way.is_only(&[Basis::BaseAlone]) && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty()) {
+        if way.is_only(&[Basis::BaseAlone])
+            && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty())
+        {
             return false;
         }
         !(way.is_only(&[Basis::Described, Basis::Mentioned, Basis::BaseAlone]) && way.is_unfinished(fullest))
@@ -117,7 +122,12 @@ pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
 pub(super) fn merged(mut ways: Vec<Way>, parts: &Parts) -> Vec<Way> {
     ways.order_by_key(|way| {
         let Way { whole, outline, .. } = way;
-        (way.is_only(&[Basis::BaseAlone]), outline.nodes.is_empty(), Reverse(whole.files.len()), whole.has_values())
+        (
+            way.is_only(&[Basis::BaseAlone]),
+            outline.nodes.is_empty(),
+            Reverse(whole.files.len()),
+            whole.has_values(),
+        )
     });
 
     let mut all: Vec<Way> = Vec::new();

@@ -49,7 +49,9 @@ impl Outline {
             if purpose != Purpose::Other {
                 self.founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
             }
-            if let (Purpose::Role | Purpose::Voters | Purpose::Required, Some(value)) = (purpose, &variable.value) {
+            if let (Purpose::Role | Purpose::Voters | Purpose::Required, Some(value)) =
+                (purpose, &variable.value)
+            {
                 self.required.insert(key(node, variable), value.span().file);
             }
             // Only peers on other machines need a published port.
@@ -80,9 +82,10 @@ pub(super) fn value(variable: &Variable) -> &str {
 
 pub(super) fn source(mount: &Mount) -> &str {
     match &mount.source {
-        MountSource::Bind(text, _) | MountSource::Volume(text) | MountSource::Named(text) | MountSource::Content(text) => {
-            text.as_str()
-        }
+        MountSource::Bind(text, _)
+        | MountSource::Volume(text)
+        | MountSource::Named(text)
+        | MountSource::Content(text) => text.as_str(),
         MountSource::Anonymous | MountSource::Other => "",
     }
 }
@@ -90,12 +93,16 @@ pub(super) fn source(mount: &Mount) -> &str {
 /// Its settings, addresses and disks. Labels, health checks and the like do not make another cluster.
 fn definition(project: &Project, node: &Service) -> String {
     let Service { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
-    let mut texts = Vec::from_iter([image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten());
+    let mut texts = Vec::from_iter(
+        [image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten(),
+    );
     texts.extend(node.words().chain(&node.profiles).chain(node.ports.iter().map(|port| &port.text)));
     texts.extend(node.networks.iter().flat_map(|network| network.aliases.iter().chain(&network.address)));
     texts.extend(node.extra_hosts.iter().flat_map(|(name, address)| [name, address]));
     if let Some(build) = &node.build {
-        texts.extend(build.args.iter().flat_map(|(_, value)| value).chain(&build.dockerfile).chain(&build.target));
+        texts.extend(
+            build.args.iter().flat_map(|(_, value)| value).chain(&build.dockerfile).chain(&build.target),
+        );
     }
 
     let mut lines = vec![project.name.clone().unwrap_or_default()];

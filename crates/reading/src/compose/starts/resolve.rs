@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 
-use super::guess::stage_in;
 use super::{Basis, Start};
 use crate::budget::Budget;
 use crate::by_name;
@@ -11,10 +10,11 @@ use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::recognise::{MAIN, OVERRIDE};
+use crate::compose::start::stage_in;
 use crate::hash::HashMap;
 use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
-use crate::text::{HOLE, Holes as _, Text};
+use crate::text::{HOLE, Holes as _, Text, fits};
 
 pub(super) struct Resolver<'r, 'f> {
     finder: &'r mut Finder<'f>,
@@ -41,7 +41,14 @@ impl<'r, 'f> Resolver<'r, 'f> {
         for start in stacks.iter().flat_map(|stack| &stack.starts.all) {
             defaults.extend(start.home.clone().map(|home| (home, start.clone())));
         }
-        Resolver { finder, defaults, by_name, paths, env_files: OnceCell::new(), budget: Budget::for_guesses() }
+        Resolver {
+            finder,
+            defaults,
+            by_name,
+            paths,
+            env_files: OnceCell::new(),
+            budget: Budget::for_guesses(),
+        }
     }
 
     pub(super) fn starts(&mut self, command: &Command) -> Vec<Start> {
@@ -61,11 +68,12 @@ impl<'r, 'f> Resolver<'r, 'f> {
     /// The command once for each file that fits its first path with a variable.
     fn filled_in(&self, command: Command) -> Vec<Command> {
         let has_hole = |written: &&String| written.has_hole();
-        let (pattern, among) = match (command.files.iter().find(has_hole), command.env_files.iter().find(has_hole)) {
-            (Some(pattern), _) => (pattern, &self.paths),
-            (None, Some(pattern)) => (pattern, self.env_files.get_or_init(|| self.list_env_files())),
-            (None, None) => return vec![command],
-        };
+        let (pattern, among) =
+            match (command.files.iter().find(has_hole), command.env_files.iter().find(has_hole)) {
+                (Some(pattern), _) => (pattern, &self.paths),
+                (None, Some(pattern)) => (pattern, self.env_files.get_or_init(|| self.list_env_files())),
+                (None, None) => return vec![command],
+            };
 
         let mut all = Vec::new();
         for (file, value) in self.matches(&command, pattern, among) {
@@ -84,7 +92,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
     fn list_env_files(&self) -> Vec<String> {
         let files = self.finder.files;
         let mut names = files.listed(&|name| name.contains("env") || !name.contains('.'));
-        names.retain(|name| by_name::is_env_file(name) && !by_name::is_spare(name) && !files.is_ignored(name));
+        names
+            .retain(|name| by_name::is_env_file(name) && !by_name::is_spare(name) && !files.is_ignored(name));
         names
     }
 
@@ -101,11 +110,16 @@ impl<'r, 'f> Resolver<'r, 'f> {
             let whole = path::join(folder, pattern);
             let lead = whole.split(HOLE).next().unwrap_or_default();
             let mut found = Vec::new();
-            for file in among.iter().filter(|file| path::fits(&whole, file)) {
-                let Some(value) = file.strip_prefix(lead).and_then(|rest| rest.strip_suffix(end)) else { continue };
+            for file in among.iter().filter(|file| fits(&whole, file)) {
+                let Some(value) = file.strip_prefix(lead).and_then(|rest| rest.strip_suffix(end)) else {
+                    continue;
+                };
                 let written = format!("{start}{value}{end}");
                 let is_as_deep = file.matches('/').count() == whole.matches('/').count();
-                if is_as_deep && !command.files.contains(&written) && !OVERRIDE.contains(&path::file_name(file)) {
+                if is_as_deep
+                    && !command.files.contains(&written)
+                    && !OVERRIDE.contains(&path::file_name(file))
+                {
                     found.push((written, value.to_owned()));
                 }
             }
@@ -127,7 +141,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
         };
         // The missing file may choose other compose files, or complete these.
         let is_partly_seen = start.env_files.len() < command.env_files.len();
-        start.basis = if is_partly_seen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
+        start.basis =
+            if is_partly_seen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
@@ -155,10 +170,14 @@ impl<'r, 'f> Resolver<'r, 'f> {
         }
 
         let names_files = |file: &String| {
-            self.finder.files.read(file).is_ok_and(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some())
+            self.finder
+                .files
+                .read(file)
+                .is_ok_and(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some())
         };
         let spec = Spec { folder: folder.to_owned(), env_files: env_files.clone(), ..Spec::default() };
-        let listed = if env_files.iter().any(names_files) { self.finder.compose_file_of(&spec) } else { None };
+        let listed =
+            if env_files.iter().any(names_files) { self.finder.compose_file_of(&spec) } else { None };
 
         let sources = self.sources();
         let find = |names: [&str; 4]| names.iter().find_map(|name| sources.find(&path::child(folder, name)));
@@ -180,18 +199,23 @@ impl<'r, 'f> Resolver<'r, 'f> {
     fn locate(&self, command: &Command, written: &str) -> Option<(FileId, String)> {
         let sources = self.sources();
         let in_folders = |file: &str| {
-            command.folders.iter().find_map(|from| Some((sources.find(&path::join(from, file))?, from.clone())))
+            command
+                .folders
+                .iter()
+                .find_map(|from| Some((sources.find(&path::join(from, file))?, from.clone())))
         };
         if written.starts_with(['/', '~']) {
             // A file on a server is a copy of the one whose path ends in the same way.
             return written.match_indices('/').find_map(|(at, _)| in_folders(written.get(at + 1..)?));
         }
-        in_folders(written).or_else(|| self.only_below(path::parent(&command.file), &path::normalise(written)))
+        in_folders(written)
+            .or_else(|| self.only_below(path::parent(&command.file), &path::normalise(written)))
     }
 
     /// The command may change to a folder further down first.
     fn only_below(&self, top: &str, written: &str) -> Option<(FileId, String)> {
-        let namesakes = self.by_name.get(path::file_name(written)).filter(|all| self.budget.spend(all.len()))?;
+        let namesakes =
+            self.by_name.get(path::file_name(written)).filter(|all| self.budget.spend(all.len()))?;
         let mut fitting = namesakes.iter().filter_map(|file| {
             let from = self.sources().name(*file).strip_suffix(written)?.strip_suffix('/')?;
             path::is_below(from, top).then(|| (*file, from.to_owned()))
@@ -202,12 +226,15 @@ impl<'r, 'f> Resolver<'r, 'f> {
     /// Those that the files use, unless the user gives them.
     fn variables(&mut self, command: &Command, start: &Start) -> Vec<(Text, Text)> {
         let is_used = |name: &str| {
-            let has_it = |file: &FileId| memchr::memmem::find(self.sources().file(*file).bytes(), name.as_bytes()).is_some();
+            let has_it = |file: &FileId| {
+                memchr::memmem::find(self.sources().file(*file).bytes(), name.as_bytes()).is_some()
+            };
             !name.starts_with("COMPOSE_")
                 && start.files.iter().any(has_it)
                 && self.finder.options.env.iter().all(|(given, _)| given != name)
         };
-        let mut used = Vec::from_iter(command.variables.iter().filter(|(name, _)| is_used(name.as_str())).cloned());
+        let mut used =
+            Vec::from_iter(command.variables.iter().filter(|(name, _)| is_used(name.as_str())).cloned());
         let in_text = Vec::from_iter(command.assignments.iter().filter(|(name, _)| is_used(name)));
 
         for (name, value) in in_text {

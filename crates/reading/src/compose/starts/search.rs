@@ -22,8 +22,13 @@ pub(super) struct Family {
     pub(super) commands: Vec<(Start, Vec<String>)>,
 }
 
-
-pub(super) fn ways(finder: &mut Finder<'_>, known: &Known, budget: &Budget, family: &Family, parts: &Parts) -> Vec<Way> {
+pub(super) fn ways(
+    finder: &mut Finder<'_>,
+    known: &Known,
+    budget: &Budget,
+    family: &Family,
+    parts: &Parts,
+) -> Vec<Way> {
     Search { finder, known, budget, family, parts, ways: Vec::new(), seen: HashMap::default() }.run()
 }
 
@@ -47,7 +52,7 @@ fn inputs(start: &Start) -> Inputs {
 impl Search<'_, '_> {
     fn run(mut self) -> Vec<Way> {
         self.add_commands();
-        self.ways.retain(|way| !is_cut_short(way, self.family));
+        self.drop_cut_short();
         merge::drop_unfinished(&mut self.ways);
         self.seen = self.ways.iter().enumerate().map(|(at, way)| (inputs(&way.whole), at)).collect();
 
@@ -72,7 +77,8 @@ impl Search<'_, '_> {
             way.starts.push(start);
             return;
         }
-        let bytes: usize = start.files.iter().map(|file| self.finder.store.sources.file(*file).bytes().len()).sum();
+        let bytes: usize =
+            start.files.iter().map(|file| self.finder.store.sources.file(*file).bytes().len()).sum();
         // The first one costs no more than any project.
         if !self.ways.is_empty() && !self.budget.keep(bytes * MEMORY_PER_BYTE) {
             return;
@@ -88,7 +94,8 @@ impl Search<'_, '_> {
         let stacks = || self.family.stacks.iter().map(|(stack, _)| stack);
         let has_unset = stacks().any(|stack| unset(&stack.project).next().is_some());
         let mut starts = Vec::from_iter(stacks().flat_map(|stack| &stack.starts.all).cloned());
-        starts.extend(self.family.commands.iter().map(|(start, services)| self.for_services(start, services)));
+        starts
+            .extend(self.family.commands.iter().map(|(start, services)| self.for_services(start, services)));
         starts.order_by_key(|start| (start.basis == Basis::Mentioned, usize::MAX - start.files.len()));
 
         let (mut named, mut with_values) = (HashSet::default(), HashSet::default());
@@ -96,8 +103,10 @@ impl Search<'_, '_> {
             if start.basis == Basis::Mentioned {
                 start.variables.clear();
                 start.env_files.retain(|_| has_unset);
-                let has_new_file = start.files.len() > 1 && start.files.iter().any(|file| !named.contains(file));
-                let has_first_values = start.has_values() && !start.files.iter().any(|file| with_values.contains(file));
+                let has_new_file =
+                    start.files.len() > 1 && start.files.iter().any(|file| !named.contains(file));
+                let has_first_values =
+                    start.has_values() && !start.files.iter().any(|file| with_values.contains(file));
                 if !has_new_file && !has_first_values {
                     continue;
                 }
@@ -106,6 +115,23 @@ impl Search<'_, '_> {
             with_values.extend(start.files.iter().copied().filter(|_| start.has_values()));
             self.add(start);
         }
+    }
+
+    /// If Compose would reject the files of a command without further ones, a part of it was not understood.
+    fn drop_cut_short(&mut self) {
+        let stacks = self.family.stacks.iter().map(|(stack, _)| stack);
+        let all = Vec::from_iter(stacks.chain(self.ways.iter().filter_map(|way| way.loaded.as_ref())));
+        let is_cut_short = |own: &Loaded| {
+            let has_rest = |other: &&Loaded| {
+                other.lacks.len() < own.lacks.len()
+                    && own.project.files.iter().all(|file| other.project.files.contains(file))
+            };
+            !own.lacks.is_empty() && all.iter().any(has_rest)
+        };
+        let is_kept =
+            |way: &Way| way.whole.basis == Basis::Dotenv || !way.loaded.as_ref().is_some_and(is_cut_short);
+        let mut verdicts = Vec::from_iter(self.ways.iter().map(is_kept)).into_iter();
+        self.ways.retain(|_| verdicts.next().unwrap_or(true));
     }
 
     /// `up db` starts no node, and the variables of `up kafka1` are not for the other nodes.
@@ -123,22 +149,34 @@ impl Search<'_, '_> {
     }
 
     fn add_guesses(&mut self, stack: &Loaded, loose: &[FileId], commands: &[Start], named: &HashSet<FileId>) {
-        let parts = Vec::from_iter(stack.project.files.iter().chain(loose).filter_map(|file| self.parts.get(file)));
+        let parts =
+            Vec::from_iter(stack.project.files.iter().chain(loose).filter_map(|file| self.parts.get(file)));
         let Some(base) = parts.first() else { return };
         let commands = Vec::from_iter(commands.iter().filter(|start| start.files.contains(&base.file)));
-        let position: HashMap<FileId, usize> = parts.iter().zip(0..).map(|(part, at)| (part.file, at)).collect();
+        let position: HashMap<FileId, usize> =
+            parts.iter().zip(0..).map(|(part, at)| (part.file, at)).collect();
         let start = |parts: Vec<&Part>, basis| {
             let mut files = Vec::from_iter(parts.iter().map(|part| part.file));
             files.order_by_key(|file| position.get(file).copied());
             let project = &stack.project;
-            Start { basis, files, folder: project.folder.clone(), home: project.home.clone(), ..Start::default() }
+            Start {
+                basis,
+                files,
+                folder: project.folder.clone(),
+                home: project.home.clone(),
+                ..Start::default()
+            }
         };
 
         let overlays = Overlays::of(&parts);
         let is_unnamed = |part: &&Part| !named.contains(&part.file);
-        let is_always_used = |part: &Part| !commands.is_empty() && commands.iter().all(|start| start.files.contains(&part.file));
+        let is_always_used = |part: &Part| {
+            !commands.is_empty() && commands.iter().all(|start| start.files.contains(&part.file))
+        };
         let mut shared = overlays.shared.clone();
-        shared.retain(|part| is_unnamed(part) || part.is_complete || part.file == base.file || is_always_used(part));
+        shared.retain(|part| {
+            is_unnamed(part) || part.is_complete || part.file == base.file || is_always_used(part)
+        });
 
         for (own, basis) in overlays.alternatives().take_while(|_| self.budget.spend(shared.len())) {
             if own.iter().any(is_unnamed) || commands.is_empty() && own.is_empty() {
@@ -146,13 +184,24 @@ impl Search<'_, '_> {
             }
         }
 
-        let extras = Vec::from_iter(shared.iter().copied().filter(is_unnamed).map(|part| part.file));
+        let extras = Vec::from_iter(shared.iter().copied().filter(is_unnamed));
         for &command in commands.iter().filter(|_| !extras.is_empty()) {
-            let files = [&command.files[..], &extras[..]].concat();
+            let mut others = command
+                .files
+                .iter()
+                .filter(|file| !position.contains_key(file))
+                .filter_map(|file| self.parts.get(file));
+            if others.any(|other| extras.iter().any(|extra| !extra.claims.is_disjoint(&other.claims))) {
+                self.add(start(shared.clone(), Basis::Stacked));
+                continue;
+            }
+            let files = command.files.iter().copied().chain(extras.iter().map(|part| part.file)).collect();
             self.add(Start { basis: Basis::Stacked, files, routine: None, place: None, ..command.clone() });
         }
 
-        let has_no_command = commands.iter().all(|start| start.basis == Basis::Mentioned && start.files.first() == Some(&base.file));
+        let has_no_command = commands
+            .iter()
+            .all(|start| start.basis == Basis::Mentioned && start.files.first() == Some(&base.file));
         if has_no_command {
             shared.retain(|part| !overlays.of_nodes.contains(&part.file));
             shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
@@ -173,13 +222,4 @@ impl Search<'_, '_> {
             }
         }
     }
-}
-
-/// Compose would reject these files without another one of their stack, so a part of the command was not understood.
-fn is_cut_short(way: &Way, family: &Family) -> bool {
-    let has_rest = |(stack, _): &(Loaded, _)| {
-        let files = &stack.project.files;
-        stack.lacks.is_empty() && files.len() > way.whole.files.len() && way.whole.files.iter().all(|file| files.contains(file))
-    };
-    way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty()) && family.stacks.iter().any(has_rest)
 }

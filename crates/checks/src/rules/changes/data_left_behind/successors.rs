@@ -3,6 +3,8 @@
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use model::change::{disks, machine_names};
+use model::stage::Stage;
+use reading::compose::Basis;
 
 /// What the later revision has in place of such nodes.
 pub(super) struct Successors<'c, 'm> {
@@ -79,15 +81,18 @@ impl<'c, 'm> Successors<'c, 'm> {
         if old.host.is_none() {
             signs.push(Sign::Template { file: sources.name(old.anchor.file) });
         }
+        // Another stage has disks of the same names, but not this data.
+        let is_stage = Stage::of(model, old)
+            .is_some_and(|stage| !stage.name.is_empty() && stage.basis != Basis::BaseAlone);
         for disk in disks {
             signs.push(Sign::NewOwner { disk: disk.clone(), machine: machine_names(old) });
-            signs.push(Sign::Alternative { folder, disk, id: old.id() });
+            signs.extend((!is_stage).then(|| Sign::Alternative { folder, disk, id: old.id() }));
         }
         signs
     }
 }
 
-/// The hosts and stages of one compose file share its folder, but not their disks.
+/// The hosts of one compose file share its folder, but not their disks.
 pub(super) fn own_folder(node: &Node) -> &str {
     node.host.as_ref().map_or(&node.folder, |host| &host.folder)
 }

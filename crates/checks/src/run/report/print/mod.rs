@@ -12,10 +12,10 @@ use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
 use crate::run::variants::stages::{StageNeeds, stage_of};
-use model::stage::Stages;
 use knowledge::script::unit_of_drop_in;
 use model::Variant;
 use model::finished::Finished;
+use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
 
 /// A diagnostic for each fault, which points into the user's own files.
@@ -154,7 +154,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             blamed,
             former_owner: finding.former_owner,
             former_key: None,
-in_other_stages: Vec::new(),
+            in_other_stages: Vec::new(),
             notes: Vec::new(),
         },
         primary: finding.primary,

@@ -8,8 +8,8 @@ use crate::base::prelude::*;
 use crate::run::variants::sharing::short_names;
 use crate::run::variants::stages::stage_of;
 use model::Variant;
-use model::stage::{Stage, Stages};
 use model::mention::{Mention, names_in, renamed, unmarked};
+use model::stage::{Stage, Stages};
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {
@@ -30,8 +30,13 @@ pub(super) struct Gist {
 impl Gist {
     pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> Gist {
         let mut message = names::message(finding);
-        if stage_of(cx, finding).is_some() || names_in(&message).any(|name| Stages::of(cx.model).has_name(name)) {
-            message = renamed(&message, |one| Mention { name: one.name.rsplit(['/', ':']).next().unwrap_or(one.name), ..one });
+        if stage_of(cx, finding).is_some()
+            || names_in(&message).any(|name| Stages::of(cx.model).has_name(name))
+        {
+            message = renamed(&message, |one| Mention {
+                name: one.name.rsplit(['/', ':']).next().unwrap_or(one.name),
+                ..one
+            });
         } else if let Some(node) = finding.nodes.first().and_then(|at| cx.model.node(*at)) {
             if cx.model.is_numbered(node) {
                 message = names::for_workload(cx.model, &message, node);
@@ -128,7 +133,7 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
     let mut stages: HashMap<usize, Vec<&Stage>> = HashMap::default();
-for Printed { mut diagnostic, gist, variants, stage } in all {
+    for Printed { mut diagnostic, gist, variants, stage } in all {
         let identity = (gist, diagnostic.policy.clone(), diagnostic.changed_cluster());
         let position =
             *positions.entry(identity).or_default().entry(diagnostic.severity).or_insert(kept.len());
@@ -173,11 +178,20 @@ for Printed { mut diagnostic, gist, variants, stage } in all {
 
 /// A line of a stage's own file needs no such remark.
 fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage]) {
-    let is_evident = stages.iter().all(|stage| stage.own_file == Some(diagnostic.primary.span.file));
+    let is_evident = stages.iter().all(|stage| {
+        stage.own_file.is_some_and(|own| stage.name.is_empty() || own == diagnostic.primary.span.file)
+    });
     match distinct(stages.iter().map(|stage| stage.label())).as_slice() {
         [_] if is_evident => {}
-        [only] => diagnostic.message += &format!(" (in the deployment {only})"),
-        names => diagnostic.message += &format!(" (in the deployments {})", join_names(names)),
+        [only] => {
+            let label = format!("{} (in the deployment {only})", diagnostic.primary.message);
+            diagnostic.primary.message = label.trim_start().to_owned().into();
+        }
+        names => {
+            let message =
+                renamed(&diagnostic.message, |one| Mention { name: path::file_name(one.name), ..one });
+            diagnostic.message = format!("{message} (in the deployments {})", join_names(names));
+        }
     }
 }
 

@@ -1,0 +1,108 @@
+//! One way to start compose files, and how it is known.
+
+use super::options::Spec;
+use super::project::Project;
+use crate::by_name;
+use crate::source::{FileId, Span};
+use crate::text::Text;
+
+/// What one `docker compose up` gets.
+#[derive(Debug, Clone, Default)]
+pub struct Start {
+    /// How it is known.
+    pub basis: Basis,
+    /// The project directory.
+    pub folder: String,
+    /// The folder where Compose is started, if its `.env` names the files.
+    pub home: Option<String>,
+    /// The compose files, in their order.
+    pub files: Vec<FileId>,
+    /// `--env-file`.
+    pub env_files: Vec<String>,
+    /// The last of these may also be what a service reads as `.env`, or under a name with a variable.
+    pub is_copied: bool,
+    /// Those of the shell's variables that the files use.
+    pub variables: Vec<(Text, Text)>,
+    /// `--profile`. The services of other profiles are still read.
+    pub profiles: Vec<String>,
+    /// The file with its command, and the target or job in there.
+    pub routine: Option<(String, String)>,
+    /// The word `up`, if the command was parsed.
+    pub place: Option<Span>,
+}
+
+/// How a start is known, the surest first.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Basis {
+    /// `-f` or `[[project]]`.
+    User,
+    /// `COMPOSE_FILE` in a `.env`.
+    Dotenv,
+    /// A script, a makefile, a unit or a pipeline runs it.
+    Command,
+    /// A guide has the command, or the files fit a path with a variable.
+    Described,
+    /// A test, a variable or a command such as `logs` names the files.
+    Mentioned,
+    /// Compose finds the files by itself, or they complete each other.
+    #[default]
+    Stacked,
+    /// Its overlay or env file is named after one of several stages.
+    StageName,
+    /// Its overlay contradicts another one.
+    Rival,
+    /// No command is in sight, and the base works without its overlays.
+    BaseAlone,
+}
+
+impl Basis {
+    /// Does no file say that it is started this way?
+    pub fn is_guess(self) -> bool {
+        self >= Basis::Stacked
+    }
+}
+
+impl Start {
+    /// The files of `project`, without options.
+    pub fn of(project: &Project, basis: Basis) -> Start {
+        let (folder, home, files) = (project.folder.clone(), project.home.clone(), project.files.clone());
+        Start { basis, folder, home, files, ..Start::default() }
+    }
+
+    /// Does it bring env files or variables?
+    pub fn has_values(&self) -> bool {
+        !self.env_files.is_empty() || !self.variables.is_empty()
+    }
+
+    pub(super) fn spec(&self) -> Spec {
+        let Start { folder, home, files, env_files, variables, .. } = self.clone();
+        Spec { folder, home, files, env_files, variables, is_for_host: self.is_copied, ..Spec::default() }
+    }
+}
+
+/// The starts that one project stands for. They all give it the same nodes.
+#[derive(Debug, Clone, Default)]
+pub struct Starts {
+    /// It was read with the env files and variables of the first. Empty if nothing names its files.
+    pub all: Vec<Start>,
+    /// The files of which it is only a guess that they are used together.
+    pub guessed: Vec<FileId>,
+    /// The files that would be projects of their own without a command.
+    pub independent: Vec<FileId>,
+    /// It is the only project of its files, and they do not work without its env files.
+    pub needs_env_files: bool,
+}
+
+impl Starts {
+    /// That of the surest one.
+    pub fn basis(&self) -> Basis {
+        self.all.iter().map(|start| start.basis).min().unwrap_or_default()
+    }
+}
+
+/// The stage that a path or a name has among its words, in lower case.
+pub fn stage_in(name: &str) -> Option<String> {
+    name.rsplit(|c: char| !c.is_ascii_alphanumeric())
+        .find(|word| by_name::is_stage(word))
+        .map(str::to_ascii_lowercase)
+}
