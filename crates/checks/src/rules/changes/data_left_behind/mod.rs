@@ -10,6 +10,7 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use model::change::ClusterChange;
+use model::stage::Stage;
 use successors::{Successors, own_folder};
 
 const EMPTY_MAJORITY: &str =
@@ -104,7 +105,9 @@ fn removed(cx: &WholeChange<'_>, lost: &[&Node], message: String) -> Option<Find
         _ => own_folder(first),
     };
 
-    let mut finding = cx.deleted(Code::KL970, place, folder, name, message);
+    let of_stage = Stage::of(model, first).map(|stage| path::join(folder, &stage.name));
+
+    let mut finding = cx.deleted(Code::KL970, place, of_stage.as_deref().unwrap_or(folder), name, message);
     // In the later revision, its ref would mean another node.
     finding.program = Some(first.name.clone());
     Some(finding.help(deleted.unwrap_or_else(|| old_disks::left_behind(model, first))))
