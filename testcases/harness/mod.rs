@@ -81,6 +81,7 @@ mod shell;
 mod slips;
 mod snapshot;
 mod spares;
+mod start_steps;
 mod starts;
 mod storage;
 mod storage_tool;
@@ -141,6 +142,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
     trials.extend(own_images::trials());
+    trials.extend(start_steps::trials());
     trials.extend(storage::trials());
     trials.extend(logs::trials());
     trials.extend(quoted_lines::trials(&pages));

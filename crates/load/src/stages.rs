@@ -93,10 +93,13 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
     release::share(&mut model.nodes, &clusters);
     setup_scripts::formats::share(&mut reader, &mut model, &clusters);
+    setup_scripts::unit_ids::fill_in(&mut reader, &mut model, &clusters);
     setup_scripts::directory_ids::find(&reader.sources, &mut model);
+    let notes = reader.log.take_notes_after(notes);
 
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 
+    handling::find_erasures_at_start(&mut model);
     if options.is_compared {
         project_names::add(&reader, &mut model, &clusters, &found.files);
         handling::collect(&reader, &mut model, &manifests.objects);

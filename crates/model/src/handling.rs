@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use reading::source::Span;
 use reading::text::Text;
 
-/// How a node is deployed and started. It is only collected when two revisions are compared.
+/// How a node is deployed and started. Apart from `erasure_at_start`, it is only collected when two revisions are compared.
 #[derive(Debug, Default)]
 pub struct Handling {
     /// Its operator is paused, or its playbook is told to restart nothing.
@@ -14,6 +14,8 @@ pub struct Handling {
     pub operator_release: Option<String>,
     /// A command or a task that deletes one of its data directories each time that it runs.
     pub erasure: Option<Erasure>,
+    /// The same among the commands of its container and its init containers, before Kafka starts.
+    pub erasure_at_start: Option<Erasure>,
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
     /// A digest of their code, without comments and messages.

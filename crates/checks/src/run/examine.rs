@@ -134,6 +134,7 @@ impl<'r> Run<'r> {
         let Run { before: Some(before), loaded, found, .. } = self else { return };
         deletions::give_places(&mut of_change, &before.report.sources, &mut loaded.sources);
         changes::cluster_id_changed::advise_earlier_id(found, &of_change);
+        changes::erases_data::command::hide_repeats(found, &of_change);
         consequences::mark(&mut of_change, &loaded.sources);
         found.append(&mut of_change);
     }

@@ -263,13 +263,17 @@ impl Named {
     }
 
     /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
-    /// numbers are independent. Only of 7.9.0 it is known that it has the faults of 3.9.0
-    /// (confluentinc/kafka-images#373).
+    /// numbers are independent. Only 7.9.0 is known to have the faults of 3.9.0
+    /// (confluentinc/kafka-images#373); those from 7.9.2 on are newer than 3.9.1.
     pub fn parse_confluent(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
         let kafka = match (numbers.next()??, numbers.next()??) {
             (3..=6, _) => return Some(Named::early()),
-            (7, 9) if numbers.next() == Some(Some(0)) => VersionSet::parse("3.9.0"),
+            (7, 9) => match numbers.next().flatten() {
+                Some(0) => VersionSet::parse("3.9.0"),
+                Some(2..) => VersionSet::minor(3, 9).and(VersionSet::since((3, 9, 1))),
+                _ => VersionSet::minor(3, 9),
+            },
             (7, minor) => VersionSet::minor(3, minor),
             (8, minor) => VersionSet::minor(4, minor),
             _ => VersionSet::NONE,

@@ -155,7 +155,7 @@ impl Script {
 
     /// All that it may do to any file. Once Kafka has started for the last time, only what it certainly writes counts.
     pub fn possible_edits(&self) -> Vec<Edit> {
-        let starts = |command: &Command| programs::is_kafkas(command.program()) && starts_server(command);
+        let starts = |command: &Command| programs::is_kafka_tool(command.program()) && starts_server(command);
         let end = self.commands.iter().rposition(starts).unwrap_or(self.commands.len());
         let (before, after) = self.commands.split_at(end);
         all(before, |_| true)

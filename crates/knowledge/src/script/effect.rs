@@ -64,6 +64,7 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
     let only_has =
         |letters: &str| options.iter().all(|option| option.chars().skip(1).all(|c| letters.contains(c)));
     let spoil = |file: &&Text| Effect::Spoil((*file).clone());
+    let is_harmless = |name: &str| command.unread.is_none() && programs::is_harmless(name);
 
     match (name, names.as_slice()) {
         ("sed", _) => {
@@ -117,7 +118,9 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         ("read", _) if !command.is_conditional && names.last().is_none_or(|name| !is_name(name.as_str())) => {
             vec![Effect::Unseen]
         }
-        ("." | "source", [file]) if only_has_variables(file.as_str()) => Vec::new(),
+        ("." | "source", [file]) if command.unread.is_none() && only_has_variables(file.as_str()) => {
+            Vec::new()
+        }
         (_, []) if matches!(*options, ["--version" | "-version" | "-V" | "--help"]) => Vec::new(),
         ("node" | "perl" | "ruby", []) if options == ["-v"] => Vec::new(),
         ("python" | "python3", _) if has(&["-m"]) && has(&["http.server", "pip", "venv"]) => Vec::new(),
@@ -126,12 +129,10 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         }
         ("tar", _) if packs(command) => Vec::new(),
         ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
-        _ if super::is_shell(name)
-            && super::called_script(command).map(program).is_some_and(programs::is_harmless) =>
-        {
+        _ if super::is_shell(name) && super::called_script(command).map(program).is_some_and(is_harmless) => {
             Vec::new()
         }
-        _ if programs::is_harmless(name)
+        _ if is_harmless(name)
             || starts_server(command)
             || has(&["random-uuid", "--cluster-id", "--bootstrap-server"]) =>
         {
@@ -172,7 +173,7 @@ pub(super) fn packs(command: &Command) -> bool {
 }
 
 /// The options of a program, and its other arguments.
-fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
+pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
     let (mut options, mut names) = (Vec::new(), Vec::new());
     let mut words = words.iter().copied();
     while let Some(word) = words.next() {

@@ -1,6 +1,6 @@
 //! What a command can do to the data of a node.
 
-use super::{Command, kafka_tools};
+use super::{Command, kafka_tools, programs};
 use reading::text::Text;
 
 /// These only read, wait or steer the shell.
@@ -68,7 +68,8 @@ fn is_reader(command: &Command) -> bool {
     let asks_version =
         command.words.len() == 2 && (command.has_word("-version") || command.has_word("--version"));
     let program = command.program();
-    let asks_kafka = program.starts_with("kafka-")
+    let asks_kafka = programs::is_kafka_tool(program)
+        && command.unread.is_none()
         && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
 
     command.words.is_empty()

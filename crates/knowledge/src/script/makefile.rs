@@ -7,8 +7,8 @@ use reading::hash::HashMap;
 use reading::text::{Slice, Text};
 
 /// The script. A variable that is set once to a plain text is replaced; others are unknown.
-pub(super) fn script(makefile: Slice<'_>) -> Text {
-    let variables = variables(makefile);
+pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Text {
+    let variables = variables(makefile, &included(makefile, read));
     let mut script = Text::at(makefile.span());
     let mut continues = false;
     let mut is_in_comment = false;
@@ -29,10 +29,23 @@ pub(super) fn script(makefile: Slice<'_>) -> Text {
     script
 }
 
+/// The files behind `include`, each shown at that line.
+fn included(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Vec<Text> {
+    let mut files = Vec::new();
+    for line in makefile.split(b'\n') {
+        let mut words = line.as_str().split_whitespace();
+        if matches!(words.next(), Some("include" | "-include" | "sinclude")) {
+            files.extend(words.filter_map(read).map(|text| Text::decoded(text, line.span())));
+        }
+    }
+    files
+}
+
 /// The variables that are set once, outside of recipes.
-fn variables(makefile: Slice<'_>) -> HashMap<String, Option<Text>> {
+fn variables(makefile: Slice<'_>, included: &[Text]) -> HashMap<String, Option<Text>> {
     let mut found = HashMap::default();
-    for line in makefile.split(b'\n').filter(|line| !line.as_str().starts_with(['\t', '#'])) {
+    let lines = included.iter().map(Text::slice).chain([makefile]).flat_map(|file| file.split(b'\n'));
+    for line in lines.filter(|line| !line.as_str().starts_with(['\t', '#'])) {
         let Some((name, value)) = line.split_once(b'=') else { continue };
         let name = name.as_str().trim_end_matches([':', '?', ' ']).trim_start_matches("export ").trim();
         let is_name =

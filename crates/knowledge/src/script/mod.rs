@@ -17,6 +17,7 @@ mod edit;
 mod effect;
 mod environment;
 mod filter;
+mod folder_copies;
 pub mod harm;
 mod heredoc;
 mod kafka_tools;
@@ -49,12 +50,14 @@ pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::Edit;
 pub use edit::Reach;
 pub use effect::written_by;
+pub use folder_copies::{FolderCopy, folder_copies};
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
 pub use keytool::Certificate;
+pub(crate) use paths::has_extension;
 pub use paths::{fits, may_be_same};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
-pub use programs::{installs, is_utility};
+pub use programs::{installs, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
@@ -66,6 +69,8 @@ pub use writes::Created;
 use std::ops::Range;
 use std::sync::Arc;
 
+use reading::budget::{Limit, beyond};
+use reading::container::Gap;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, is_makefile, path};
@@ -133,8 +138,19 @@ pub struct Command {
     environment: Option<Box<environment::Environment>>,
     /// It is in a script that ends before Kafka starts, so what it exports is lost.
     pub(crate) has_own_shell: bool,
+    /// It runs a file that the user copies or mounts, and that was not followed. Its name then says nothing.
+    unread: Option<Unread>,
+    /// `&` follows it.
+    is_in_background: bool,
     /// In a systemd unit: the first sign in it that only a shell would understand.
     pub shell_sign: Option<Text>,
+}
+
+/// Why a program of the user's was not followed.
+#[derive(Debug, Clone, Copy)]
+enum Unread {
+    NotShell,
+    Beyond(Limit),
 }
 
 /// The result of a command with which a loop goes on.
@@ -292,10 +308,23 @@ pub enum Launch {
     Sourced,
 }
 
+/// A program that the user copies or mounts.
+#[derive(Debug)]
+pub enum OwnProgram {
+    /// A shell script, with its text.
+    Script(Text),
+    /// Any other.
+    Other,
+}
+
 /// The files of a container, as its shell finds them. A path is relative if the working directory is unknown.
 pub trait ScriptFiles {
-    /// The shell script at `path`, which a command names with this `word`.
-    fn script(&mut self, path: &str, word: &Text, launch: Launch) -> Option<Text>;
+    /// The user's program at `path`, which a command names with this `word`.
+    fn program(&mut self, path: &str, word: &Text, launch: Launch) -> Option<OwnProgram>;
+    /// May the user copy or mount a file to `path`?
+    fn may_have_file(&self, path: &str) -> bool;
+    /// May its `sh` lack `[[`, `==` and `source`?
+    fn sh_may_be_dash(&self) -> bool;
     /// Is there certainly a file at `path`?
     fn has_file(&self, path: &str) -> bool;
     /// Does the image have no variables but those in its Dockerfile, and the usual ones of a system?
@@ -314,6 +343,21 @@ pub fn walk(words: &[Text], shell: Shell<'_>, files: &mut dyn ScriptFiles) -> Sc
     }
 }
 
+/// Names the limit, if one of these commands calls a script that [`walk`] has left out.
+pub fn left_out_script(commands: &[Command]) -> Option<Gap> {
+    commands.iter().find_map(|command| match command.unread? {
+        Unread::Beyond(limit) => {
+            Some(beyond(limit, command.span, "the script that this command calls was not read"))
+        }
+        Unread::NotShell => None,
+    })
+}
+
+/// Parses a makefile with the variables of the files that it includes. `read` gives the text for a name.
+pub fn parse_makefile(makefile: &Text, read: &dyn Fn(&str) -> Option<String>) -> Script {
+    parse::run(makefile::script(makefile.slice(), read).slice(), Shell::default())
+}
+
 /// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
 pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
     if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
@@ -325,7 +369,7 @@ pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
             ..parse::run_argv(&words.unwrap_or_default(), Shell::default())
         }
     } else if is_makefile(name) {
-        let mut script = parse::run(makefile::script(text_of(file, bytes).slice()).slice(), Shell::default());
+        let mut script = parse_makefile(&text_of(file, bytes), &|_| None);
         script.comments = comment_lines(file, bytes);
         script
     } else {
@@ -421,13 +465,25 @@ pub fn parse_argv(words: &[Text]) -> Script {
 }
 
 /// Does it end its script without a failure, or hand over to Kafka?
-fn ends_well(command: &Command) -> bool {
+pub fn ends_well(command: &Command) -> bool {
     command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]) || starts_server(command)
 }
 
 /// The name of the function in whose body a command is.
 pub fn function_of(command: &Command) -> Option<&str> {
     command.function.as_deref()
+}
+
+/// Does the shell go on without waiting for this command?
+pub fn is_in_background(command: &Command) -> bool {
+    command.is_in_background
+}
+
+/// The names in `export "$name=$value"` and `export $(cat FILE)`, as far as they are known.
+pub fn computed_exports(script: &Script) -> impl Iterator<Item = Slice<'_>> {
+    let exports = script.commands.iter().filter(|command| command.is_export && !command.has_own_shell);
+    let words = exports.flat_map(|command| &command.words);
+    words.filter_map(|word| word.text.slice().split(b'=').next()).filter(|name| name.has_hole())
 }
 
 /// True for a command that starts a Kafka server.

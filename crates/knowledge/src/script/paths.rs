@@ -12,6 +12,11 @@ pub(super) fn is_pattern(path: &str) -> bool {
     path.contains(['*', '?', '[', '{'])
 }
 
+/// Is this probably the name of a file? That of a folder may end in a version.
+pub(crate) fn has_extension(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, end)| end.len() > 1 && end.starts_with(char::is_alphabetic))
+}
+
 /// Does the path say nothing about the kind of file?
 pub(super) fn is_vague(path: &str) -> bool {
     path.ends_with([HOLE, '*'])

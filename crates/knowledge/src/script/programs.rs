@@ -1,8 +1,9 @@
 //! The programs whose effect on files is known. Any other one may change any file.
 
 use super::Command;
+use super::wrapper::{called_script, program};
 use reading::hash::HashSet;
-use reading::words::{contains_any, starts_with_any};
+use reading::source::Span;
 use std::sync::LazyLock;
 
 type Names = LazyLock<HashSet<&'static str>>;
@@ -53,6 +54,24 @@ static WRITERS: Names = Names::new(|| {
 static FILTERS: Names =
     Names::new(|| names("awk cat cut egrep envsubst gawk grep head sed sort tac tail tr uniq"));
 
+/// The programs in the `bin` of Kafka and of Confluent's platform, without their extensions.
+static KAFKA_TOOLS: Names = Names::new(|| {
+    names(
+        "connect-distributed connect-mirror-maker connect-plugin-path connect-standalone kafka-acls \
+    kafka-avro-console-consumer kafka-avro-console-producer kafka-broker-api-versions kafka-client-metrics \
+    kafka-cluster kafka-cluster-links kafka-configs kafka-console-consumer kafka-console-producer \
+    kafka-console-share-consumer kafka-consumer-groups kafka-consumer-perf-test kafka-delegation-tokens \
+    kafka-delete-records kafka-dump-log kafka-e2e-latency kafka-features kafka-get-offsets kafka-groups kafka-jmx \
+    kafka-json-schema-console-consumer kafka-json-schema-console-producer kafka-leader-election kafka-log-dirs \
+    kafka-metadata-quorum kafka-metadata-shell kafka-mirror-maker kafka-mirrors kafka-producer-perf-test \
+    kafka-protobuf-console-consumer kafka-protobuf-console-producer kafka-reassign-partitions \
+    kafka-replica-verification kafka-rest-start kafka-rest-stop kafka-run-class kafka-server-start kafka-server-stop \
+    kafka-share-consumer-perf-test kafka-share-groups kafka-storage kafka-streams-application-reset \
+    kafka-streams-groups kafka-topics kafka-transactions kafka-verifiable-consumer kafka-verifiable-producer \
+    zookeeper-security-migration zookeeper-server-start zookeeper-server-stop zookeeper-shell",
+    )
+});
+
 fn names(list: &str) -> HashSet<&str> {
     list.split(' ').collect()
 }
@@ -60,7 +79,7 @@ fn names(list: &str) -> HashSet<&str> {
 /// Does it leave the content of all files as it is, apart from where its output goes?
 pub(super) fn is_harmless(name: &str) -> bool {
     let is_daemon = DAEMONS.contains(name) || name.ends_with("exporter");
-    JOBS.contains(name) || OTHERS.contains(name) || is_daemon || is_kafkas(name) || name.starts_with("wait")
+    JOBS.contains(name) || OTHERS.contains(name) || is_daemon || is_kafka_tool(name) || only_waits(name)
 }
 
 /// Does the shell or the system have a program of this name, so that no script of the user's does?
@@ -113,9 +132,21 @@ pub fn installs(name: &str) -> bool {
 }
 
 /// Is it in Kafka's `bin`?
-pub(super) fn is_kafkas(name: &str) -> bool {
-    starts_with_any(name, &["kafka-", "zookeeper-", "connect-"])
-        && !contains_any(name, &["setup", "init", "entrypoint", "configure", "config.", "gen"])
+pub(super) fn is_kafka_tool(name: &str) -> bool {
+    KAFKA_TOOLS.contains(name.trim_end_matches(".sh").trim_end_matches(".bat"))
+}
+
+/// Is it the shell's `wait`, or a well-known tool that waits for a port?
+pub fn only_waits(name: &str) -> bool {
+    matches!(name.trim_end_matches(".sh"), "wait" | "wait-for" | "wait-for-it")
+}
+
+/// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.
+pub fn unread_wrapper(start: &Command) -> Option<Span> {
+    let word = called_script(start)?;
+    let name = program(word);
+    let has_known_name = is_kafka_tool(name) || only_waits(name) || name == "java";
+    (start.unread.is_some() || !has_known_name).then(|| word.span())
 }
 
 pub(super) fn only_changes_what_it_names(name: &str) -> bool {

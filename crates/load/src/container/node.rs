@@ -183,9 +183,8 @@ fn by_own_start(
             gap(start.span, "a condition decides which file Kafka starts with"),
         );
     }
-    for (key, value) in &start.overrides {
-        node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
-    }
+    own_start::apply_arguments(node, start);
+    own_start::add_id_of_build(node, container, run);
     node.image_known |= node.incomplete.is_none() && container.is_built_on_public_image();
     true
 }

@@ -4,10 +4,13 @@ use super::files::{as_received, config_file};
 use super::run::Run;
 use super::view::Container;
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::walk::{Start, Walk};
-use crate::shared::{edited, owner};
+use crate::shared::{commands, dockerfiles, edited, owner};
 use knowledge::image::reference::Reference;
-use knowledge::script::Format;
+use knowledge::script::{Format, ServerStart};
+use model::storage::dirs::dirs;
+use reading::text::Holes as _;
 
 /// Gives the node the settings that are in the file `config` when Kafka starts.
 pub(super) fn read_file(
@@ -80,7 +83,7 @@ pub(super) fn read_file(
     }
 
     if !mount.is_some_and(|mount| mount.read_only) {
-        doubt.unread = doubt.unread.or(rest.first().and_then(unread_wrapper));
+        doubt.unread = doubt.unread.or(rest.first().and_then(script::unread_wrapper));
     }
     edited::apply_doubt(reader, node, &doubt);
     if is_lost {
@@ -100,12 +103,64 @@ fn name_by_variables(node: &mut Node, variables: &[(Text, Text)]) {
     node.replace_settings(node.settings.iter().map(named).collect());
 }
 
-/// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.
-fn unread_wrapper(start: &Command) -> Option<Span> {
-    let word = script::called_script(start)?;
-    let name = path::file_name(word.as_str());
-    let is_known = name.starts_with("kafka-") || name.starts_with("wait") || name == "java";
-    (!is_known).then(|| word.span())
+/// Applies the arguments of the command that starts Kafka. An unknown one may override any setting before it.
+pub(super) fn apply_arguments(node: &mut Node, start: &ServerStart) {
+    let mut overrides = start.overrides.iter().peekable();
+    for word in start.words.iter().skip(1) {
+        let setting = word.as_str().trim_start_matches("--override=");
+        let written_key = setting.split('=').next().unwrap_or_default();
+        let known = overrides.next_if(|(key, _)| key.as_str() == written_key);
+        if written_key.has_hole() {
+            edited::forget(node, |setting| script::fits(written_key, setting.key()));
+            node.incomplete.get_or_insert_with(|| gap(word.place(), "this argument may override them"));
+        } else if let Some((key, value)) = known {
+            node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
+        }
+    }
+    for (key, value) in overrides {
+        node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
+    }
+}
+
+/// Adds the cluster id with which a `RUN` formats the storage, unless a mount hides the result or the start removes it.
+pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &Run) {
+    let process = container.process;
+    // Docker fills a new volume from the image. Kubernetes does not.
+    let is_pod = matches!(process.networking(), model::Networking::Flat);
+    let hides =
+        |mount: &Mount| is_pod || !matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous);
+    let is_kept =
+        dirs(node).is_some_and(|dirs| !dirs.iter().filter_map(|dir| process.mount_at(dir.path)).any(hides));
+    if !is_kept || run.script.formats.iter().any(|format| !format.removed.is_empty()) {
+        return;
+    }
+
+    // With several, each is for another node.
+    let formats = Script { commands: run.build.clone(), ..Script::default() }.formats();
+    if let [format @ Format { cluster_id: Some(script::ClusterId::Known(_)), .. }] = formats.as_slice() {
+        node.cluster_ids.extend(commands::cluster_id(format));
+    }
+}
+
+/// Does the image install Kafka, and start it from a file that was not followed, such as a program in Python?
+pub(super) fn is_started_unseen(reader: &Reader<'_>, container: &Container<'_>, run: &Run) -> bool {
+    if !container.is_foreign(run)
+        || !container.dockerfile.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
+    {
+        return false;
+    }
+    let (contents, folder) = (container.contents(), container.start().folder);
+    let named =
+        run.started.script.own_words().map(|word| contents.whole_path(&path::join(folder, word.as_str())));
+    // With a command of its own, a service may only use the image's tools.
+    let copies = contents.copies.iter().filter(|_| !container.process.has_command());
+    let mut files =
+        named.chain(copies.map(|copy| copy.path().to_owned())).filter_map(|path| contents.source_of(&path));
+    files.any(|file| {
+        reader
+            .content(&file)
+            .is_ok_and(|text| has_any(text.bytes(), &["kafka-server-start", "kafka.Kafka\""]))
+    })
 }
 
 /// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.

@@ -4,7 +4,7 @@
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
 use super::run::Program;
-use super::{client, invisible, neighbour, node, preparation, program, tools};
+use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
 use model::started::Started;
@@ -93,6 +93,14 @@ impl Stage<'_, '_> {
             && container.image(reader.options_of_process(container.process).images).facts.is_unknown()
         {
             reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+        }
+        let is_started_unseen = node.is_none() && own_start::is_started_unseen(reader, &container, &run);
+        if is_started_unseen && !is_called_kafka() {
+            reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+        }
+        if node.is_some() || is_started_unseen {
+            reader.log.left_out.extend(script::left_out_script(&run.build));
+            reader.log.left_out.extend(script::left_out_script(&run.started.script.commands));
         }
         if node.as_ref().is_some_and(|node| node::is_template(reader, process, node)) {
             return deployment

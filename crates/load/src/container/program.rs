@@ -26,6 +26,9 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     let more_variables = seen.commands.iter().rev().find_map(sourced);
     let more_variables = more_variables
         .map(|file| gap(file.span(), "the file that its command reads may export more variables"));
+    let computed = script::computed_exports(seen).next();
+    let more_variables =
+        more_variables.or(computed.map(|name| gap(name.span(), "this may export any variable")));
     let entrypoint = if program != Program::Server && uses_entrypoint(seen) {
         words.iter().position(|word| container.names_entrypoint(word.as_str()))
     } else {

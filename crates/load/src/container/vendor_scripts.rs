@@ -40,7 +40,8 @@ fn may_run_unseen(container: &Container<'_>, run: &Run, target: &str) -> bool {
         || (container.words.is_empty() || run.is_harmless) && never_runs(container.image(&[]).facts, target);
     let is_added_tool =
         || container.built.is_some() && container.words.is_empty() && !is_read_at_start(target);
-    replaces_scripts(target) && !is_followed() && !is_unused() && !is_added_tool()
+    let is_settings = || container.image(&[]).facts.default_file == Some(target);
+    replaces_scripts(target) && !is_settings() && !is_followed() && !is_unused() && !is_added_tool()
 }
 
 /// Where the user replaces or edits one of the scripts that turn variables into settings.

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::run::{Program, Run, is_assignment};
+use crate::shared::build_context::BuildContext;
 use crate::shared::contents::Contents;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
@@ -17,6 +18,7 @@ use model::EndpointKind;
 use reading::container::Gap;
 use reading::container::Words;
 use reading::source::Files;
+use reading::words::contains_any;
 
 /// A container before it is known what its image does.
 pub(super) struct Container<'s> {
@@ -26,6 +28,7 @@ pub(super) struct Container<'s> {
     pub(super) built: Option<Built>,
     /// The file with the Dockerfile.
     pub(super) dockerfile: Option<FileId>,
+    pub(super) context: Option<BuildContext>,
     /// Entrypoint and command, unless both are those of the image.
     pub(super) words: Vec<Text>,
     /// The files that init containers have written for it.
@@ -60,6 +63,7 @@ impl<'s> Container<'s> {
             process,
             built,
             dockerfile,
+            context: process.build.as_deref().and_then(BuildContext::new),
             words,
             prepared: Vec::new(),
             earlier: Script::default(),
@@ -77,7 +81,7 @@ impl<'s> Container<'s> {
             mounts: &self.process.mounts,
             prepared: &self.prepared,
             copies: self.built.as_ref().map_or(&[], |built| &built.files),
-            context: self.process.build.as_ref().and_then(|build| build.folder.as_deref()),
+            context: self.context.as_ref(),
         }
     }
 
@@ -108,9 +112,18 @@ impl<'s> Container<'s> {
             has_no_others: may_use_variables && self.has_no_other_variables(),
             has_plain_base,
             has_service_links: matches!(self.process.networking(), model::Networking::Flat),
+            sh_may_be_dash: self.sh_may_be_dash(has_plain_base),
             is_entrypoint: Box::new(|word| self.names_entrypoint(word)),
             sample: None,
         }
+    }
+
+    /// It is dash on Debian and Ubuntu, on which most public images are built.
+    fn sh_may_be_dash(&self, has_plain_base: bool) -> bool {
+        const OTHER_SYSTEMS: [&str; 9] =
+            ["alma", "alpine", "amazon", "busybox", "centos", "fedora", "oracle", "rocky", "ubi"];
+        let image = self.reference().map_or("", Text::as_str);
+        has_plain_base && !contains_any(image, &OTHER_SYSTEMS) || image.contains("bitnami")
     }
 
     /// The image that it runs, or that its own image is based on.
@@ -263,7 +276,15 @@ impl<'s> Container<'s> {
         {
             environment.set(name, Some(value), Origin::Image);
         }
-        for (name, value) in &run.script.exports {
+        for computed in script::computed_exports(&run.started.script) {
+            let names = environment.iter().map(|variable| &variable.name);
+            for name in
+                Vec::from_iter(names.filter(|name| script::fits(computed.as_str(), name.as_str())).cloned())
+            {
+                environment.set(name, Some(Text::hole(computed.span())), Origin::Override);
+            }
+        }
+        for (name, value) in run.script.exports.iter().filter(|(name, _)| name.known().is_some()) {
             environment.set(name.clone(), Some(value.clone()), Origin::Override);
         }
         for name in &run.script.uncertain {

@@ -2,6 +2,7 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use reading::words::ends_with_any;
 
 /// Kafka's tool, the option that others share with it, Ansible's module, and the calls of admin clients.
@@ -42,10 +43,27 @@ fn formats(notes: &mut Notes<'_>) {
     }
 }
 
+/// A person adds ACLs once, so the command is often only in the instructions. This lets the search see those.
+pub(super) fn open_instructions(reader: &mut Reader<'_>, model: &Model) {
+    if !has_authorizer(model) {
+        return;
+    }
+    for name in reader.files.listed(&|name| name.ends_with(".md") || name.starts_with("README")) {
+        let grants = reader.content(&name).is_ok_and(|text| has_any(text.bytes(), &["--allow-principal"]));
+        if grants && !reader.files.is_ignored(&name) {
+            _ = reader.open(&name);
+        }
+    }
+}
+
+fn has_authorizer(model: &Model) -> bool {
+    model.nodes.iter().any(|node| node.settings.get("authorizer.class.name").is_some())
+}
+
 /// ACLs are in the cluster's metadata, and not in its settings.
 fn rights(notes: &mut Notes<'_>) {
     let search = notes.search;
-    if !search.model.nodes.iter().any(|node| node.settings.get("authorizer.class.name").is_some()) {
+    if !has_authorizer(search.model) {
         return;
     }
     let mut principals: HashMap<FileId, Vec<Span>> = HashMap::default();

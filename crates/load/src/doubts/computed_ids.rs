@@ -1,4 +1,4 @@
-//! Cluster ids that may not be the ones compared: each container computes its own, or two files format one node.
+//! Cluster ids that may not be the ones compared: each container computes its own, or a node is formatted twice.
 
 use super::notes::{Cause, Notes};
 use crate::shared::prelude::*;
@@ -7,7 +7,7 @@ use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 pub(super) fn find(notes: &mut Notes<'_>) {
     let (sources, model) = (&notes.reader.sources, notes.model);
     for node in &model.nodes {
-        if let Some(place) = second_id(node) {
+        if let Some(place) = second_id(node).or_else(|| second_id_in_container(node)) {
             notes.give(node, Cause::Edit.may_set("cluster.id", place));
         }
 
@@ -31,6 +31,18 @@ fn second_id(node: &Node) -> Option<Span> {
         _ => true,
     };
     ids.find(|other| other.span.file != first.span.file && differs(other)).map(|other| other.span)
+}
+
+/// The build, a command and the image's entrypoint may each format the storage. Which of them succeeds is not known.
+fn second_id_in_container(node: &Node) -> Option<Span> {
+    if node.process.is_none() || !node.metas.is_empty() {
+        return None;
+    }
+    let first = node.cluster_ids.iter().find(|id| id.source == IdSource::Format)?;
+    let IdValue::Known(compared) = &first.value else { return None };
+    let differs =
+        |id: &&ClusterId| !matches!(&id.value, IdValue::Known(other) if other.as_str() == compared.as_str());
+    node.cluster_ids.iter().filter(|id| id.source != IdSource::Image).find(differs).map(|_| first.span)
 }
 
 fn is_computed(sources: &Sources, process: &Process, id: &ClusterId) -> bool {

@@ -43,6 +43,7 @@ const FINDERS: &[fn(&mut Notes<'_>)] = &[
 
 pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, objects: &Objects) {
     let of_other_tools = if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
+    code::open_instructions(reader, model);
     let doubts = std::mem::take(&mut Inferred::of_mut(model).doubts);
     let (search, budget) = (Search::new(reader, model), &Budget::default());
     let (likely, served, followed) = Default::default();

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::dirs::{Seen, erased_by, in_init_container, in_other_service, on_machine, seen};
+use super::dirs::{Seen, first_erasure, in_init_container, in_other_service, on_machine, seen};
 use super::pod_commands::Workloads;
 use super::{unknown, variables};
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
-use knowledge::script::harm;
 use model::handling::Handling;
 use model::started::{Started, WholeStart};
 use model::storage::disks::DataDir;
@@ -124,14 +123,8 @@ impl Commands<'_> {
         self.found.commands =
             digest((self.found.commands, Vec::from_iter(script.own_words().map(Text::as_str))));
 
-        for command in
-            script.commands.iter().filter(|command| !command.is_conditional && command.hosts.is_empty())
-        {
-            if self.found.erasure.is_none() {
-                let folders = harm::removed_folders(command);
-                self.found.erasure =
-                    folders.iter().find_map(|folder| erased_by(folder.as_str(), command.span, dirs));
-            }
+        if self.found.erasure.is_none() {
+            self.found.erasure = first_erasure(&script.commands, dirs);
         }
         unknown::digests(&self.reader.sources, script, &code, dirs)
     }

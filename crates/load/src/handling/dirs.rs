@@ -1,6 +1,7 @@
 //! Where a command sees the data directories of a node, and whether it deletes one.
 
 use crate::shared::prelude::*;
+use knowledge::script::harm;
 use model::handling::Erasure;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
@@ -27,6 +28,16 @@ pub(super) fn erased_by(folder: &str, place: Span, dirs: &[Seen<'_>]) -> Option<
     }
     let dir = dirs.iter().find(|dir| is_at_or_below(&dir.path, folder))?;
     Some(Erasure { place, dir: dir.for_kafka.to_owned() })
+}
+
+/// The first of these commands that certainly deletes one of the `dirs`.
+pub(super) fn first_erasure(commands: &[Command], dirs: &[Seen<'_>]) -> Option<Erasure> {
+    let mut certain = commands.iter().filter(|command| !command.is_conditional && command.hosts.is_empty());
+    certain.find_map(|command| {
+        harm::removed_folders(command)
+            .iter()
+            .find_map(|folder| erased_by(folder.as_str(), command.span, dirs))
+    })
 }
 
 pub(super) fn on_machine<'m>(model: &'m Model, node: &'m Node) -> Vec<Seen<'m>> {

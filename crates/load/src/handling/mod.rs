@@ -10,8 +10,9 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
 use commands::Commands;
-use dirs::{erased_by, on_machine};
-use model::handling::Handling;
+use dirs::{erased_by, first_erasure, in_init_container, on_machine, seen};
+use model::handling::{Erasure, Handling};
+use model::started::Started;
 use pod_commands::Workloads;
 
 pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
@@ -24,6 +25,39 @@ pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects)
         add_tasks(reader, model, node, &mut handling);
         *Handling::of_mut(model, at) = handling;
     }
+}
+
+/// This is a fault even without a change.
+pub(crate) fn find_erasures_at_start(model: &mut Model) {
+    let found = model.nodes.iter().filter_map(|node| Some((node.at, erasure_at_start(model, node)?)));
+    for (at, erasure) in Vec::from_iter(found) {
+        Handling::of_mut(model, at).erasure_at_start = Some(erasure);
+    }
+}
+
+fn erasure_at_start(model: &Model, node: &Node) -> Option<Erasure> {
+    let process = model.process_of(node)?;
+    let own = at_each_start(&Started::of(process).script);
+    if own.is_empty() && process.preparations.is_empty() {
+        return None;
+    }
+
+    let dirs = model.data_dirs(node);
+    let by_init = process.preparations.iter().find_map(|init| {
+        first_erasure(
+            at_each_start(init.actions()),
+            &seen(&dirs, |dir| in_init_container(process, init, dir)),
+        )
+    });
+    by_init.or_else(|| first_erasure(own, &seen(&dirs, |dir| Some(dir.path.to_owned()))))
+}
+
+/// The commands before the first one with which the script may end well. It often does so if there is data already.
+fn at_each_start(script: &Script) -> &[Command] {
+    let may_end = |command: &Command| {
+        script::ends_well(command) || command.program() == "exec" && command.is_conditional
+    };
+    script.commands.split(may_end).next().unwrap_or_default()
 }
 
 fn add_tasks(reader: &Reader<'_>, model: &Model, node: &Node, handling: &mut Handling) {

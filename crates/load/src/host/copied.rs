@@ -1,9 +1,10 @@
 //! Property files that a Dockerfile near them copies into an image.
 
+use crate::shared::build_context::BuildContext;
 use crate::shared::contents::Contents;
 use crate::shared::prelude::*;
 use crate::shared::walk::{Start, Walk};
-use crate::shared::{dockerfiles, edited, standalone};
+use crate::shared::{commands, dockerfiles, edited, standalone};
 use knowledge::image::dockerfile;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::{self, Family, Image};
@@ -26,7 +27,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
                 || built.base.as_str().contains("kafka")
                 || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file));
-            Some((path_of_copy(&built, &name).filter(|_| is_ours)?, built, folder))
+            Some((path_of_copy(&built, &name).filter(|_| is_ours)?, built, BuildContext::new(&build)?))
         });
         let Some((copy, built, context)) = found else { continue };
         let image = image::recognise(&built.base, reader.options_of(node).images);
@@ -34,7 +35,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             node.versions = image.versions;
             node.image = Image { family: Family::Unknown, ..image };
         }
-        follow(reader, node, &built, context, &copy);
+        follow(reader, node, &built, &context, &copy);
         node.built = Some(Box::new(built));
     }
 }
@@ -49,7 +50,7 @@ fn path_of_copy(built: &Built, name: &str) -> Option<String> {
 }
 
 /// Applies what the build and the start do to the `copy` of the node's file. Whoever runs the image may set any variable.
-fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &str, copy: &str) {
+fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &BuildContext, copy: &str) {
     let words =
         Vec::from_iter(dockerfile::start(None, None, Some(built)).flat_map(|words| &words.words).cloned());
     let paths = built
@@ -71,6 +72,7 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &str
         has_no_others: false,
         has_plain_base: true,
         has_service_links: false,
+        sh_may_be_dash: false,
         is_entrypoint: Box::new(|_| false),
         sample: None,
     };
@@ -94,6 +96,13 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &str
             .chain(script.formats())
             .filter(is_own),
     );
+    // Whoever builds or runs the image may give a variable another value.
+    for format in &node.formats {
+        if matches!(&format.cluster_id, Some(script::ClusterId::Known(id)) if id.slice().uses().next().is_none())
+        {
+            node.cluster_ids.extend(commands::cluster_id(format).filter(|_| is_own(format)));
+        }
+    }
 
     let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");
     if let Some(file) = file.filter(|_| is_property_file && disk.has(copy)) {

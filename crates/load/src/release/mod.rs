@@ -35,7 +35,8 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         if evidence.is_none() && process.is_none() {
             evidence = of_text(reader, node)
                 .or_else(|| unpacked.around(&node.folder))
-                .or_else(|| of_scripts(node, &scripts));
+                .or_else(|| of_scripts(node, &scripts))
+                .or_else(|| of_dockerfile(reader, node));
         }
         if let Some(evidence) = evidence {
             node.conclude(evidence);
@@ -100,6 +101,17 @@ fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
             && found.span.is_none_or(|span| span.file != node.anchor.file)
     };
     scripts.near(&node.folder).filter(|found| !is_later(found))
+}
+
+/// The release in the Dockerfile that copies a node's start script. The settings are then mounted.
+fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
+    let script = reader.sources.name(node.starts.first()?.span.file);
+    let mut folders = path::folders_above(script).take(2);
+    let file = folders.find_map(|folder| reader.sources.find(&path::child(folder, "Dockerfile")))?;
+    if !reader.says(file, &[path::file_name(script)]) {
+        return None;
+    }
+    scripts::in_text(Witness::Dockerfile, reader.code(file).slice()).next()
 }
 
 /// The image that a container runs or that its own image is based on.

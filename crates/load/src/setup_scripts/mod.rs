@@ -8,3 +8,4 @@ pub(crate) mod formats;
 mod nearby;
 pub(crate) mod other_files;
 mod reach;
+pub(crate) mod unit_ids;

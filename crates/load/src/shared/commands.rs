@@ -5,7 +5,7 @@ use knowledge::script::{
     self, Call, CreateTopic, DockerRun, Edit, Format, Request, ScramUser, Script, ServerStart,
 };
 use model::JaasFile;
-use reading::source::Span;
+use reading::source::{Sources, Span};
 use reading::text::{Slice, Text};
 
 /// The commands that matter for a cluster.
@@ -111,6 +111,22 @@ pub(crate) fn cluster_id(format: &Format) -> Option<ClusterId> {
         script::ClusterId::Unknown(span) => (IdValue::Unknown, *span),
     };
     Some(ClusterId { value, source: IdSource::Format, span })
+}
+
+/// The variable that an unknown id is written as: `$ID`, `${ID}`, `${ID:?}`.
+pub(crate) fn id_variable(sources: &Sources, id: &ClusterId) -> Option<String> {
+    let written = sources.text(id.span);
+    let inside = written.trim_matches('"').strip_prefix('$')?.trim_start_matches(['$', '{']);
+    let rest = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+    let is_whole = matches!(rest, "" | "}") || rest.starts_with(":?") || rest.starts_with(":-");
+    let name = inside.strip_suffix(rest).filter(|_| is_whole && matches!(id.value, IdValue::Unknown))?;
+    Some(name.to_owned())
+}
+
+/// An id that a format command gets from a variable, if its `value` is known.
+pub(crate) fn id_with_value(value: &Text) -> Option<ClusterId> {
+    value.known()?;
+    Some(ClusterId { value: IdValue::Known(value.clone()), source: IdSource::Format, span: value.span() })
 }
 
 /// The contents of a script, and its place.

@@ -1,8 +1,10 @@
 //! Where a file in a container comes from: a mount, an init container, or a `COPY` of its Dockerfile.
 
+use super::build_context::BuildContext;
 use super::prelude::*;
 use model::storage::mounts::{is_at_or_below, provider};
 use reading::source::{Files, Kind};
+use reading::text::HOLE;
 
 /// The files that the user adds to an image.
 #[derive(Clone, Copy)]
@@ -14,7 +16,7 @@ pub(crate) struct Contents<'c> {
     /// What the Dockerfile copies, the last one first.
     pub(crate) copies: &'c [Mount],
     /// The folder from which it copies.
-    pub(crate) context: Option<&'c str>,
+    pub(crate) context: Option<&'c BuildContext>,
 }
 
 impl<'c> Contents<'c> {
@@ -31,7 +33,7 @@ impl<'c> Contents<'c> {
     /// The whole path of a file. A relative one starts at an unknown folder, so any file that ends with it counts.
     pub(crate) fn whole_path(self, name: &str) -> String {
         if name.starts_with('/') {
-            return name.to_owned();
+            return path::normalise(name);
         }
         let end = format!("/{}", path::normalise(name));
         if let Some(mount) = self.all().find(|mount| mount.path().ends_with(&end)) {
@@ -62,10 +64,38 @@ impl<'c> Contents<'c> {
         self.mount_at(path)?.on_host(path).filter(|source| self.files.kind(source) == Kind::File)
     }
 
+    /// May there be a file of the user's at `path`? A volume or a folder that is not here may hold any.
+    pub(crate) fn may_have(self, path: &str) -> bool {
+        let Some(mount) = self.mount_at(path) else { return false };
+        match &mount.source {
+            MountSource::Bind(_, Some(source))
+                if matches!(self.files.kind(source), Kind::Directory | Kind::File) =>
+            {
+                self.source_of(path).is_some()
+            }
+            MountSource::Content(_) => mount.path() == path,
+            _ => true,
+        }
+    }
+
+    /// Does the file at `path` come from another mount or `COPY` than it did `earlier`?
+    pub(crate) fn replaces(self, earlier: Contents<'_>, path: &str) -> bool {
+        let place = |mount: Mount| mount.target.span();
+        self.mount_at(path).map(place) != earlier.mount_at(path).map(place)
+    }
+
+    fn is_in_context(self, file: &str) -> bool {
+        match self.files.kind(file) {
+            Kind::Missing => false,
+            Kind::Directory => true,
+            _ => !self.context.is_some_and(|context| context.ignores(self.files, file)),
+        }
+    }
+
     /// A copied folder or pattern adds its files to those that are there.
     fn copied_by(self, copy: &Mount, path: &str) -> Option<Mount> {
         let (target, name) = (copy.path(), path::file_name(path));
-        let fits = target.contains(['*', '?', '['])
+        let fits = target.contains(['*', '?', '[', HOLE])
             && path::parent(target) == path::parent(path)
             && script::fits(path::file_name(target), name);
         if !fits && !is_at_or_below(path, target) {
@@ -75,7 +105,7 @@ impl<'c> Contents<'c> {
         let MountSource::Bind(written, source) = &copy.source else { return Some(copy.clone()) };
         let file = match source {
             Some(folder) if self.files.kind(folder) == Kind::Directory => {
-                return (self.files.kind(&copy.on_host(path)?) != Kind::Missing).then(|| copy.clone());
+                return self.is_in_context(&copy.on_host(path)?).then(|| copy.clone());
             }
             // The target was a folder.
             Some(file) if path != target && self.files.kind(file) == Kind::File => {
@@ -83,10 +113,9 @@ impl<'c> Contents<'c> {
             }
             None if fits && !path::parent(written.as_str()).contains('*') => {
                 let folder =
-                    path::join(self.context?, path::parent(written.as_str()).trim_start_matches('/'));
+                    path::join(&self.context?.folder, path::parent(written.as_str()).trim_start_matches('/'));
                 let file = path::child(&folder, name);
-                let is_left_out =
-                    self.files.kind(&folder) == Kind::Directory && self.files.kind(&file) != Kind::File;
+                let is_left_out = self.files.kind(&folder) == Kind::Directory && !self.is_in_context(&file);
                 (!is_left_out).then_some(file)?
             }
             _ => return Some(copy.clone()),

@@ -42,6 +42,12 @@ impl Log {
         false
     }
 
+    /// The `earlier` notes that were taken, with those that have come since.
+    pub(crate) fn take_notes_after(&mut self, earlier: Vec<FileNote>) -> Vec<FileNote> {
+        self.notes.splice(0..0, earlier);
+        self.take_notes()
+    }
+
     /// The last note on each file, sorted by path.
     pub(crate) fn take_notes(&mut self) -> Vec<FileNote> {
         let mut notes = std::mem::take(&mut self.notes);

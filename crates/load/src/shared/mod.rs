@@ -3,11 +3,13 @@
 pub(crate) mod addresses;
 pub(crate) mod assumed;
 pub(crate) mod binding;
+pub(crate) mod build_context;
 pub(crate) mod cloud_init;
 pub(crate) mod code;
 pub(crate) mod code_search;
 pub(crate) mod commands;
 pub(crate) mod contents;
+mod copied_folders;
 pub(crate) mod delivery;
 pub(crate) mod directives;
 pub(crate) mod dockerfiles;

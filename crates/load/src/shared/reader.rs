@@ -274,11 +274,27 @@ impl<'a> Reader<'a> {
         Arc::clone(self.whole_scripts.borrow_mut().entry(file).or_insert_with(parse))
     }
 
-    /// All of the file at `name`, if it is text.
+    /// All of the file at `name`, if it is text. A byte that is not UTF-8 is read as Latin-1, as Kafka does.
     pub(crate) fn text(&mut self, name: &str) -> Option<Text> {
         let file = self.open(name).ok()?;
-        let content = std::str::from_utf8(self.sources.file(file).bytes()).ok()?;
-        Some(Text::literal(content, Span::new(file, 0..content.len()), Encoding::default()))
+        let bytes = self.sources.file(file).bytes();
+        let (mut text, mut at) = (Text::at(Span::new(file, 0..bytes.len())), 0);
+        if bytes.contains(&0) {
+            return None;
+        }
+        for chunk in bytes.utf8_chunks() {
+            text.push_literal(
+                chunk.valid(),
+                Span::new(file, at..at + chunk.valid().len()),
+                Encoding::default(),
+            );
+            at += chunk.valid().len();
+            for byte in chunk.invalid() {
+                text.push_decoded(&char::from(*byte).to_string(), Span::new(file, at..at + 1));
+                at += 1;
+            }
+        }
+        Some(text)
     }
 
     /// The property file at `name`, parsed.

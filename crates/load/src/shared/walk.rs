@@ -1,11 +1,13 @@
 //! The one walk through the build of an image and the start of its container, into each script that they call.
 
 use super::contents::Contents;
+use super::copied_folders::{CopiedFolders, Source};
 use super::edited;
 use super::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
-use knowledge::script::{Disk, Launch, ScriptFiles, Shell};
+use knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
 use model::started::{Called, Started, WholeStart};
+use reading::words::contains_any;
 
 /// What a container starts with.
 pub(crate) struct Start<'c> {
@@ -22,6 +24,7 @@ pub(crate) struct Start<'c> {
     pub(crate) has_plain_base: bool,
     /// Kubernetes adds variables for its Services, such as `KAFKA_PORT`.
     pub(crate) has_service_links: bool,
+    pub(crate) sh_may_be_dash: bool,
     pub(crate) is_entrypoint: Box<dyn Fn(&str) -> bool + 'c>,
     /// The releases whose sample files the image has, and the place at which to show them.
     pub(crate) sample: Option<(VersionSet, Span)>,
@@ -33,6 +36,7 @@ pub(crate) struct Walk<'w, 'r> {
     start: &'w Start<'w>,
     /// The files that are there so far.
     contents: Contents<'w>,
+    copied: CopiedFolders<'w>,
     is_in_build: bool,
     called: Vec<Called>,
     /// The scripts so far, during the walk for a [`WholeStart`].
@@ -53,6 +57,7 @@ impl<'w, 'r> Walk<'w, 'r> {
             reader,
             start,
             contents,
+            copied: CopiedFolders::default(),
             is_in_build: true,
             called: Vec::new(),
             followed: None,
@@ -97,6 +102,7 @@ impl<'w, 'r> Walk<'w, 'r> {
     /// Applies what `commands` do to the files. `then` is called after each.
     pub(crate) fn run(&mut self, commands: &[Command], mut then: impl FnMut(&mut Self, &Command)) {
         for (at, command) in commands.iter().enumerate() {
+            self.copied.add(command, self.contents, &mut self.disk, self.is_in_build);
             self.on_disk(None, |disk, original| disk.run(commands.get(..=at).unwrap_or_default(), original));
             then(self, command);
         }
@@ -105,7 +111,10 @@ impl<'w, 'r> Walk<'w, 'r> {
     /// See [`script::last_known`].
     pub(crate) fn file(&mut self, name: &str) -> (Option<script::File>, script::Uncertainty) {
         let wanted = self.disk.path(name);
-        self.on_disk(Some(&wanted), |disk, original| script::last_known(disk, name, original))
+        let (file, mut doubt) =
+            self.on_disk(Some(&wanted), |disk, original| script::last_known(disk, name, original));
+        doubt.edit = file.as_ref().and_then(|file| self.copied.gap_in(&file.text)).or(doubt.edit);
+        (file, doubt)
     }
 
     /// Apart from the `wanted` one, only files that look like settings or scripts are read. Others may hold secrets.
@@ -114,16 +123,21 @@ impl<'w, 'r> Walk<'w, 'r> {
         wanted: Option<&str>,
         work: impl FnOnce(&mut Disk, &mut script::Original<'_>) -> T,
     ) -> T {
-        let Walk { reader, start, contents, disk, read, .. } = self;
+        let Walk { reader, start, contents, copied, disk, read, .. } = self;
         work(disk, &mut |name| {
-            let Some(mount) = contents.mount_at(&contents.whole_path(name)) else {
+            let (contents, path) = match copied.source_of(name, *contents) {
+                Some(Source::File(contents, path)) => (contents, path),
+                Some(Source::Unknown(place)) => return Some(unknown_lines(place)),
+                None => (*contents, contents.whole_path(name)),
+            };
+            let Some(mount) = contents.mount_at(&path) else {
                 return start.sample.and_then(|(versions, place)| edited::sample(name, versions, place));
             };
             let is_inline = matches!(mount.source, MountSource::Content(_));
             if !is_inline && !edited::may_be_read(name) && !name.ends_with(".sh") && wanted != Some(name) {
                 return None;
             }
-            contents.text_at(reader, name).inspect(|text| read.push(text.file()))
+            contents.text_at(reader, &path).inspect(|text| read.push(text.file()))
         })
     }
 
@@ -131,8 +145,11 @@ impl<'w, 'r> Walk<'w, 'r> {
     fn add_files(&mut self, all: Contents<'w>) {
         let copies = all.copies.get(..all.copies.len().saturating_sub(self.contents.copies.len()));
         let new = Contents { copies: copies.unwrap_or_default(), ..all };
-        self.disk.forget(|path| new.mount_at(path).is_some());
-        for mount in new.all() {
+        self.disk.forget(|path| all.replaces(self.contents, path));
+        // Docker fills a new volume from the finished image, so what the build did still counts there.
+        let is_volume =
+            |mount: &Mount| matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous);
+        for mount in new.all().filter(|mount| !is_volume(mount)) {
             let path = if mount.path().contains('*') { path::parent(mount.path()) } else { mount.path() };
             script::place(&mut self.disk, path, mount.read_only);
         }
@@ -186,31 +203,58 @@ impl<'w, 'r> Walk<'w, 'r> {
     }
 }
 
+/// The text of a file that may hold anything.
+fn unknown_lines(place: Span) -> Text {
+    let mut text = Text::hole(place);
+    text.push_decoded("\n", place);
+    text
+}
+
+/// Is it a copy of a well-known script, whose effect is known? A script of the user's may have the same name.
+fn is_known_helper(name: &str, text: &str) -> bool {
+    name.trim_end_matches(".sh") == "kafka-run-class"
+        || script::only_waits(name) && !contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"])
+}
+
 impl ScriptFiles for Walk<'_, '_> {
-    fn script(&mut self, name: &str, word: &Text, launch: Launch) -> Option<Text> {
+    fn program(&mut self, name: &str, word: &Text, launch: Launch) -> Option<OwnProgram> {
         let path = self.contents.whole_path(name);
         if self.is_entrypoint(&path) && self.followed.is_none() {
             return None;
         }
         let mut text = self.given_script(&path, word, launch);
-        if self.disk.has(&path) {
+        if self.disk.has(&path) || text.is_some() && self.copied.source_of(&path, self.contents).is_some() {
             let (file, doubt) = self.file(&path);
             text = file.map(|file| file.text).filter(|_| doubt.edit.is_none());
         }
 
-        // What Kafka's own scripts and these helpers do is known.
-        let is_helper = matches!(
-            path::file_name(&path).trim_end_matches(".sh"),
-            "wait-for" | "wait-for-it" | "kafka-run-class"
-        );
-        let is_kafkas = |text: &Text| path.contains("/bin/") && text.as_str().contains("/kafka-run-class");
-        let text = text.filter(|text| !is_kafkas(text))?;
-
-        let Some(followed) = &mut self.followed else { return (!is_helper).then_some(text) };
-        if followed.iter().all(|known| known.span() != text.span()) {
-            followed.push(text.clone());
+        let Some(text) = text else {
+            let is_inline = matches!(self.contents.mount_at(&path)?.source, MountSource::Content(_));
+            return (is_inline || self.contents.source_of(&path).is_some()).then_some(OwnProgram::Other);
+        };
+        // What Kafka's own scripts do is known.
+        if path.contains("/bin/") && text.as_str().contains("/kafka-run-class") {
+            return None;
         }
-        Some(text)
+
+        match &mut self.followed {
+            None if is_known_helper(path::file_name(&path), text.as_str()) => return None,
+            Some(followed) if followed.iter().all(|known| known.span() != text.span()) => {
+                followed.push(text.clone())
+            }
+            _ => {}
+        }
+        Some(OwnProgram::Script(text))
+    }
+
+    fn may_have_file(&self, name: &str) -> bool {
+        self.contents.may_have(&self.contents.whole_path(name)) && !name.contains(reading::text::HOLE)
+    }
+
+    fn sh_may_be_dash(&self) -> bool {
+        let has_other_shell =
+            self.is_in_build && self.start.built.is_some_and(|built| !built.has_default_shell());
+        self.start.sh_may_be_dash && !has_other_shell
     }
 
     fn has_file(&self, name: &str) -> bool {

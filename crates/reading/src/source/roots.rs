@@ -89,7 +89,7 @@ impl DiskFiles {
         let (folder, last) = (path::parent(name), path::file_name(name));
         let mut folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
         // Most requested names do not exist, and hardly any is a link, so one lookup is enough.
-        let (inside, kind) = if last != ".."
+        let (inside, kind) = if !matches!(last, ".." | "")
             && let Some(known) = folders.get(folder)
             && let Some(listing) = &known.listing
         {

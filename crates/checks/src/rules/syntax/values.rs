@@ -152,10 +152,14 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
     for property in &document.properties.properties {
         let value = property.value.slice();
         let Some(span) = property.written() else { continue };
-        let bytes = source.bytes().get(span.range()).unwrap_or_default();
         // A value that really is in ISO-8859-1 is right, and Java's escapes are ASCII. KL004 reports invisible characters.
         let is_foreign = |c: char| !c.is_ascii() && c != HOLE && invisible::name(c).is_none();
-        if !std::str::from_utf8(bytes).is_ok_and(|text| text.contains(is_foreign)) {
+        let has_foreign = |part: Span| {
+            let bytes = source.bytes().get(part.range()).unwrap_or_default();
+            span.contains(part) && std::str::from_utf8(bytes).is_ok_and(|text| text.contains(is_foreign))
+        };
+        // In a script, other text may be between the parts of a value.
+        if !value.spans().into_iter().any(has_foreign) {
             continue;
         }
         let key = property.key.as_str();

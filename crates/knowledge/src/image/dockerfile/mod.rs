@@ -394,13 +394,22 @@ fn health_test(rest: Slice<'_>) -> Option<Words> {
     Some(Words { words, span: rest.span() })
 }
 
-/// `name` in an image, relative to `folder`.
+/// `name` in an image, relative to `folder`. It ends with a slash if it is written as a folder.
 fn place(folder: &str, name: &str) -> String {
-    if name.starts_with('/') {
-        return name.to_owned();
-    }
-    let below = if name == "." { "" } else { name.trim_start_matches("./") };
-    format!("{}/{below}", folder.trim_end_matches('/'))
+    let whole = path::join(folder, name);
+    if is_written_as_folder(name) { path::child(&whole, "") } else { whole }
+}
+
+fn is_written_as_folder(name: &str) -> bool {
+    matches!(path::file_name(name), "" | "." | "..")
+}
+
+/// May `COPY --from` copy a folder here? A name without an extension in `bin`, or for the root, is that of a program.
+fn may_be_folder(source: &str, target: &str) -> bool {
+    let name = path::file_name(source);
+    let is_program =
+        target == "/" || source.contains("bin/") || target.trim_end_matches('/').ends_with("bin");
+    is_written_as_folder(source) || !(is_program || name.contains('*') || script::has_extension(name))
 }
 
 /// The files that `COPY` copies, and where to.
@@ -442,6 +451,9 @@ fn copied(
                     let source = path::join(context, known.trim_start_matches('/'));
                     let target = into(!is_folder(&source));
                     (target, MountSource::Bind((*from).clone(), Some(source)))
+                }
+                None if elsewhere && may_be_folder(from.as_str(), &target) => {
+                    (into(false), MountSource::Other)
                 }
                 None => (into(true), MountSource::Other),
             }

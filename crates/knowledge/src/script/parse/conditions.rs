@@ -23,6 +23,7 @@ impl Parser<'_, '_, '_> {
             ("false", _) => Some(false),
             ("test", inside) => self.holds(inside, false),
             ("[", [inside @ .., last]) if last.text.as_str() == "]" => self.holds(inside, false),
+            ("[[", _) if self.state.may_be_dash => None,
             ("[[", [inside @ .., _]) => self.repeats.has_matched.or_else(|| self.joined_tests(inside)),
             _ => None,
         }
@@ -54,6 +55,7 @@ impl Parser<'_, '_, '_> {
                 self.holds(words.get(1..)?, has_patterns).map(|holds| !holds)
             }
             _ if texts.iter().any(|text| text.has_hole()) => None,
+            [_, "==", _] if self.state.may_be_dash => None,
             [] => Some(false),
             [text] | ["-n", text] => Some(!text.is_empty()),
             ["-z", text] => Some(text.is_empty()),

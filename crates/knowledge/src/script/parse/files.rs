@@ -1,19 +1,22 @@
 //! Follows the scripts that commands call or source, if the files of the container are known.
 
 use super::Parser;
-use super::shells::NewShell;
+use super::shells::{NewShell, is_for_sh};
 use super::state::{Kind, State, has_strict_shebang};
 use crate::script::wrapper::{bare, is_shell, program};
-use crate::script::{Command, Launch, Word, called_script, programs, starts_server};
+use crate::script::{Command, Launch, OwnProgram, Unread, Word, called_script, programs, starts_server};
+use reading::budget::Limit;
 use reading::source::path;
 use reading::text::{Holes as _, Text};
 use std::mem::take;
 
 /// How deep scripts may call each other.
-const DEEPEST: u32 = 4;
+const MAX_SCRIPT_DEPTH: u32 = 4;
+const TOO_DEEP: Limit = "it is beyond the limit of 4 levels of scripts";
 
 /// After this many commands, no further script is followed. Scripts that call each other would multiply.
-const MOST_COMMANDS: usize = 10_000;
+const MAX_COMMANDS: usize = 10_000;
+const TOO_MANY_COMMANDS: Limit = "it comes after the limit of 10,000 commands";
 
 /// The `PATH` that Docker gives a container.
 const USUAL_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -52,14 +55,31 @@ impl State<'_> {
         is_there && !self.written.contains(path::file_name(name))
     }
 
-    pub(super) fn find_script(&mut self, command: &Command) -> Option<Called> {
-        let is_within_limits = self.open_files < DEEPEST && self.script.commands.len() < MOST_COMMANDS;
-        if self.files.is_none() || !self.hosts.is_empty() || !is_within_limits {
+    /// May a copied folder have replaced the file at `path`?
+    fn may_be_replaced(&self, path: &str) -> bool {
+        let Some(files) = &self.files else { return false };
+        self.folder_copies
+            .iter()
+            .filter_map(|copy| copy.source_of(path))
+            .any(|source| files.may_have_file(&source))
+    }
+
+    fn reached_limit(&self) -> Option<Limit> {
+        if self.open_files >= MAX_SCRIPT_DEPTH {
+            return Some(TOO_DEEP);
+        }
+        (self.script.commands.len() >= MAX_COMMANDS).then_some(TOO_MANY_COMMANDS)
+    }
+
+    /// The user's script that a command runs, or why it cannot be followed. `None` for any other program.
+    pub(super) fn find_script(&mut self, command: &Command) -> Option<Result<Called, Unread>> {
+        if self.files.is_none() || !self.hosts.is_empty() {
             return None;
         }
         let (word, words) = (called_script(command)?, bare(&command.words));
         let written = word.known().filter(|name| !self.written.contains(path::file_name(name)))?;
         let launch = match program(&words.first()?.text) {
+            "source" if self.may_be_dash => return None,
             "." | "source" => Launch::Sourced,
             name if is_shell(name) => Launch::ByShell,
             _ if programs::is_common(written) => return None,
@@ -68,11 +88,20 @@ impl State<'_> {
 
         let places = self.places(written, launch);
         let files = self.files.as_mut()?;
-        let (text, path) = places.iter().find_map(|path| Some((files.script(path, word, launch)?, path)))?;
+        let (found, path) =
+            places.iter().find_map(|path| Some((files.program(path, word, launch)?, path)))?;
+        let OwnProgram::Script(text) = found else { return Some(Err(Unread::NotShell)) };
+        if let Some(limit) = self.reached_limit() {
+            return Some(Err(Unread::Beyond(limit)));
+        }
+        if self.may_be_replaced(path) {
+            return None;
+        }
+
         let name = if written.contains('/') { word.clone() } else { Text::decoded(path, word.span()) };
         let texts = words.iter().map(|word| &word.text);
         let arguments = texts.skip_while(|text| !std::ptr::eq(*text, word)).skip(1).cloned().collect();
-        Some(Called { text, launch, name, arguments })
+        Some(Ok(Called { text, launch, name, arguments }))
     }
 
     /// Where the shell looks for a script, in order. The image may have more in its `PATH` than we know.
@@ -108,6 +137,7 @@ impl State<'_> {
         } else {
             shell.variables.push(("0".to_owned(), name));
             shell.ends_on_failure |= has_strict_shebang(text.as_str());
+            shell.is_sh |= launch == Launch::Direct && is_for_sh(text.as_str());
             (shell.arguments, shell.is_file) = (Some(arguments), true);
             self.in_new_shell(text.slice(), shell, depth);
         }

@@ -248,6 +248,10 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 '|' if self.eat("||") => self.joins(false),
                 '&' => {
                     self.at += 1;
+                    let first = self.last.map_or(usize::MAX, |(first, _)| first);
+                    for command in self.state.script.commands.iter_mut().skip(first) {
+                        command.is_in_background = true;
+                    }
                     self.ends_list();
                 }
                 '<' | '>' if self.placeholder().is_none() => self.redirection(None),

@@ -26,6 +26,8 @@ pub(super) struct NewShell {
     pub(super) arguments: Option<Vec<Text>>,
     pub(super) ends_on_failure: bool,
     pub(super) is_file: bool,
+    /// It is `sh`, whichever shell the image has under that name.
+    pub(super) is_sh: bool,
 }
 
 impl NewShell {
@@ -43,9 +45,16 @@ impl NewShell {
                 .map(|(name, value)| (name.as_str().to_owned(), value.to_text()))
                 .collect(),
             ends_on_failure: command.texts().any(is_errexit),
+            is_sh: bare(&command.words).first().is_some_and(|word| program(&word.text) == "sh"),
             ..NewShell::default()
         }
     }
+}
+
+/// `#!/bin/sh`, `#!/usr/bin/env sh`
+pub(super) fn is_for_sh(script: &str) -> bool {
+    let shebang = script.lines().next().and_then(|line| line.strip_prefix("#!"));
+    shebang.is_some_and(|line| line.split([' ', '/']).any(|word| word == "sh"))
 }
 
 /// The option of a shell in `sh -ec …`.
@@ -95,6 +104,8 @@ impl State<'_> {
         let lists = shell.is_file.then(|| (take(&mut self.lists), take(&mut self.separators)));
         let (hosts, assigned, exit) = (self.hosts.len(), self.assigned.len(), self.first_exit.take());
         let substitution = take(&mut self.substitution.0);
+        let may_be_dash = shell.is_sh && self.files.as_ref().is_some_and(|files| files.sh_may_be_dash());
+        let outer_may_be_dash = replace(&mut self.may_be_dash, may_be_dash);
         self.hosts.extend(shell.host);
         if shell.is_file {
             self.shells = 0;
@@ -114,6 +125,7 @@ impl State<'_> {
         }
 
         self.substitution.0 = substitution;
+        self.may_be_dash = outer_may_be_dash;
         self.hosts.truncate(hosts);
         self.assigned.truncate(assigned);
         (self.variables, self.has_no_others, self.first_exit) = (variables, has_no_others, exit);

@@ -9,10 +9,12 @@ use super::calls::Calls;
 use crate::script::effect::{Effect, effects};
 use crate::script::environment::{Environment, may_be_given};
 use crate::script::wrapper::{Inner, inner, is_name};
-use crate::script::{Command, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word};
+use crate::script::{
+    Command, FolderCopy, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word, fits, folder_copies,
+};
 use reading::sort::Order as _;
 use reading::source::{Span, path};
-use reading::text::Text;
+use reading::text::{Holes as _, Text};
 use reading::words::contains_any;
 use std::cell::Cell;
 use std::ops::Range;
@@ -139,6 +141,10 @@ pub(super) struct State<'f> {
     pub(super) learned: HashSet<Span>,
     /// The names of the files that commands have changed, without folders.
     pub(super) written: HashSet<String>,
+    /// The folders that commands have copied.
+    pub(super) folder_copies: Vec<FolderCopy>,
+    /// The current shell may lack what only bash has.
+    pub(super) may_be_dash: bool,
     /// The commands that were added to the start scripts of the image.
     pub(super) for_entrypoint: HashSet<Span>,
     /// The number of the first command before which the current script may have ended.
@@ -472,8 +478,10 @@ impl State<'_> {
         if depth >= MAX_DEPTH {
             return self.script.commands.push(command);
         }
-        if let Some(called) = self.find_script(&command) {
-            return self.follow(command, called, maybe, depth);
+        match self.find_script(&command) {
+            Some(Ok(called)) => return self.follow(command, called, maybe, depth),
+            Some(Err(why)) => command.unread = Some(why),
+            None => {}
         }
         self.read_unseen(&command);
 
@@ -506,6 +514,8 @@ impl State<'_> {
 
     /// Notes which files a command changes, and what `envsubst` fills into them.
     fn note_files(&mut self, command: &mut Command) {
+        let copies = folder_copies(command, &|name| self.path_of(name));
+        self.folder_copies.extend(copies);
         let all = effects(command);
         self.written.extend(
             all.iter().filter_map(Effect::file).map(|file| path::file_name(file.as_str()).to_owned()),
@@ -569,6 +579,7 @@ impl State<'_> {
         }
 
         self.calls.run(first, self.functions > 0);
+        self.forget_computed_names(&words);
         match first {
             _ if is_export => self.declare(&words, maybe, &mut assignments),
             "set" | "shift" => self.change_arguments(&words),
@@ -647,6 +658,8 @@ impl State<'_> {
             printed: None,
             environment: None,
             has_own_shell: false,
+            unread: None,
+            is_in_background: false,
         })
     }
 
@@ -678,6 +691,27 @@ impl State<'_> {
     fn forget(&mut self, name: &str) {
         self.set(name, None, false);
         self.lists.remove(name);
+    }
+
+    /// `export "$name=$value"`, `export $(cat .env)` or `read "$name"` may set any variable whose name fits.
+    fn forget_computed_names(&mut self, words: &[Word]) {
+        // A function is read again when it is called, and then its arguments are known.
+        let is_definition = self.repeats() && self.functions > 0;
+        let Some((first, rest)) = words.split_first().filter(|_| self.files.is_some() && !is_definition)
+        else {
+            return;
+        };
+        let operands = match (first.text.as_str(), rest) {
+            ("declare" | "export" | "local" | "readonly" | "typeset" | "unset", _) => rest,
+            ("printf", [option, name, ..]) if option.text.as_str() == "-v" => std::slice::from_ref(name),
+            ("read", [.., name]) => std::slice::from_ref(name),
+            _ => return,
+        };
+        let names = operands.iter().filter_map(|word| word.text.as_str().split(['=', '[']).next());
+        for computed in names.filter(|name| name.has_hole()) {
+            self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD") || !fits(computed, name));
+            self.has_no_others = false;
+        }
     }
 
     /// `export`, `local` and the like.
@@ -725,11 +759,6 @@ impl State<'_> {
             self.set(name.as_str(), (!maybe).then_some((&value, word.random_uuid)), exports);
             assignments.push((name.to_text(), value));
             return;
-        }
-        // `export $(cat .env)`
-        if word.text.known().is_none() && self.files.is_some() {
-            self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD"));
-            self.has_no_others = false;
         }
         let value = self.variable(word.text.as_str()).map(|v| v.text.clone());
         if let Some(variable) = self.variables.get_mut(word.text.as_str()) {

@@ -112,7 +112,12 @@ impl<'m, 'p> Formats<'m, 'p> {
             && let Some(config) = &format.config
         {
             let written = path::join(folder, config.as_str());
-            if let Some(only) = self.within(self.files.get(written.as_str()), around).first() {
+            // A copy of a host's folders: `host1/etc/systemd/system` beside `host1/etc/kafka`.
+            let in_copy =
+                |root: &str| self.files.get(path::join(root, config.as_str().strip_prefix('/')?).as_str());
+            let of_host = || path::upwards(folder).find_map(in_copy).filter(|nodes| nodes.len() == 1);
+            if let Some(only) = self.within(self.files.get(written.as_str()).or_else(of_host), around).first()
+            {
                 return vec![Target::Node(*only)];
             }
         }

@@ -5,7 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::image::dockerfile;
 use reading::compose::Build;
-use reading::source::Kind;
+use reading::source::{Kind, is_makefile};
 use reading::text::HOLE;
 
 /// The options of `docker build` that take no value.
@@ -47,6 +47,9 @@ pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build
 
 pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
     let name = reader.sources.name(file);
+    if is_makefile(name) && reader.mentions(file, &["include "]) {
+        return in_script(reader, name, &with_included_files(reader, file));
+    }
     let scripts = reader.scripts_with(role, file, &["build"]);
     let mut recipes = Vec::from_iter(scripts.iter().flat_map(|script| in_script(reader, name, script)));
     if role != Role::Yaml || !reader.mentions(file, &["build"]) {
@@ -61,6 +64,17 @@ pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Reci
     let written = artifacts.map(of_artifact).chain(of_steps);
     recipes.extend(written.filter_map(|recipe| placed(reader, name, "", recipe)));
     recipes
+}
+
+/// A makefile often shares the name of an image with Compose, through `include .env`.
+fn with_included_files(reader: &Reader<'_>, makefile: FileId) -> Script {
+    let source = reader.sources.file(makefile);
+    let read = |name: &str| {
+        let file = Some(path::join(path::parent(source.name()), name))
+            .filter(|file| reader.files.kind(file) == Kind::File)?;
+        Some(String::from_utf8_lossy(reader.content(&file).ok()?.bytes()).into_owned())
+    };
+    script::parse_makefile(&script::text_of(makefile, source.bytes()), &read)
 }
 
 fn in_script(reader: &Reader<'_>, file: &str, script: &Script) -> Vec<Recipe> {

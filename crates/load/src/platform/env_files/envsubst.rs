@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use super::targets::Target;
 use crate::shared::prelude::*;
-use crate::shared::{owner, standalone, starts};
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue, OTHER_VARIABLES};
+use crate::shared::{commands, owner, standalone, starts};
 use knowledge::script::PossibleEdits;
 use reading::interpolate::{Unset, Value, interpolate};
 use reading::{dotenv, properties};
@@ -56,22 +55,11 @@ pub(super) fn node(
             &edits,
         ));
         starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
-        let is_used = |name: &&str| {
-            script.formats().iter().any(|format| reader.sources.text(format.span).contains(name))
-        };
-        let id = OTHER_VARIABLES
-            .into_iter()
-            .chain(["CLUSTER_ID"])
-            .filter(is_used)
-            .find_map(|name| variables.get(name));
-        let mut names = OTHER_VARIABLES.into_iter().chain(["CLUSTER_ID"]);
-        let sets_id = names.any(|name| script.may_assign(name));
-        let id = id.filter(|id| id.known().is_some() && !sets_id);
-        node.cluster_ids.extend(id.map(|id| ClusterId {
-            value: IdValue::Known(id.clone()),
-            source: IdSource::Format,
-            span: id.span(),
-        }));
+        let id = script.formats().iter().find_map(commands::cluster_id);
+        let name = id
+            .and_then(|id| commands::id_variable(&reader.sources, &id))
+            .filter(|name| !script.may_assign(name));
+        node.cluster_ids.extend(name.and_then(|name| commands::id_with_value(variables.get(&name)?)));
     }
     Some((node, Arc::new(parsed)))
 }

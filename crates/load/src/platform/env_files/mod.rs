@@ -14,13 +14,14 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use knowledge::image::variable::has_prefix;
 use model::Platform;
-use reading::budget::{Budget, beyond};
+use reading::budget::{Budget, Limit, beyond};
 use reading::compose::{self, Problem, Project};
 use reading::{dotenv, jinja};
 use targets::{EnvFile, Target, Template};
 
-/// How many folders an env file may be below its template.
+/// How many folders are searched for the template of an env file, beginning with its own.
 const MAX_DEPTH: usize = 4;
+const TOO_DEEP: Limit = "they are beyond the limit of 3 folders below it";
 
 /// More templates in one place are a collection of examples.
 const MAX_NEAR: usize = 8;
@@ -63,7 +64,7 @@ pub(super) fn read(
         of_projects.chain(properties.iter().map(|file| Template::new(&reader.sources, &[*file], false))),
     );
 
-    let shares = share_out(&templates, &files);
+    let shares = share_out(reader, &templates, &files);
     let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::default());
     for (number, files) in shares {
         let Some(Some(template)) = templates.get(number) else { continue };
@@ -224,7 +225,11 @@ fn env_files(reader: &Reader<'_>, projects: &[Project]) -> Vec<EnvFile> {
 }
 
 /// The env files of each template, by its number. An env file is for the nearest one: in its own folder, above it, or beside these.
-fn share_out<'f>(templates: &[Option<Template>], files: &'f [EnvFile]) -> BTreeMap<usize, Vec<&'f EnvFile>> {
+fn share_out<'f>(
+    reader: &mut Reader<'_>,
+    templates: &[Option<Template>],
+    files: &'f [EnvFile],
+) -> BTreeMap<usize, Vec<&'f EnvFile>> {
     let (mut inside, mut beside) = <(HashMap<&str, Vec<_>>, HashMap<&str, Vec<_>>)>::default();
     for (number, template) in
         templates.iter().enumerate().filter_map(|(number, one)| Some((number, one.as_ref()?)))
@@ -239,6 +244,13 @@ fn share_out<'f>(templates: &[Option<Template>], files: &'f [EnvFile]) -> BTreeM
         let nearest = above()
             .find_map(|folder| inside.get(folder))
             .or_else(|| above().take(2).find_map(|folder| beside.get(folder)));
+        let far = path::folders_above(&file.path)
+            .find_map(|folder| inside.get(folder))
+            .filter(|_| nearest.is_none());
+        for (_, template) in far.into_iter().flatten().filter(|(_, template)| template.gets_id(file)) {
+            let what = "this file was not checked with some of its env files";
+            reader.log.left_out.push(beyond(TOO_DEEP, Span::new(template.file, 0..0), what));
+        }
         let near = nearest.filter(|near| near.len() <= MAX_NEAR).map_or(&[][..], Vec::as_slice);
         let owners = match targets::is_shared(file) {
             true => Vec::from_iter(near.iter().map(|(number, _)| *number)),

@@ -53,7 +53,7 @@ impl Template {
         (lacks_env_file || !template.of_server.is_empty() || !template.of_id.is_empty()).then_some(template)
     }
 
-    fn gets_id(&self, file: &EnvFile) -> bool {
+    pub(super) fn gets_id(&self, file: &EnvFile) -> bool {
         file.names
             .iter()
             .any(|name| self.of_id.contains(name) || self.lacks_env_file && has_prefix(name) && is_id(name))
@@ -154,7 +154,9 @@ fn place(folder: &str, file: &str) -> (String, String) {
     let mut parts = Vec::from_iter(below.split('/'));
     parts.retain(|part| !part.is_empty() && !by_name::is_for_variables(part) && !by_name::is_for_hosts(part));
     let mut name = own_name(path::file_name(file));
-    if name.is_empty() {
+    // `kafka1/node.env`
+    let is_in_host = parts.last().is_some_and(|part| by_name::host_number(part).is_some());
+    if name.is_empty() || is_in_host && matches!(name.as_str(), "host" | "kafka" | "node" | "server") {
         name = parts.pop().unwrap_or_default().to_owned();
     }
     // `prod-1.env` and `.env.prod.node1`

@@ -12,6 +12,15 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once_per_place(cx.pairs_with_data().filter_map(|pair| volume_removed(cx, pair))));
 }
 
+/// KL017 finds the same command without the earlier revision, and says less about it.
+pub(crate) fn hide_repeats(found: &mut [Finding], of_change: &[Finding]) {
+    for finding in found.iter_mut().filter(|finding| finding.code == Code::KL017) {
+        if of_change.iter().any(|new| new.code == Code::KL974 && new.primary.span == finding.primary.span) {
+            finding.hidden_by.push(Code::KL974);
+        }
+    }
+}
+
 fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
     let (before, after) = (Handling::of(&cx.before.model, old.at), Handling::of(cx.model, new.at));
     let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;

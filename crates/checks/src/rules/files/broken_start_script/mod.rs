@@ -7,8 +7,10 @@ pub(crate) mod not_executable;
 pub(crate) mod shell_signs;
 
 use crate::base::prelude::*;
-use knowledge::script::starts_server;
+use knowledge::script::{is_in_background, starts_server};
 use model::ScriptFile;
+use model::handling::Handling;
+use model::started::Started;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
@@ -18,6 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     for node in cx.model.nodes.iter() {
         out.extend(ends_at_once(cx, node).map(|finding| cx.about(node, finding)));
+        out.extend(erases_data(cx, node).map(|finding| cx.about(node, finding)));
     }
 }
 
@@ -84,25 +87,53 @@ fn without_zookeeper(cx: &Context<'_>, unit: &ScriptFile) -> Option<Finding> {
     Some(finding)
 }
 
+/// A container that empties a lasting disk before it starts Kafka.
+fn erases_data(cx: &Context<'_>, node: &Node) -> Option<Finding> {
+    let erasure = Handling::of(cx.model, node.at).erasure_at_start.as_ref()?;
+    let message = format!("each start of {node} deletes its data in {}", erasure.dir);
+    let finding = Finding::new(Code::KL017, erasure.place, message)
+        .label("empties the data directory")
+        .help(
+            "Kafka keeps its messages and metadata there, and what no other node has is lost. Remove this command. \
+             If the start also runs kafka-storage format, give that --ignore-formatted and the cluster.id from \
+             the node's meta.properties.",
+        )
+        .effect(Effect::DataAtRisk, None);
+    Some(finding)
+}
+
 /// A container whose command starts Kafka in the background, and which therefore ends.
 fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    const WAITING: [&str; 5] = ["tail", "sleep", "wait", "exec", "supervis"];
-    let process = cx.model.process(node.process?)?;
-    let script = node.built.as_ref().map_or_else(|| process.actions(), |built| process.start_actions(built));
-    let mut rest = script.commands.iter().skip_while(|command| !starts_server(command));
-
-    // Anywhere but in the first place, Kafka refuses it.
-    let mut words = rest.next()?.own_words().skip_while(|word| !word.as_str().contains("kafka-server-start"));
-    let place = words.nth(1).filter(|word| word.as_str() == "-daemon")?;
-    if rest.any(|command| command.is_repeated || WAITING.iter().any(|word| command.mentions(word))) {
+    let commands = &Started::of(cx.model.process(node.process?)?).script.commands;
+    let mut rest = commands.iter().skip_while(|command| !starts_server(command));
+    let start = rest.next().filter(|start| !start.is_conditional)?;
+    if !rest.all(ends_soon) {
         return None;
     }
 
+    // Anywhere but in the first place, Kafka refuses it.
+    let mut words = start.own_words().skip_while(|word| !word.as_str().contains("kafka-server-start"));
+    let (place, cause, advice) = match words.nth(1).filter(|word| word.as_str() == "-daemon") {
+        Some(option) => (option.span(), "-daemon", "Remove -daemon."),
+        None if is_in_background(start) => (start.span, "`&`", "Add `wait` as the last command."),
+        None => return None,
+    };
     let message =
-        format!("the container of {node} ends at once, because -daemon starts Kafka in the background");
-    let finding = Finding::at(Code::KL017, place.slice(), message)
+        format!("the container of {node} ends at once, because {cause} starts Kafka in the background");
+    let finding = Finding::new(Code::KL017, place, message)
         .label("returns immediately")
-        .help("A container runs as long as its command. Remove -daemon.")
+        .help(format!("A container runs as long as its command. {advice}"))
         .effect(Effect::RefusesStart, None);
     Some(finding)
+}
+
+/// Any other command may keep the container running.
+fn ends_soon(command: &Command) -> bool {
+    let is_short = match command.program().trim_end_matches(".sh") {
+        "" | "chmod" | "chown" | "echo" | "exit" | "mkdir" | "printf" | "touch" | "true" => true,
+        "kafka-acls" | "kafka-configs" | "kafka-topics" => true,
+        "sleep" => command.texts().skip(1).all(|seconds| seconds.parse::<u8>().is_ok()),
+        _ => command.delegates,
+    };
+    is_short && !command.is_repeated
 }

@@ -1,0 +1,4 @@
+include names.mk
+
+image:
+	docker build -t $(IMAGE) image

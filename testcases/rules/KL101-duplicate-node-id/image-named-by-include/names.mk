@@ -1,0 +1,1 @@
+IMAGE := oak:1
