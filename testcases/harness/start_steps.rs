@@ -92,7 +92,7 @@ fn values() -> Vec<Row> {
         (
             "formatted with two ids",
             image().step(SET_ID).build(&format!("RUN {}", FORMAT.replace("vvT", "abc"))),
-            "one cluster id",
+            "error[KL130]",
         ),
     ]
 }
@@ -116,6 +116,15 @@ fn copies() -> Vec<Row> {
             DUPLICATE,
         ),
         ("an archive", image().step("tar xf /settings.tar -C /app"), NOT_CHECKED),
+        ("an archive for ADD", image().file("settings.tgz", "").build("ADD settings.tgz /app/"), NOT_CHECKED),
+        (
+            "an archive for RUN",
+            image()
+                .file("app/settings.tgz", "")
+                .build("RUN tar xf /app/settings.tgz -C /app")
+                .build("COPY --chmod=755 app/start.sh /app/"),
+            NOT_CHECKED,
+        ),
         ("an archive elsewhere", image().step("tar xf /agent.tar -C /opt"), DUPLICATE),
         (
             "a folder of another image",
@@ -252,7 +261,8 @@ fn over_default() -> Project {
 }
 
 fn hosts(folder: &str) -> Project {
-    let template = Project::default().file("server.properties", SERVER.replace("id=1", "id=${NODE}"));
+    let template =
+        Project::default().file("server.properties.template", SERVER.replace("id=1", "id=${NODE}"));
     (1..=3).fold(template, |project, n| project.file(&format!("{folder}/oak{n}.env"), format!("NODE={n}\n")))
 }
 
@@ -328,11 +338,13 @@ impl Project {
             run::write(&folder, file, content);
         }
         let ran = run::run(&folder, &["--isolated", "--format", "concise"]);
+        let from_above = run::run(&std::env::temp_dir(), &["--isolated", folder.to_str().unwrap()]);
+        c.equal("the exit code from another folder", &ran.code, &from_above.code);
         std::fs::remove_dir_all(folder).unwrap();
 
         let output = ran.out + &ran.err;
         c.has(&output, &[expected]);
-        if expected != DUPLICATE {
+        if !expected.starts_with("error[") {
             c.lacks(&output, &["error[", "[KL101]"]);
         }
         if expected == NOT_CHECKED {

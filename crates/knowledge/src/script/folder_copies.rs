@@ -47,6 +47,8 @@ pub fn folder_copies(command: &Command, resolve: &dyn Fn(&str) -> String) -> Vec
         "unzip" => vec![unpacked(command, &["-d"])],
         _ => Vec::new(),
     };
+    // `Disk` follows single files.
+    copies.retain(|copy| copy.is_recursive || is_pattern(&copy.entries));
     for copy in &mut copies {
         (copy.source, copy.target) = (resolve(&copy.source), resolve(&copy.target));
     }

@@ -55,7 +55,7 @@ pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
 pub use keytool::Certificate;
 pub(crate) use paths::has_extension;
-pub use paths::{fits, may_be_same};
+pub use paths::{fits, may_be_same, may_hold_settings};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
 pub use programs::{installs, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};

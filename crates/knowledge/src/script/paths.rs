@@ -17,6 +17,12 @@ pub(crate) fn has_extension(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, end)| end.len() > 1 && end.starts_with(char::is_alphabetic))
 }
 
+/// Is this an archive, and not the one of a Kafka release?
+pub fn may_hold_settings(file: &str) -> bool {
+    let is_archive = file.ends_with(".tgz") || file.ends_with(".zip") || file.contains(".tar");
+    is_archive && !file.contains("kafka_") && !path::file_name(file).starts_with("kafka.")
+}
+
 /// Does the path say nothing about the kind of file?
 pub(super) fn is_vague(path: &str) -> bool {
     path.ends_with([HOLE, '*'])

@@ -138,7 +138,7 @@ pub(super) fn is_kafka_tool(name: &str) -> bool {
 
 /// Is it the shell's `wait`, or a well-known tool that waits for a port?
 pub fn only_waits(name: &str) -> bool {
-    matches!(name.trim_end_matches(".sh"), "wait" | "wait-for" | "wait-for-it")
+    name == "wait" || matches!(name.trim_end_matches(".sh"), "wait-for" | "wait-for-it")
 }
 
 /// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.

@@ -2,9 +2,12 @@
 
 use super::contents::Contents;
 use super::prelude::*;
-use knowledge::script::{Disk, FolderCopy};
+use knowledge::script::{Disk, FolderCopy, may_hold_settings};
 use reading::container::Gap;
 use reading::text::Holes as _;
+
+/// Each is compared with those before it. After more, all files are unknown.
+const MAX_COPIES: usize = 256;
 
 /// The copies so far, in order.
 #[derive(Default)]
@@ -16,7 +19,8 @@ struct Copied<'c> {
     contents: Contents<'c>,
     /// Those that commands had written by then.
     written: Vec<String>,
-    is_in_build: bool,
+    /// It is in the build and names none of the user's archives, so an unknown source is a program, such as Kafka.
+    installs: bool,
 }
 
 /// What a copy has put at a path.
@@ -37,7 +41,13 @@ impl<'c> CopiedFolders<'c> {
         is_in_build: bool,
     ) {
         for copy in script::folder_copies(command, &|name| disk.path(name)) {
-            let copied = Copied { copy, contents, written: disk.written(), is_in_build };
+            if self.0.len() == MAX_COPIES {
+                return disk.lose();
+            }
+            let is_own_archive =
+                |word: &str| may_hold_settings(word) && contents.source_of(&disk.path(word)).is_some();
+            let installs = is_in_build && !command.texts().any(is_own_archive);
+            let copied = Copied { copy, contents, written: disk.written(), installs };
             disk.forget(|path| copied.source_of(path, &self.0).is_some());
             self.0.push(copied);
         }
@@ -71,8 +81,7 @@ impl<'c> Copied<'c> {
         }
         let unknown = Source::Unknown(self.copy.place);
         if source.has_hole() || source.contains('*') {
-            // That is how a build installs Kafka itself.
-            return (!self.is_in_build).then_some(unknown);
+            return (!self.installs).then_some(unknown);
         }
 
         let has_filled = |other: &Copied<'_>| other.source_of(&source, &[]).is_some();

@@ -5,6 +5,7 @@ use super::copied_folders::{CopiedFolders, Source};
 use super::edited;
 use super::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
+use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
 use model::started::{Called, Started, WholeStart};
 use reading::words::contains_any;
@@ -212,8 +213,9 @@ fn unknown_lines(place: Span) -> Text {
 
 /// Is it a copy of a well-known script, whose effect is known? A script of the user's may have the same name.
 fn is_known_helper(name: &str, text: &str) -> bool {
-    name.trim_end_matches(".sh") == "kafka-run-class"
-        || script::only_waits(name) && !contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"])
+    let is_about_kafka =
+        || contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"]) || mentions_entrypoint(text);
+    name.trim_end_matches(".sh") == "kafka-run-class" || script::only_waits(name) && !is_about_kafka()
 }
 
 impl ScriptFiles for Walk<'_, '_> {

@@ -89,7 +89,7 @@ impl DiskFiles {
         let (folder, last) = (path::parent(name), path::file_name(name));
         let mut folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
         // Most requested names do not exist, and hardly any is a link, so one lookup is enough.
-        let (inside, kind) = if !matches!(last, ".." | "")
+        let (inside, kind) = if last != ".."
             && let Some(known) = folders.get(folder)
             && let Some(listing) = &known.listing
         {
@@ -124,9 +124,16 @@ impl DiskFiles {
             Ok(found) if found.kind.is_file() => Kind::File,
             Ok(_) => Kind::Other,
             Err(_) if self.is_on_other_share(name) => Kind::Other,
+            // The folder that holds a root is outside, and the working directory is in no listing.
+            Err(_) if self.is_folder_inside(name) => Kind::Directory,
             Err(_) if !self.hides(name) && fs::symlink_metadata(local(name)).is_ok() => Kind::Other,
             Err(_) => Kind::Missing,
         }
+    }
+
+    fn is_folder_inside(&self, folder: &str) -> bool {
+        let folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
+        folders.get(folder).is_some_and(|known| known.inside)
     }
 
     /// Records the contents of `folder` from discovery. `inside` says whether it is below the roots.

@@ -339,6 +339,9 @@ impl InstructionReader<'_> {
                     built.with_mode.extend(files.iter().map(|file| file.target.clone()));
                 }
                 built.files.extend(files);
+                if instruction.name == "ADD" {
+                    built.files.extend(unpacked_settings(&all, &built.folder));
+                }
                 built.releases.extend(all.into_iter().filter(|w| w.as_str().contains("://")));
             }
             _ => {}
@@ -410,6 +413,19 @@ fn may_be_folder(source: &str, target: &str) -> bool {
     let is_program =
         target == "/" || source.contains("bin/") || target.trim_end_matches('/').ends_with("bin");
     is_written_as_folder(source) || !(is_program || name.contains('*') || script::has_extension(name))
+}
+
+/// `ADD` unpacks a local archive, which may replace the property files in its target.
+fn unpacked_settings(words: &[Text], folder: &str) -> Option<Mount> {
+    let (to, sources) = words.split_last()?;
+    let is_unpacked =
+        |name: &str| script::may_hold_settings(name) && !name.contains("://") && !name.ends_with(".zip");
+    sources.iter().map(Text::as_str).any(is_unpacked).then(|| Mount {
+        target: Text::decoded(path::child(&place(folder, to.as_str()), "*.properties"), to.span()),
+        source: MountSource::Other,
+        kind: MountKind::Volume(Some("bind")),
+        read_only: false,
+    })
 }
 
 /// The files that `COPY` copies, and where to.
