@@ -16,7 +16,7 @@
 //! `-- machines` prints the time and memory for one cluster with 50 and with 500 machines (`machines.rs`).
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions, and `-- hook` what the hook for changes
-//! costs beside many source files.
+//! costs beside many source files. `-- tracked` prints what it costs a plain check to ask git which of 50,000 files it tracks.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //! `-- ansible` does the same for a row that compares 100 hosts with `ansible-playbook`, which renders their files on this machine.
 //!
@@ -89,11 +89,13 @@ fn main() -> Outcome<()> {
         }
         ["changes", "--bench"] => changes(),
         ["hook", "--bench"] => hook(),
+        ["tracked", "--bench"] => tracked(),
         ["state", "--bench"] => states(),
         ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => compare()
             .and_then(|()| changes())
             .and_then(|()| hook())
+            .and_then(|()| tracked())
             .and_then(|()| states())
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
@@ -310,6 +312,32 @@ fn hook() -> Outcome<()> {
         )?;
     }
     println!("\nTarget: at most 3 times a plain check.");
+    Ok(())
+}
+
+/// A plain check only asks git once a pattern matches, so an ignored file comes and goes.
+fn tracked() -> Outcome<()> {
+    const FILES: usize = 50_000;
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/tracked");
+    monorepo::write(&folder, FILES)?;
+    fs::write(folder.join(".gitignore"), "local.yml\n")?;
+    commit(&folder)?;
+
+    let check = || measure(kraftlint, &["--format", "concise"].map(OsStr::new), &folder);
+    let mut turns = Vec::new();
+    for _ in 0..RUNS {
+        let without_git = check()?;
+        fs::write(folder.join("local.yml"), "")?;
+        turns.push((ms(without_git.cpu), ms(check()?.cpu)));
+        fs::remove_file(folder.join("local.yml"))?;
+    }
+
+    let of = |part: fn(&(f64, f64)) -> f64| middle(turns.iter().map(part));
+    println!("\nuser + system time in ms, with that of git, median of {RUNS} runs in turns\n");
+    println!("{:<24} {:>12} {:>9} {:>7}", "tracked files", "without git", "with git", "ratio");
+    println!("{FILES:<24} {:>12.1} {:>9.1} {:>7.2}", of(|t| t.0), of(|t| t.1), of(|t| t.1 / t.0));
+    println!("\nTarget: a ratio of at most 1.1.");
     Ok(())
 }
 

@@ -28,6 +28,7 @@ mod settings;
 mod since;
 mod sparse;
 mod steps;
+mod tracked;
 mod understanding;
 mod unreadable;
 
@@ -53,6 +54,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         hooks::TESTS,
         releases::TESTS,
         sparse::TESTS,
+        tracked::TESTS,
         hosts::TESTS,
         line_ends::TESTS,
         operators::TESTS,

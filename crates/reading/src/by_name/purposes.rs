@@ -98,7 +98,7 @@ pub fn why_foreign(file: &str) -> Option<&'static str> {
     while !rest.is_empty() {
         let (name, below) = rest.split_once('/').unwrap_or((rest, ""));
         match name {
-            "vendor" if below.split_once('/').is_some_and(|(host, _)| host.contains('.')) => {
+            "vendor" if below.split_once('/').is_some_and(|(host, _)| is_domain(host)) => {
                 return Some("belongs to a Go module in vendor");
             }
             // `TestRaftServer` adds the settings that a node would need.
@@ -110,6 +110,11 @@ pub fn why_foreign(file: &str) -> Option<&'static str> {
         }
     }
     None
+}
+
+/// `github.com`, but not `kafka-3.9`.
+fn is_domain(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
 }
 
 /// Does an editor or a file manager keep its own copies under this name?

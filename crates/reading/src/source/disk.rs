@@ -106,7 +106,8 @@ impl Files for DiskFiles {
             let look = || Arc::new(self.ignore_files(Path::new(folder)));
             Arc::clone(known.entry(folder.to_owned()).or_insert_with(look))
         };
-        ignore::is_ignored(&path::child(&native::from_system(&real), rest), look)
+        let real = path::child(&native::from_system(&real), rest);
+ignore::is_ignored(&real, look) && !self.tracked.has(&real)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

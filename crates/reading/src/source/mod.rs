@@ -12,7 +12,9 @@ mod excluded;
 mod failures;
 mod filtered;
 pub mod fs;
+mod generated;
 mod git;
+mod git_command;
 mod glob;
 mod ignore;
 mod memory;
@@ -25,6 +27,7 @@ pub mod render;
 mod roots;
 mod search;
 mod state_folder;
+mod tracked;
 mod unchanged;
 mod untracked;
 mod walk;
@@ -197,7 +200,7 @@ pub trait Files: Sync {
         true
     }
 
-    /// Does git ignore the file at `path`, which need not exist? Costs nothing unless it is called.
+    /// Does git ignore the file at `path`, which need not exist? It ignores no file that it tracks. Costs nothing unless it is called.
     fn is_ignored(&self, path: &str) -> bool {
         let path = path::normalise(path);
         let look = |folder: &str| {

@@ -8,6 +8,7 @@ use super::excluded::Excluded;
 use super::failures::{Failures, Unreadable};
 use super::fs::{self, FileType};
 use super::names::local;
+use super::tracked::Tracked;
 use super::untracked::Untracked;
 use super::walk::Listing;
 use super::{Candidate, Kind, ReadError, ignore, native, path};
@@ -24,6 +25,7 @@ pub struct DiskFiles {
     pub(super) links: Mutex<HashMap<String, String>>,
     /// git's ignore files, by the real path of their folder.
     pub(super) ignores: Mutex<HashMap<String, Arc<ignore::Folder>>>,
+    pub(super) tracked: Tracked,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
     /// What discovery skips.
@@ -60,6 +62,7 @@ impl DiskFiles {
             discovered: Mutex::default(),
             links: Mutex::default(),
             ignores: Mutex::default(),
+            tracked: Tracked::default(),
             reads: Arc::default(),
             excluded: Excluded::default(),
             untracked: None,

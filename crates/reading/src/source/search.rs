@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::discovery::{self, Candidate, Role};
 use super::fs;
+use super::generated::is_generated;
 use super::names::local;
 use super::native;
 use super::roots::{DiskFiles, read_error};
@@ -82,7 +83,7 @@ impl<'d> Search<'d> {
         let inside = fs::canonicalize(local(root)).is_ok_and(|real| disk.is_inside(&real));
         let listed = |folder: &str, listing: Listing| disk.keep(folder, inside, listing);
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
-        walk::walk(root, excluded, visit, listed, |folder, e| {
+        walk::walk(root, &disk.tracked, excluded, visit, listed, |folder, e| {
             unreadable.push((folder.to_owned(), read_error(&e)))
         });
         unreadable.iter().for_each(|(folder, why)| disk.failures.add(folder, why));
@@ -92,7 +93,7 @@ impl<'d> Search<'d> {
 
     /// Records a link to a file; returns a link to a folder that should be searched.
     fn link(&mut self, link: String) -> Option<String> {
-        if walk::is_foreign(path::file_name(&link)) {
+        if is_generated(&link, &walk::exists) {
             return None;
         }
         let candidate = discovery::candidate(&link, false);

@@ -1,4 +1,4 @@
-//! Walks a folder tree, skipping what git and `.ignore` files exclude. Each folder is listed once, and the
+//! Walks a folder tree, skipping what `.ignore` excludes, and the untracked files that git ignores. Each folder is listed once, and the
 //! lists are kept, so that later lookups of missing files need no disk access.
 
 use std::io;
@@ -10,23 +10,33 @@ use gix_glob::Pattern;
 use super::fs::{self, FileType};
 use super::names::{self, local};
 use super::native;
+use super::generated::{is_generated, is_ignored_output};
+use super::tracked::Tracked;
 use super::{ignore, path};
 use crate::sort::Order as _;
 
 /// The contents of one folder, sorted by name.
 #[derive(Debug, Default)]
-pub(super) struct Listing(Vec<(Box<str>, FileType)>);
+pub(super) struct Listing(Vec<Listed>);
+
+#[derive(Debug)]
+struct Listed {
+    name: Box<str>,
+    kind: FileType,
+    /// `.ignore` matches it.
+    is_excluded: bool,
+}
 
 impl Listing {
     /// The type of the entry `name`, without following links; `None` if there is no such entry.
     pub(super) fn get(&self, name: &str) -> Option<FileType> {
-        let at = self.0.binary_search_by(|(known, _)| (**known).cmp(name)).ok()?;
-        self.0.get(at).map(|(_, kind)| *kind)
+        let at = self.0.binary_search_by(|entry| (*entry.name).cmp(name)).ok()?;
+        self.0.get(at).map(|entry| entry.kind)
     }
 
-    /// The names of its files and links.
+    /// The names of its files and links, without those that `.ignore` matches.
     pub(super) fn files(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().filter(|(_, kind)| !kind.is_dir()).map(|(name, _)| &**name)
+        self.0.iter().filter(|entry| !entry.kind.is_dir() && !entry.is_excluded).map(|entry| &*entry.name)
     }
 
     fn is_file(&self, name: &str) -> bool {
@@ -45,18 +55,19 @@ pub(super) struct Entry<'a> {
 /// `failed` what could not be opened.
 pub(super) fn walk(
     root: &str,
+    tracked: &Tracked,
     excluded: impl Fn(&str, bool) -> bool,
     mut visit: impl FnMut(Entry<'_>),
     mut listed: impl FnMut(&str, Listing),
     mut failed: impl FnMut(&str, io::Error),
 ) {
     let real = fs::canonicalize(local(root)).unwrap_or_default();
+    let real_root = native::from_system(&real);
     // The real path of the current entry, for matching patterns.
-    let mut place = native::from_system(&real);
-    let length = place.len();
-    let mut folders = vec![(root.to_owned(), above(&real))];
-    while let Some((folder, rules)) = folders.pop() {
-        let listing = match list(&folder) {
+    let mut place = String::new();
+    let mut folders = vec![(root.to_owned(), above(&real), Ignored::No)];
+    while let Some((folder, rules, inherited)) = folders.pop() {
+        let mut listing = match list(&folder) {
             Ok(listing) => listing,
             Err(e) => {
                 failed(&folder, e);
@@ -67,29 +78,35 @@ pub(super) fn walk(
         let below = folder.strip_prefix(root).unwrap_or(&folder).trim_start_matches('/');
         let rules =
             Rules::of(&listing, || if below.is_empty() { real.clone() } else { real.join(below) }, rules);
-        for (name, kind) in &listing.0 {
-            if kind.is_dir() && is_foreign(name) {
-                continue;
-            }
-            if let Some(rules) = &rules {
-                place.truncate(length);
-                for part in [below, name].into_iter().filter(|p| !p.is_empty()) {
-                    if !place.ends_with('/') {
-                        place.push('/');
-                    }
-                    place.push_str(part);
-                }
-                if rules.ignore(&place, kind.is_dir()) {
-                    continue;
-                }
-            }
+        let real_folder = if below.is_empty() { real_root.clone() } else { path::child(&real_root, below) };
+        // A submodule has its own patterns.
+        let inherited = if listing.get(".git").is_some() { Ignored::No } else { inherited };
+
+        for Listed { name, kind, is_excluded } in &mut listing.0 {
             let path = path::child(&folder, name);
-            if excluded(&path, kind.is_dir()) {
+            if kind.is_dir() && is_generated(&path, &exists) {
                 continue;
             }
+
+            let mut ignored = Ignored::No;
+            if let Some(rules) = &rules {
+                place.clear();
+                place.extend([real_folder.trim_end_matches('/'), "/", &**name]);
+                ignored = rules.ignore(&place, kind.is_dir()).max(inherited);
+            }
+            *is_excluded = ignored == Ignored::Always;
+            if *is_excluded || excluded(&path, kind.is_dir()) {
+                continue;
+            }
+            if ignored == Ignored::UnlessTracked
+                && (kind.is_dir() && is_ignored_output(&path, &exists) || !tracked.has(&place))
+            {
+                continue;
+            }
+
             visit(Entry { path: &path, kind: *kind });
             if kind.is_dir() {
-                folders.push((path, rules.clone()));
+                folders.push((path, rules.clone(), ignored));
             }
         }
         listed(&folder, listing);
@@ -100,15 +117,25 @@ fn list(folder: &str) -> io::Result<Listing> {
     let mut all = Vec::new();
     for entry in fs::read_dir(local(folder))? {
         let entry = entry?;
-        all.push((names::to_text(entry.file_name()).into_boxed_str(), entry.file_type()?));
+        let name = names::to_text(entry.file_name()).into_boxed_str();
+all.push(Listed { name, kind: entry.file_type()?, is_excluded: false });
     }
-    all.order_by(|a, b| a.0.cmp(&b.0));
+    all.order_by(|a, b| a.name.cmp(&b.name));
     Ok(Listing(all))
 }
 
-/// Folders with third-party files.
-pub(super) fn is_foreign(name: &str) -> bool {
-    matches!(name, ".git" | ".hg" | ".svn" | "node_modules" | "target" | "__pycache__" | "venv" | ".venv")
+pub(super) fn exists(name: &str) -> bool {
+    fs::exists(local(name))
+}
+
+/// What the ignore files say about an entry.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Ignored {
+    No,
+    /// By one of git's files.
+    UnlessTracked,
+    /// By `.ignore`.
+    Always,
 }
 
 /// The ignore files of one folder and of those above it.
@@ -148,7 +175,7 @@ impl Rules {
 
     /// Is the file or folder at the real path `path` ignored? The nearest rule decides, and `.ignore` takes
     /// precedence over git's files.
-    fn ignore(&self, path: &str, is_dir: bool) -> bool {
+    fn ignore(&self, path: &str, is_dir: bool) -> Ignored {
         let (mut own, mut git, mut in_tree) = (None, None, true);
         let mut rules = Some(self);
         while let Some(at) = rules {
@@ -160,7 +187,11 @@ impl Rules {
             in_tree &= !at.top;
             rules = at.up.as_deref();
         }
-        own.or(git).unwrap_or(false)
+        match (own, git) {
+(Some(true), _) => Ignored::Always,
+(None, Some(true)) => Ignored::UnlessTracked,
+_ => Ignored::No,
+}
     }
 }
 

@@ -12,7 +12,8 @@ use super::work_tree::WorkTree;
 use crate::hash::HashSet;
 use crate::sort::Order as _;
 use crate::source::discovery::{self, Candidate};
-use crate::source::{DiskFiles, Files, Kind, ReadError, path, walk, without_untracked};
+use crate::source::generated::is_generated;
+use crate::source::{DiskFiles, Files, Kind, ReadError, path, without_untracked};
 
 /// How the objects of Git LFS and git-crypt begin. Only their filters know the real content.
 const FILTERED: [&[u8]; 2] = [b"version https://git-lfs.github.com/spec/", b"\0GITCRYPT"];
@@ -403,7 +404,7 @@ impl Files for GitFiles {
     }
 
     fn is_ignored(&self, path: &str) -> bool {
-        self.disk.is_ignored(path)
+        self.disk.is_ignored(path) && !matches!(self.find(path), Found::File(_))
     }
 
     /// The current list without the new files, and with the deleted ones.
@@ -435,10 +436,11 @@ impl Files for GitFiles {
         let now: HashSet<&str> = now.iter().map(|c| c.path.as_str()).collect();
         let below = path::child(&folder, "");
         let (mut found, mut failed) = (Vec::new(), Vec::new());
+        let exists = |name: &str| self.kind(name) != Kind::Missing;
         for tree_path in self.then.below(&folder) {
             let Some(rest) = tree_path.strip_prefix(&below) else { continue };
             let name = path::join(&root, rest);
-            if path::parent(rest).split('/').any(walk::is_foreign)
+            if path::folders_above(&name).take(rest.matches('/').count()).any(|above| is_generated(above, &exists))
                 || self.disk.excluded().covers(&root, &name)
                 || self.left_out.contains(&tree_path)
             {

@@ -1,6 +1,6 @@
 //! The branch into which others are merged.
 
-use super::command::{git, line};
+use crate::source::git_command::{git, line};
 
 /// The most likely first.
 const NAMES: [&str; 5] = ["origin/HEAD", "origin/main", "origin/master", "main", "master"];

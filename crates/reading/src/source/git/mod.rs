@@ -5,7 +5,6 @@
 //!
 //! A *path* starts at the top of the work tree, and a *name* at the working directory.
 
-mod command;
 mod files;
 mod line_ends;
 mod main_branch;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::command::prefixes;
+use crate::source::git_command::prefixes;
 use super::tree::Tree;
 use super::work_tree::WorkTree;
 use crate::hash::{HashMap, HashSet};

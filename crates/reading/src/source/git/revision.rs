@@ -1,6 +1,6 @@
 //! Which commit of which repository the user means.
 
-use super::command::{git, line};
+use crate::source::git_command::{git, line};
 use crate::source::native;
 use crate::source::path;
 

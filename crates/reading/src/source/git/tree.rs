@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-use super::command::{command, line, output, prefixes, records};
+use crate::source::git_command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
 use crate::hash::HashMap;
 use crate::source::failures::Failures;

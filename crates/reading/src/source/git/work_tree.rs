@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 
-use super::command::{command, line, output, prefixes, records};
+use crate::source::git_command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
 use super::tree::{Listed, Repository, Tree};
 use crate::hash::{HashMap, HashSet};

@@ -1,0 +1,56 @@
+//! The files that git tracks. They are the user's, whatever `.gitignore` says.
+//!
+//! git is asked once for each work tree, and only after a pattern has matched. Without an answer, nothing counts as tracked.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use super::git_command::{command, output, records};
+use super::names::local;
+use super::{fs, path};
+use crate::hash::HashMap;
+
+/// The index of the work tree around each folder that was asked for.
+#[derive(Debug, Default)]
+pub(super) struct Tracked(Mutex<HashMap<String, Arc<Index>>>);
+
+#[derive(Debug, Default)]
+struct Index {
+    top: String,
+    /// They start at the top, and are sorted.
+    files: Vec<String>,
+}
+
+impl Tracked {
+    /// Does git track the file at this real path, or anything in this folder?
+    pub(super) fn has(&self, real: &str) -> bool {
+        let index = self.index_around(path::parent(real));
+        let Some(below) = real.strip_prefix(&index.top) else { return false };
+        path::all_below(&index.files, below.trim_start_matches('/')).next().is_some()
+    }
+
+    fn index_around(&self, folder: &str) -> Arc<Index> {
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_top = |folder: &str| fs::exists(local(&path::child(folder, ".git")));
+
+        let index = match path::upwards(folder).find(|above| known.contains_key(*above) || is_top(above)) {
+            Some(above) => Arc::clone(known.entry(above.to_owned()).or_insert_with(|| Arc::new(Index::at(above)))),
+            None => Arc::default(),
+        };
+        known.insert(folder.to_owned(), Arc::clone(&index));
+        index
+    }
+}
+
+impl Index {
+    fn at(top: &str) -> Index {
+        if cfg!(target_family = "wasm") {
+            return Index::default();
+        }
+        // To expand a sparse index, an older git would fetch trees, with a program that the repository's settings name.
+        let mut git = command(top);
+        git.env("GIT_ALLOW_PROTOCOL", "");
+
+        let list = output(git, &["ls-files", "-z"]).unwrap_or_default();
+        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect() }
+    }
+}
