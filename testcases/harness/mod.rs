@@ -1,5 +1,6 @@
 //! One module for each kind of test, and shared code.
 
+mod accounted;
 mod adoption;
 mod advice;
 mod ansible;
@@ -39,6 +40,7 @@ mod line_edits;
 mod logs;
 mod lsp;
 mod markers;
+mod misleading_names;
 mod names;
 mod node_verdicts;
 mod noise;
@@ -163,6 +165,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(unrelated::trials(&subjects));
     trials.extend(sample::of(last_node::trials()));
     trials.extend(layouts::trials(&subjects));
+    trials.extend(accounted::trials(&subjects));
+    trials.extend(misleading_names::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
     trials.extend(harmless_additions::trials(&subjects));

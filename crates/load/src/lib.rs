@@ -23,6 +23,7 @@ mod setup_scripts;
 mod project_names;
 mod release;
 
+mod account;
 mod application;
 
 mod paths;

@@ -6,7 +6,7 @@ use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, caveats, commands, container, discover, doubts, group, handling, host, inputs, paths,
+    account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs, paths,
     project_names, release, select, setup_scripts, size_limits, state, test_data, unread,
 };
 use model::finished::{Finished, View};
@@ -111,15 +111,16 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let mut places = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
     model.left_out.retain(|gap| places.insert(gap.span));
+    Inferred::of_mut(&mut model).set_aside = selected.take_unused(&reader.sources, &notes);
+    // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
+    Inferred::of_mut(&mut model).overlooked = account::find_overlooked(&mut reader, &model, &manifests, &containers.without_server);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);
 
-    let set_aside = selected.take_unused(&reader.sources, &notes);
-    let unused: HashSet<FileId> = set_aside.iter().map(|file| file.place.file).collect();
+    let unused: HashSet<FileId> = Inferred::of(&model).set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
     reader.log.comments.retain(|comment| is_checked(comment.file));
-    Inferred::of_mut(&mut model).set_aside = set_aside;
 
     // Doubts come last, so that they decide nothing else.
     commands::add(&reader, &mut model);

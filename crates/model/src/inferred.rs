@@ -24,6 +24,8 @@ use reading::text::Text;
 pub struct Inferred {
     /// The files that have the settings of a server, but are not nodes.
     pub set_aside: Vec<SetAside>,
+    /// The places with roles or voters that are in no node, and that nothing else reports.
+    pub overlooked: Vec<Overlooked>,
     /// See [`crate::commands`].
     pub commands: Vec<(Origin, Arc<Script>)>,
     /// Those of pipelines that start a Compose project.
@@ -76,6 +78,32 @@ pub struct SetAside {
     pub what: String,
     /// Somebody may still run it, so a hint says that it was not checked.
     pub is_guess: bool,
+}
+
+/// What may be a node, but was not checked as one.
+#[derive(Debug)]
+pub struct Overlooked {
+    /// Its line with the roles or the voters, or the name of its container.
+    pub place: Span,
+    /// Why it gave no node.
+    pub obstacle: Obstacle,
+    /// Its container, if it is one.
+    pub process: Option<crate::ProcessRef>,
+    /// The hosts and ports of its voters, as far as they are written there.
+    pub voters: Vec<(String, u16)>,
+}
+
+/// What has kept settings from becoming a node.
+#[derive(Debug)]
+pub enum Obstacle {
+    /// The command of their container starts no server.
+    Command,
+    /// Its image is not known to make a server of them.
+    Image,
+    /// Their file was taken for this: `a copy of server.properties`.
+    SetAside(String),
+    /// No reader has followed them to a server.
+    UnknownUse,
 }
 
 /// How a template counts the hosts of a group, for their node ids and for the voters.

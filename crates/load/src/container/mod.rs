@@ -1,6 +1,7 @@
 //! What containers run: nodes, clients, known programs and tools.
 
 mod arguments;
+mod claims;
 mod client;
 mod files;
 mod invisible;
@@ -33,11 +34,12 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     model.nodes.reserve(deployments.len() - first);
     model.clients.reserve(deployments.len() - first);
     taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
-    let mut stage = Stage { reader, model, found: Containers::default(), clients: Vec::new() };
+    let mut stage = Stage { reader, model, found: Containers::default(), clients: Vec::new(), claims: Vec::new() };
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let (place, first_own) = (place(stage.reader, deployment), stage.model.nodes.next());
         let is_complete = !deployment.problems.iter().any(hides_something);
+        stage.claims = claims::weigh(stage.reader, deployment);
         // The first pod of the last workload that has numbered ones, with the name of that workload.
         let mut last: Option<(Arc<Instance>, String)> = None;
         for index in 0..deployment.processes.len() {

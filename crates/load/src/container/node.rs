@@ -2,14 +2,15 @@
 
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
-use super::view::Container;
+use super::view::{Claim, Container};
 use super::{own_cluster_ids, own_start, vendor_scripts};
 use crate::shared::prelude::*;
 use crate::shared::toolbox::is_toolbox;
 use crate::shared::{commands, edited};
 use knowledge::image::dockerfile::Built;
+use knowledge::image::reference::Reference;
 use knowledge::image::scripts::uses_entrypoint;
-use knowledge::image::{self, Environment, Recognised, style, variable};
+use knowledge::image::{self, Environment, Family, Recognised, style, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
@@ -29,7 +30,7 @@ pub(super) fn read(
 ) -> Option<Node> {
     let process = container.process;
     let options = reader.options_of_process(process);
-    let Recognised { mut image, mut facts } = container.image(options.images);
+    let Recognised { mut image, mut facts } = recognise(reader, container, run);
     image.versions = options.kafka_version.unwrap_or(image.versions);
     let image_known = !facts.is_unknown();
     if !image_known {
@@ -44,7 +45,7 @@ pub(super) fn read(
     if (image_known && !facts.is_kafka()) || run.program < Program::Unknown {
         return None;
     }
-    if !image_known && run.program != Program::Server && only_shares_env_file(reader, deployment, process) {
+    if !image_known && run.program != Program::Server && container.claim == Claim::Borrowed {
         return None;
     }
     let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
@@ -113,19 +114,17 @@ pub(super) fn read(
     Some(node)
 }
 
-/// Are all its variables for a server from an env file that a known image of Kafka gets, too? Projects often
-/// give one `.env` to every service.
-fn only_shares_env_file(reader: &Reader<'_>, deployment: &Deployment, process: &Process) -> bool {
-    let mut signs = process.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
-    let Some(first) = signs.next().filter(|v| v.from_file) else { return false };
-    let file = first.name.file();
-    let is_its_server = |other: &Process| {
-        let Some(image) = &other.image else { return false };
-        other.environment.iter().any(|v| v.name.file() == file)
-            && image::identify(image, reader.options_of_process(process).images).is_kafka()
-    };
-
-    signs.all(|v| v.name.file() == file) && deployment.processes.iter().any(is_its_server)
+/// What is known about its image. A tool is only recognised by its name, which counts for less than the settings or the start of a server.
+fn recognise(reader: &Reader<'_>, container: &Container<'_>, run: &Run) -> Recognised {
+    let by_name = container.image(reader.options_of_process(container.process).images);
+    let is_server = container.claim == Claim::Own || run.program == Program::Server;
+    match container.reference() {
+        Some(name) if is_server && by_name.facts.family == Family::Tool => {
+            let repository = Reference::parse(name.as_str()).repository.to_owned();
+            Recognised::of(name, &[(repository, Family::Unknown)])
+        }
+        _ => by_name,
+    }
 }
 
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {

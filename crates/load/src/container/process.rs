@@ -4,6 +4,7 @@
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
 use super::run::Program;
+use super::view::Claim;
 use super::{client, invisible, neighbour, node, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
@@ -15,6 +16,8 @@ use model::{Form, Phase, Topic, Unread};
 pub(crate) struct Containers {
     /// Those that are neither a node nor a known client, with their names.
     pub(crate) unknown: Vec<(ProcessRef, String)>,
+    /// Those whose command starts no server.
+    pub(crate) without_server: HashSet<ProcessRef>,
     /// The format commands of those that do not run a server themselves.
     pub(crate) formats: Vec<ScriptFile>,
 }
@@ -26,6 +29,8 @@ pub(super) struct Stage<'s, 'r> {
     pub(super) found: Containers,
     /// The clients of the current deployment, each with the env file that is its only sign.
     pub(super) clients: Vec<(Client, Option<FileId>)>,
+    /// Those of its processes.
+    pub(super) claims: Vec<Claim>,
 }
 
 impl Stage<'_, '_> {
@@ -39,7 +44,8 @@ impl Stage<'_, '_> {
     ) {
         let Some(process) = deployment.processes.get(at.process) else { return };
         let (variables, invisible) = invisible::take_out(&process.environment);
-        let (container, preparations) = preparation::prepared(self.reader, process);
+        let (mut container, preparations) = preparation::prepared(self.reader, process);
+container.claim = self.claims.get(at.process).copied().unwrap_or_default();
         let run = program::run(self.reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
@@ -61,13 +67,14 @@ impl Stage<'_, '_> {
         name: String,
         is_complete: bool,
     ) {
-        let Stage { reader, model, found, clients } = self;
+        let Stage { reader, model, found, clients, claims } = self;
         let Some(process) = deployment.processes.get(at.process).filter(|one| !one.workload().is_template)
         else {
             return;
         };
         let (variables, invisible) = invisible::take_out(&process.environment);
-        let (container, preparations) = preparation::prepared(reader, process);
+        let (mut container, preparations) = preparation::prepared(reader, process);
+container.claim = claims.get(at.process).copied().unwrap_or_default();
         let mut run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
@@ -116,6 +123,9 @@ impl Stage<'_, '_> {
             (node.invisible, node.built) = (invisible, container.built.map(Box::new));
             model.add(node);
         } else {
+            if run.program < Program::Unknown {
+                found.without_server.insert(at);
+            }
             if !script.formats.is_empty() {
                 let mut script = Commands { formats: script.formats, ..Commands::default() };
                 // No node waits for a container that a command runs by itself.

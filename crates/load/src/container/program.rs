@@ -2,7 +2,7 @@
 //! available.
 
 use super::run::{Program, Run, is_assignment};
-use super::view::Container;
+use super::view::{Claim, Container};
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
@@ -120,8 +120,8 @@ fn of_script(container: &Container<'_>, script: &Script) -> Program {
     let mut program = Program::Idle;
     for command in script.commands.iter().filter(|command| !script.functions.contains(command.program())) {
         match of_command(container, command) {
-            // After a tool that queries a cluster, no one starts a server of it.
-            Program::Unknown if program == Program::Client => {}
+            // After a tool that queries a cluster, only a broker that has waited for it starts a server.
+            Program::Unknown if program == Program::Client && container.claim != Claim::Own => {}
             does => program = program.max(does),
         }
     }

@@ -18,10 +18,23 @@ use reading::container::Gap;
 use reading::container::Words;
 use reading::source::Files;
 
+/// Whom the variables of a server in a container are meant for. `claims` finds it out.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum Claim {
+    /// It has roles or voters, and they are meant for it.
+    Own,
+    /// Its variables do not say.
+    #[default]
+    Open,
+    /// All that it has of a server is meant for another container.
+    Borrowed,
+}
+
 /// A container before it is known what its image does.
 pub(super) struct Container<'s> {
     pub(super) files: &'s dyn Files,
     pub(super) process: &'s Process,
+    pub(super) claim: Claim,
     /// The image's Dockerfile, if the image is built here and the file is available.
     pub(super) built: Option<Built>,
     /// The file with the Dockerfile.
@@ -58,6 +71,7 @@ impl<'s> Container<'s> {
         Container {
             files: reader.files,
             process,
+            claim: Claim::Open,
             built,
             dockerfile,
             words,

@@ -4,6 +4,7 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
+use model::inferred::{Inferred, Overlooked};
 use model::{Form, Unread, quorum};
 
 pub(super) fn find(notes: &mut Notes<'_>) {
@@ -22,6 +23,26 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             }
         }
     }
+
+    for overlooked in &Inferred::of(notes.model).overlooked {
+        for node in notes.near(&Whom::All, overlooked.place) {
+            if may_join(overlooked, node) {
+                notes.give(node, Cause::Unread.may_change(Aspect::Settings, overlooked.place));
+            }
+        }
+    }
+}
+
+/// Does it list a voter of the node? The name of a container only means that container in its own deployment.
+fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
+    let is_beside = overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
+    let Some(voters) = quorum::addresses(node).filter(|_| !overlooked.voters.is_empty()) else { return is_beside };
+
+    voters.iter().any(|voter| {
+        let is_reached = is_beside || node.process.is_none() || voter.host.contains('.');
+        let is_telling = voters.len() > 1 || !address::stays_on_machine(&voter.host);
+        is_reached && is_telling && overlooked.voters.iter().any(|(host, port)| *host == voter.host && *port == voter.port)
+    })
 }
 
 fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {

@@ -3,6 +3,7 @@
 use super::{Covers, Homes};
 use crate::shared::prelude::*;
 use model::finished::Finished;
+use model::inferred::Inferred;
 use model::{Form, Unread, is_finished};
 use reading::compose::Problem;
 
@@ -23,6 +24,10 @@ impl Homes {
             _ => needs(&one.form).is_some_and(|needed| covers(one.span) >= needed),
         };
         model.unread.retain(|one| !is_closed(one));
+        // Saved nodes that only complete their containers say nothing about a further one.
+        Inferred::of_mut(model).overlooked.retain(|one| {
+            covers(one.place) < if one.process.is_some() { Covers::Deployments } else { Covers::Settings }
+        });
         model.left_out.retain(|gap| covers(gap.span) < Covers::Deployments);
 
         let saved_files = Finished::of(model).files.clone();

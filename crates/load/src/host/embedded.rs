@@ -29,6 +29,7 @@ pub(crate) fn find(
     objects: &Objects,
 ) {
     let used = model.files_of_deployments();
+    let ignored_by_images = ignored_by_images(model);
     let mut read = None;
     for (candidate, file) in
         candidates.iter().filter(|(_, file)| !used.contains(file) && !objects.is_input(*file))
@@ -79,6 +80,10 @@ pub(crate) fn find(
                 continue;
             }
             let place = text.span();
+            if ignored_by_images.contains(&place) {
+                reader.log.note(&candidate.path, true, "in a container whose image does not read it");
+                continue;
+            }
             let mut after = read
                 .get_or_insert_with(|| places_of_settings(model))
                 .range(Span { end: place.start, ..place }..);
@@ -143,6 +148,12 @@ pub(crate) fn find(
             reader.log.note(&candidate.path, true, "server properties inside");
         }
     }
+}
+
+/// The texts that a node mounts in vain. They are meant for that node, and not for a further one.
+fn ignored_by_images(model: &Model) -> HashSet<Span> {
+    let mounts = model.nodes.iter().filter_map(|node| model.unread_file(node));
+    mounts.filter_map(|mount| if let MountSource::Content(text) = &mount.source { Some(text.span()) } else { None }).collect()
 }
 
 /// The same for the ConfigMaps of each rendered chart or overlay whose pods have given no node.

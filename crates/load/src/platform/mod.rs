@@ -7,6 +7,7 @@ mod copies;
 mod docker;
 mod docker_run;
 mod env_files;
+mod extended;
 mod gitlab;
 mod host_paths;
 mod job;
@@ -51,6 +52,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
         files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
     );
     let mut projects = of_compose(reader, &rest);
+    extended::keep_nodes(&mut projects);
     let of_env_files = env_files::read(reader, &mut projects, &rest);
     templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
     machines.append(of_env_files);

@@ -3,7 +3,7 @@
 //! Such a file looks like a node on a further host. It is not one if it is a spare among the mounted files, or if it
 //! describes the node of a container a second time.
 
-use super::drafts;
+use super::{drafts, samples};
 use super::projects::{Project, Projects};
 use super::servers::{Server, Verdict};
 use crate::shared::likeness;
@@ -24,12 +24,17 @@ pub(super) fn decide<'s>(
 ) -> Vec<(&'s Server, Verdict)> {
     let projects = Projects::of(model, &reader.sources);
     let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
-    let mut verdicts = with_voters_of_project(&projects, &unread);
-
-    let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
-    unread.retain(|file| !decided.contains(&file.file));
+    let mut verdicts = samples::beside_containers(model, &unread);
+    remove_decided(&mut unread, &verdicts);
+    verdicts.extend(with_voters_of_project(&projects, &unread));
+    remove_decided(&mut unread, &verdicts);
     verdicts.extend(drafts::decide(reader, model, &unread));
     verdicts
+}
+
+fn remove_decided(files: &mut Vec<&Server>, verdicts: &[(&Server, Verdict)]) {
+    let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
+    files.retain(|file| !decided.contains(&file.file));
 }
 
 /// The verdicts on the files that grouping would add to the cluster of a project.

@@ -10,7 +10,8 @@ use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
     // Until it is shown to run, a copy is no evidence for another one.
-    servers.decide(|_, copy| match &copy.suspicion {
+    servers.decide(|servers, copy| match &copy.suspicion {
+        Some(Suspicion::Copy(original)) if is_of_other_cluster(servers, copy, original) => None,
         Some(Suspicion::Copy(original) | Suspicion::Backup(original)) if !copy.is_known_to_run() => {
             Some(Verdict::SetAside { what: by_name(original), is_guess: false })
         }
@@ -19,6 +20,15 @@ pub(super) fn decide(servers: &mut Servers) {
     servers.decide(as_own_node);
     servers.decide(as_unedited_copy);
     servers.decide(in_backup_folder);
+}
+
+/// Has it other voters than its `original`, and is on another host?
+fn is_of_other_cluster(servers: &Servers, copy: &Server, original: &str) -> bool {
+    let path = path::child(copy.folder(), original);
+    let Some(original) = servers.at(&path) else { return false };
+    quorum::spans_hosts(&copy.node)
+        && !likeness::share_quorum(&copy.node, &original.node)
+        && likeness::have_own_hosts(&copy.node, &original.node)
 }
 
 fn by_name(original: &str) -> String {

@@ -6,11 +6,31 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::image::samples::{is_sample, of_client};
 
+const UNUSED: &str = "one of Kafka's samples, which nothing uses";
+
 /// The port of a broker without `listeners`.
 const DEFAULT_PORT: u16 = 9092;
 
 pub(super) fn decide(servers: &mut Servers) {
     servers.decide(verdict);
+}
+
+/// The verdicts on whole sets of samples that are kept below the folder of a container, and that none of them reads.
+pub(super) fn beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec<(&'s Server, Verdict)> {
+    let containers = model.nodes.iter().filter(|node| node.process.is_some() && node.id().is_some());
+    let with_container: HashSet<&str> = containers.map(|node| node.folder.as_str()).collect();
+    let mut by_folder = Groups::default();
+    unread.iter().for_each(|file| by_folder.add(config_folder(file), *file));
+
+    let is_unused = |file: &&Server| is_sample(&file.node.settings) && !file.is_known_to_run();
+    let mut verdicts = Vec::new();
+    for (folder, files) in by_folder {
+        let is_near = path::upwards(folder).take(2).any(|above| with_container.contains(above));
+        if is_near && files.len() > 2 && files.iter().all(is_unused) {
+            verdicts.extend(files.into_iter().map(|file| (file, Verdict::SetAside { what: UNUSED.to_owned(), is_guess: false })));
+        }
+    }
+    verdicts
 }
 
 /// The samples for clients that lie beside the file of a server, and that no file near them names.
@@ -36,7 +56,7 @@ pub(super) fn of_clients(reader: &mut Reader<'_>, found: &Found, servers: &Serve
             naming.map(|(other, _)| path::parent(path::parent(&other.path))).collect()
         });
         if !path::folders_above(path).any(|folder| used_in.contains(folder)) {
-            reader.log.note(path, false, "one of Kafka's samples, which nothing uses");
+            reader.log.note(path, false, UNUSED);
             samples.push(*file);
         }
     }

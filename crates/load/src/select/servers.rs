@@ -145,6 +145,10 @@ impl Servers {
         Servers { all, budget: Budget::default(), left_out: Vec::new() }
     }
 
+    pub(super) fn at(&self, path: &str) -> Option<&Server> {
+        self.all.get(self.all.binary_search_by(|server| server.path.as_str().cmp(path)).ok()?)
+    }
+
     /// The positions of the files in `folder` and below it.
     pub(super) fn range(&self, folder: &str) -> Range<usize> {
         let prefix =
@@ -227,7 +231,9 @@ pub(super) fn suspect_name(found: &Found, file: &str) -> Option<Suspicion> {
     if copy.is_backup && (has_original || !has_usual_extension) {
         return Some(Suspicion::Backup(original));
     }
-    has_original.then_some(Suspicion::Copy(original))
+    // `compose.yml.prod` is no more a copy than `compose.prod.yml`.
+    let is_for_stage = by_name::split_at_suffix(file).is_some_and(|(_, suffix)| by_name::stage(suffix).is_some());
+    (has_original && !is_for_stage).then_some(Suspicion::Copy(original))
 }
 
 fn suspect_folder(reader: &Reader<'_>, file: &str) -> Option<Suspicion> {

@@ -123,6 +123,11 @@ fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bo
 fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
     let (node, other) = (&server.node, &main.node);
     if words(server) != words(main) {
+        // `server-5-new` is one more machine, however it is tuned.
+        let is_renumbered = by_name::number(&server.path) != by_name::number(&main.path);
+        if is_renumbered && likeness::have_own_hosts(node, other) && quorum::spans_hosts(node) {
+            return false;
+        }
         return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);
     }
     let is_numbered = by_name::number(&server.path).is_some() || by_name::names_host(stem(server));

@@ -14,6 +14,7 @@ pub(crate) mod dockerfiles;
 pub(crate) mod edited;
 pub(crate) mod firewall;
 pub(crate) mod framework;
+pub(crate) mod identity;
 pub(crate) mod likeness;
 pub(crate) mod limit_names;
 pub(crate) mod log;

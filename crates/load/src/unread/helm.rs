@@ -57,7 +57,7 @@ pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<Unread> 
 }
 
 /// Is the file a template or the values of a chart that is reported as a whole?
-pub(super) fn is_explained(charts: &Charts, file: &str) -> bool {
+pub(crate) fn is_part_of_chart(charts: &Charts, file: &str) -> bool {
     let is_part = |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
     path::folders_above(file).any(|folder| charts.is_for_kafka(folder) && is_part(folder))
 }

@@ -17,6 +17,7 @@ use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
 use crate::shared::{pipelines, signs, yaml_parts};
+pub(crate) use helm::is_part_of_chart;
 use model::file_note::FileNote;
 use model::{Form, Unread};
 use other_tools::is_data;
@@ -86,7 +87,7 @@ pub(crate) fn find(
     }
     found.retain(|one| {
         let file = reader.sources.file(one.span.file);
-        file.rendering().is_some() || !helm::is_explained(charts, file.name())
+        file.rendering().is_some() || !is_part_of_chart(charts, file.name())
     });
     found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
     let charts_with_own_part = helm::with_templates_for_kafka(reader, candidates);
@@ -131,7 +132,7 @@ fn sign_of_server(name: &str, text: &[u8]) -> Option<Range<usize>> {
 }
 
 /// The code of a file. In YAML, the words of schemas and descriptions are blanked out, too, and in a script what it searches for.
-fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
+pub(crate) fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
     let name = reader.sources.name(file);
     let mut code = reader.code(file).as_str().as_bytes().to_vec();
     if role_of(name) == Some(Role::Script) || by_name::has_shebang(reader.sources.file(file).bytes()) {
@@ -169,7 +170,7 @@ fn only_searches(command: &Command) -> bool {
 }
 
 /// The files from which nodes have something.
-fn files_of_nodes(model: &Model) -> HashSet<FileId> {
+pub(crate) fn files_of_nodes(model: &Model) -> HashSet<FileId> {
     let mut files = HashSet::default();
     for node in &model.nodes {
         files.extend(node.files.iter().copied().chain(node.incomplete.iter().map(|gap| gap.span.file)));

@@ -104,7 +104,7 @@ impl Model {
         !x.iter().any(|p| y.contains(p))
     }
 
-    /// Do two nodes run at the same time? Services with different profiles are alternatives, and a service
+    /// Do two nodes run at the same time? Services with different profiles are alternatives unless both are on, and a service
     /// without containers never runs.
     pub fn together(&self, a: &Node, b: &Node) -> bool {
         // A cluster that is scaled to zero as a whole also comes back as a whole.
@@ -116,7 +116,7 @@ impl Model {
         let is_one_deployment = x.deployment == y.deployment;
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
         if is_one_deployment {
-            return x.workload().runs_with(y.workload());
+            return x.workload().runs_with(y.workload()) || x.is_selected && y.is_selected;
         }
 
         // Two files in one folder with the same service and the same settings. In KRaft mode, the voters show how many of them run.

@@ -88,6 +88,7 @@ pub(super) fn load(
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
+    mark_selected(&state, &mut services);
     templates(&state, &mut services);
     let project = Project {
         name,
@@ -115,6 +116,17 @@ fn may_hide_declarations(problem: &Problem) -> bool {
     }
 }
 
+/// Marks the services whose profiles are switched on. They run at the same time.
+fn mark_selected(state: &Loading<'_, '_>, services: &mut [Service]) {
+    let scope = state.scope(0);
+    let list = scope.variables.known("COMPOSE_PROFILES").unwrap_or("");
+    let is_listed = |profile: &Text| list.split(',').map(str::trim).any(|on| on == "*" || on == profile.as_str());
+    for service in services.iter_mut().filter(|service| !service.profiles.is_empty()) {
+        // With active profiles, the other services are gone already.
+        service.is_selected = state.active.is_some() || service.profiles.iter().any(is_listed);
+    }
+}
+
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
 fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
@@ -122,20 +134,11 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
         return;
     }
     let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
-    let scope = state.scope(0);
-    let mut selected: HashSet<String> = scope
-        .variables
-        .known("COMPOSE_PROFILES")
-        .unwrap_or("")
-        .split(',')
-        .map(|p| p.trim().to_owned())
-        .collect();
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
-    selected.extend(others.map(|p| p.as_str().to_owned()));
+    let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
     for service in services {
-        let is_on = |p: &Text| selected.contains("*") || selected.contains(p.as_str());
-        let is_off =
-            state.active.is_none() && !service.profiles.is_empty() && !service.profiles.iter().any(is_on);
+        let is_used = service.is_selected || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
+        let is_off = !service.profiles.is_empty() && !is_used;
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);
     }

@@ -141,6 +141,9 @@ pub struct Service {
     pub needs: Vec<Text>,
     /// Other services extend it, and it is never started itself.
     pub template: bool,
+    /// One of its profiles is switched on.
+    #[doc(hidden)]
+    pub is_selected: bool,
 }
 
 /// A service that another one waits for.
@@ -221,6 +224,7 @@ impl Service {
             swarm: None,
             needs: Vec::new(),
             template: false,
+is_selected: false,
         }
     }
 }

@@ -51,7 +51,7 @@ const IMAGE: &str = finished_files!(
     "Name its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can write `\"apache\"`, `\"confluent\"` or `\"bitnami\"` there. Otherwise, copy",
     "."
 );
-const DOCKERFILE: &str = finished_files!(
+pub(crate) const DOCKERFILE: &str = finished_files!(
     "If you have the image's Dockerfile, name it under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. Otherwise, copy",
     "."
 );

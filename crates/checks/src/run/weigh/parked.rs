@@ -3,9 +3,7 @@
 use crate::base::prelude::*;
 use model::is_parked;
 
-const NO_REPLICAS: &str = "This is only a hint because it has 0 replicas; fix it before you scale it up.";
-
-/// Makes hints of their refusals. A cluster that is scaled to zero as a whole is meant to come back as it is.
+/// Makes hints of their refusals, and warnings of their founding faults. A cluster that is scaled to zero as a whole is meant to come back as it is.
 pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let (parked, running): (Vec<&Node>, Vec<&Node>) =
         cx.model.nodes.iter().partition(|node| is_parked(cx.model, node));
@@ -20,8 +18,10 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     for finding in found.iter_mut().filter(|finding| finding.severity > Severity::Info) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
         if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
-            finding.severity = Severity::Info;
-            finding.advice.push(NO_REPLICAS.into());
+            let (severity, name) = if finding.is_founding() { (Severity::Warning, "warning") } else { (Severity::Info, "hint") };
+            finding.severity = severity;
+            let why = format!("This is only a {name} because it has 0 replicas; fix it before you scale it up.");
+            finding.advice.push(why.into());
         }
     }
 }

@@ -11,7 +11,7 @@ use model::doubts::{About, Doubt, Doubts, Program, Target};
 use model::{Form, cluster_of, commands};
 
 /// What scripts and templates change a file with.
-const EDITORS: [&str; 6] = ["sed ", "perl ", "awk ", "crudini ", ">>", "tee -a"];
+const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     replaced_by_overlays(notes.model, &mut notes.doubts);
@@ -113,7 +113,8 @@ fn edited_by_unread_files(notes: &mut Notes<'_>) {
             let mut starts = code.as_str().match_indices(word).map(|(at, _)| at);
             starts.any(|at| search.is_in_effect(Span::new(file, at..at + word.len())))
         };
-        if !EDITORS.into_iter().any(says) {
+        let appends = says(">>") && code.as_str().split(">>").skip(1).any(may_name_settings);
+        if !appends && !EDITORS.into_iter().any(says) {
             continue;
         }
 
@@ -139,4 +140,10 @@ fn edited_by_unread_files(notes: &mut Notes<'_>) {
             }
         }
     }
+}
+
+/// May the first word be the file of a node? A script that only reports appends to its log.
+fn may_name_settings(text: &str) -> bool {
+    let file = text.split_whitespace().next().unwrap_or_default().trim_matches(['"', '\'', ';']);
+    !matches!(by_name::extension(file), "csv" | "log" | "md" | "out" | "tsv" | "txt")
 }

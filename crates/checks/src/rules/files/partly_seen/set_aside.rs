@@ -1,13 +1,44 @@
-//! KL903 for a sample or a backup that may be the file of a node after all.
+//! KL903 for a sample, a backup or any other settings that may be a node after all.
 
 use crate::base::prelude::*;
-use model::inferred::{Inferred, SetAside};
+use crate::base::wording::supply;
+use model::inferred::{Inferred, Obstacle, Overlooked, SetAside};
 use model::quorum;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let of_files = check_files(cx);
+    let named: HashSet<FileId> = of_files.iter().map(|finding| finding.primary.span.file).collect();
+    out.extend(of_files);
+
+    let others = Inferred::of(cx.model).overlooked.iter().filter(|one| !named.contains(&one.place.file));
+    out.extend(others.map(|one| overlooked(cx, one)));
+}
+
+fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Overlooked) -> Finding {
+    let (why, advice) = match obstacle {
+        Obstacle::SetAside(what) => {
+            return unused_file(*place, format!("the node in this file was not checked, because the file looks like {what}"));
+        }
+        Obstacle::Command => ("the command of this container does not seem to start Kafka", supply::FINISHED_FILE),
+        Obstacle::Image => ("kraftlint cannot tell what the image of this container does with them", supply::DOCKERFILE),
+        Obstacle::UnknownUse => ("kraftlint found nothing that starts Kafka with them", supply::UNUSED_FILE),
+    };
+    let container = process.and_then(|at| cx.model.process(at));
+    let is_built = container.is_some_and(|container| container.build.is_some());
+    let advice = if is_built || cx.is_picked(place.file) { supply::FINISHED_FILE } else { advice };
+
+    let mut finding = Finding::new(Code::KL903, *place, format!("the settings of a Kafka node were not checked, because {why}"))
+        .label("not counted as a node")
+        .help(supply::at(cx, *place, advice))
+        .key("settings");
+    finding.options.extend(container.is_none().then_some(ProgramOption::Exclude));
+    finding
+}
+
+fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {
     let set_aside = &Inferred::of(cx.model).set_aside;
     if set_aside.is_empty() {
-        return;
+        return Vec::new();
     }
     let incomplete: HashSet<ClusterRef> =
         cx.clusters().filter(|(_, cluster)| lacks_controller(cx, cluster)).map(|(at, _)| at).collect();
@@ -15,6 +46,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && quorum::addresses(node).is_some()
     };
 
+    let mut out = Vec::new();
     let mut by_setup = HashMap::default();
     for file in set_aside {
         let setup = cx.model.setup(cx.sources.name(file.place.file));
@@ -27,6 +59,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(finding(file, format!("not checked: this file looks like {}", file.what)));
         }
     }
+    out
 }
 
 /// A controller with a wrong id also leaves its cluster incomplete, but then no file is missing.
@@ -39,10 +72,13 @@ fn lacks_controller<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
 }
 
 fn finding(file: &SetAside, message: String) -> Finding {
-    Finding::new(Code::KL903, file.place, message)
+    unused_file(file.place, message).tolerated()
+}
+
+fn unused_file(place: Span, message: String) -> Finding {
+    Finding::new(Code::KL903, place, message)
         .label("not counted as a node")
         .help("If a node runs with this file, add the file to the command line. If not, leave it out with --exclude.")
         .needs(ProgramOption::File)
         .needs(ProgramOption::Exclude)
-        .tolerated()
 }

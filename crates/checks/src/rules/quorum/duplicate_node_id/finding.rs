@@ -7,6 +7,7 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_own_address, lists_id_twice};
 use crate::base::prelude::*;
 use model::inferred::Inferred;
+use model::is_parked;
 use model::quorum::is_meant_as_controller;
 use model::state::{address_in_files, address_of};
 
@@ -27,6 +28,12 @@ pub(super) fn report_duplicates(
 
     let formatted = Vec::from_iter(duplicates.iter().copied().filter(|node| id_on_disk(node) == Some(id)));
     finding.advice.extend(already_formatted(&formatted, &format!("the id {id}")).map(Advice::from));
+
+    let (parked, running): (Vec<&Node>, Vec<&Node>) = duplicates.iter().partition(|node| is_parked(cx.model, node));
+    if let ([parked, ..], [_]) = (parked.as_slice(), running.as_slice()) {
+        finding.severity = Severity::Warning;
+        finding.advice.push(format!("{parked} has 0 replicas, so fix this before you scale it up.").into());
+    }
 
     // Baselines know the finding by the node that the hosts alone would blame.
     let file = place_of_id(known).file;
@@ -52,7 +59,7 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
 
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
     let keeper =
-        duplicates.iter().min_by_key(|node| (holder != Some(node.at), !is_voter(node), is_copy(node)))?;
+        duplicates.iter().min_by_key(|node| (holder != Some(node.at), is_parked(cx.model, node), !is_voter(node), is_copy(node)))?;
     duplicates.iter().copied().find(|node| node != keeper)
 }
 

@@ -3,6 +3,7 @@
 //! Brokers and controllers share one set of ids, but no node checks that when it starts. Later, the second
 //! broker with an id cannot register, and the second controller shuts down.
 
+mod alternatives;
 mod finding;
 pub(super) mod template;
 
@@ -28,7 +29,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let meant_ids = std::cell::LazyCell::new(|| outliers::meant_ids(cx));
     let mut found = Vec::new();
     for (id, nodes) in by_id.iter().filter(|(_, nodes)| nodes.len() > 1) {
-        found.extend(finding::report_duplicates(cx, *id, &running_together(cx, nodes), &meant_ids));
+        found.extend(finding::report_duplicates(cx, *id, &alternatives::clashing(cx, nodes), &meant_ids));
     }
     if !found.is_empty() {
         out.extend(found);
@@ -49,7 +50,13 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
     cx.all_nodes()?;
 
-    Ok(Outcome::Holds(compared(&by_id)))
+    let mut shared = by_id.iter().filter(|(_, nodes)| nodes.len() > 1);
+    let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(&by_id))) };
+    let more = match shared.count() {
+        0 => String::new(),
+        more => format!("; likewise for {}", count(more, "more id")),
+    };
+    Ok(Outcome::Holds(alternatives::describe(cx, *id, nodes) + &more))
 }
 
 /// `host1 has 1, host2 has 2`; for many nodes, only the ids.
@@ -93,13 +100,6 @@ fn nodes_by_id<'m>(cx: &OneCluster<'m>) -> BTreeMap<i32, Vec<&'m Node>> {
         nodes.push(node);
     }
     by_id
-}
-
-/// Leaves out alternatives, such as services in different profiles.
-fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
-    let mut together = nodes.to_vec();
-    together.retain(|node| nodes.iter().any(|other| other != node && cx.model.together(node, other)));
-    together
 }
 
 fn gets_id_from_zookeeper(node: &Node) -> bool {

@@ -1,0 +1,78 @@
+//! What the nodes of the model account for: their lines, and whatever describes one of them again.
+
+use super::written::Written;
+use crate::shared::identity::{Key, addresses};
+use crate::shared::prelude::*;
+use model::quorum;
+
+/// The lines that reach a node, also those that a later line replaces.
+pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
+    let mut places = Vec::new();
+    for node in &model.nodes {
+        for setting in node.settings.iter().filter(|setting| Key::of(setting.key()).is_some()) {
+            places.push(setting.name.span());
+            places.extend(setting.value.slice().spans());
+            places.extend(&setting.overrides);
+        }
+        for variable in variables(model, node).filter(|one| Key::of(one.name.as_str()).is_some()) {
+            places.push(variable.name.span());
+            places.extend(&variable.overrides);
+        }
+    }
+    places.into_iter().map(|place| sources.line(sources.origin(place))).collect()
+}
+
+fn variables<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Variable> + use<'m> {
+    model.process_of(node).into_iter().flat_map(|process| &process.environment)
+}
+
+/// What tells nodes apart. A value that is not an address, such as a variable, counts as it is written.
+#[derive(PartialEq, Eq, Hash)]
+enum Mark {
+    Address(String, u16),
+    Text(String),
+}
+
+/// Each voter, with the advertised addresses and the ids of the nodes that list it.
+pub(super) struct Identities(HashMap<Mark, HashSet<Mark>>);
+
+impl Identities {
+    pub(super) fn of(model: &Model, sources: &Sources) -> Identities {
+        /// The first few show which quorum it is.
+        const MOST_VOTERS: usize = 9;
+
+        let mut all: HashMap<Mark, HashSet<Mark>> = HashMap::default();
+        for node in &model.nodes {
+            let own = [node.settings.get("advertised.listeners"), node.id_setting()];
+            let voters = quorum::list(node).map(|list| marks_of_text(list, sources)).unwrap_or_default();
+            for voter in voters.into_iter().take(MOST_VOTERS) {
+                all.entry(voter).or_default().extend(own.iter().flatten().flat_map(|one| marks_of_text(&one.value, sources)));
+            }
+        }
+        Identities(all)
+    }
+
+    /// Is each of its nodes a checked one, with the same voters and the same advertised address? Without an address, the id counts.
+    pub(super) fn include(&self, written: &Written) -> bool {
+        let voters = HashSet::from_iter(written.values(Key::Voters).flat_map(marks));
+        let peers = Vec::from_iter(voters.iter().filter_map(|voter| self.0.get(voter)));
+        let is_checked = |value| marks(value).iter().any(|mark| peers.iter().any(|known| known.contains(mark)));
+
+        let key = if written.has(Key::Advertised) { Key::Advertised } else { Key::Id };
+        !peers.is_empty() && written.values(key).all(is_checked)
+    }
+}
+
+/// Those of its value, and of its line before the variables were filled in.
+fn marks_of_text(text: &Text, sources: &Sources) -> Vec<Mark> {
+    let written = sources.text(text.place());
+    let mut all = marks(written.rsplit('=').next().unwrap_or_default().trim_matches(['"', '\'']));
+    all.extend(marks(text.as_str()));
+    all
+}
+
+fn marks(value: &str) -> Vec<Mark> {
+    let mut all = vec![Mark::Text(value.trim().to_owned())];
+    all.extend(addresses(value).filter(|(host, _)| !host.is_empty()).map(|(host, port)| Mark::Address(host.to_ascii_lowercase(), port)));
+    all
+}

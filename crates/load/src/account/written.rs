@@ -1,0 +1,107 @@
+//! What a file or a container says about a node, in any syntax.
+
+use crate::shared::identity::{Key, addresses};
+use crate::shared::prelude::*;
+use crate::shared::signs;
+use reading::text::HOLE;
+
+/// A text without any of these sets neither roles nor voters.
+pub(super) const SIGNS: [&str; 6] =
+    ["process.roles", "process_roles", "PROCESS_ROLES", "controller.quorum.", "controller_quorum_", "CONTROLLER_QUORUM_"];
+
+pub(super) struct Entry {
+    pub(super) key: Key,
+    /// The place of its name.
+    pub(super) place: Span,
+    pub(super) value: String,
+}
+
+pub(super) struct Written(pub(super) Vec<Entry>);
+
+impl Written {
+    /// `code` has neither comments nor prose.
+    pub(super) fn in_file(file: FileId, code: &[u8]) -> Written {
+        let mut entries = Vec::new();
+        let mut lines = signs::lines(code).peekable();
+        while let Some(line) = lines.next() {
+            let next = lines.peek().map_or("", |next| next.text);
+            for (key, name, value) in assignments(line.text, next) {
+                entries.push(Entry { key, place: Span::new(file, line.place(name)), value: value.to_owned() });
+            }
+        }
+        Written(entries)
+    }
+
+    /// In its variables and its arguments.
+    pub(super) fn in_process(process: &Process) -> Written {
+        let variables = process.environment.iter().filter_map(|one| Some((one.name.slice(), one.value.as_ref()?.slice())));
+        let arguments = process.words().filter_map(|word| word.slice().split_once(b'='));
+
+        let mut entries = Vec::new();
+        for (name, value) in variables.chain(arguments.filter(|(name, _)| name.as_str().chars().all(is_in_name))) {
+            if let Some(key) = Key::of(name.as_str()).filter(|key| is_plausible(*key, value.as_str())) {
+                entries.push(Entry { key, place: name.span(), value: value.as_str().to_owned() });
+            }
+        }
+        Written(entries)
+    }
+
+    /// The first place that sets roles or voters.
+    pub(super) fn place(&self) -> Option<Span> {
+        self.0.iter().find(|entry| entry.key.makes_node()).map(|entry| entry.place)
+    }
+
+    pub(super) fn values(&self, key: Key) -> impl Iterator<Item = &str> {
+        self.0.iter().filter(move |entry| entry.key == key).map(|entry| entry.value.as_str())
+    }
+
+    pub(super) fn has(&self, key: Key) -> bool {
+        self.values(key).next().is_some()
+    }
+
+    pub(super) fn voters(&self) -> Vec<(String, u16)> {
+        distinct(self.values(Key::Voters).flat_map(addresses).map(|(host, port)| (host.to_ascii_lowercase(), port)))
+    }
+}
+
+/// Each key in a line, with its name and its value. After `name: KEY`, the value may be in the `next` line.
+fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(Key, &'t str, &'t str)> {
+    const MOST_IN_LINE: usize = 16;
+    const BETWEEN: [char; 8] = [' ', '\t', '"', '\'', '=', ':', ',', '['];
+
+    let mut found = Vec::new();
+    let names = line.split(|sign| !is_in_name(sign)).filter_map(|name| Some((Key::of(name)?, name)));
+    for (key, name) in names.take(MOST_IN_LINE) {
+        let Some((before, after)) = line.split_once(name) else { continue };
+        if before.trim_end_matches(['{', '(']).ends_with('$') {
+            continue;
+        }
+
+        let rest = match after.trim_start_matches(BETWEEN) {
+            "" => next.trim_start_matches('"').strip_prefix("value").unwrap_or_default(),
+            rest => rest.strip_prefix("value").unwrap_or(rest),
+        };
+        let value = rest.trim_start_matches(BETWEEN).split(['"', '\'']).next().unwrap_or_default();
+        if is_plausible(key, value) {
+            found.push((key, name, value));
+        }
+    }
+    found
+}
+
+fn is_in_name(sign: char) -> bool {
+    sign.is_ascii_alphanumeric() || matches!(sign, '.' | '_' | '-')
+}
+
+/// Tools get `KAFKA_PROCESS_ROLES: ignored`, and a list of keys has no values at all.
+fn is_plausible(key: Key, value: &str) -> bool {
+    let first = value.split_whitespace().next().unwrap_or_default();
+    if first.starts_with(['$', '{', '%', HOLE]) {
+        return true;
+    }
+    match key {
+        Key::Roles => matches!(first.split([',', ']', '}', ';']).next(), Some("broker" | "controller")),
+        Key::Voters | Key::Advertised => first.contains([':', '@']),
+        Key::Id => first.starts_with(|sign: char| sign.is_ascii_digit()),
+    }
+}
