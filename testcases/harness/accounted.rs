@@ -22,12 +22,23 @@ static SETTING: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 /// Cases in which such a line is rightly left out, by the end of their names.
-const EXCEPTIONS: &[&str] = &[];
+const EXCEPTIONS: &[&str] = &[
+    // A script replaces the lines in the file of the node.
+    "near-sed-then-move",
+    // The node mounts the file, but does not start with it.
+    "content-map-is-no-node",
+    "format-step-with-other-id",
+    // KL604 says that the node does not get them.
+    "gitlab-variables-not-inherited",
+];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let reads_all = |subject: &&Subject| {
         let chosen = &subject.settings.compose;
-        subject.roots == ["."] && chosen.files.is_empty() && chosen.env_files.is_empty() && chosen.profiles.is_empty()
+        subject.roots == ["."]
+            && chosen.files.is_empty()
+            && chosen.env_files.is_empty()
+            && chosen.profiles.is_empty()
     };
     let is_exception = |subject: &&Subject| EXCEPTIONS.iter().any(|name| subject.name.ends_with(name));
     invariant("accounted", each_line, subjects.iter().filter(reads_all).filter(|one| !is_exception(one)))
@@ -38,35 +49,48 @@ fn each_line(subject: &Subject, complaints: &mut Complaints) {
     let mut places = Vec::new();
     for node in &model.nodes {
         for setting in node.settings.iter() {
-            places.extend([setting.name.span()].iter().chain(&setting.value.slice().spans()).chain(&setting.overrides));
+            places.extend(
+                [setting.name.span()].iter().chain(&setting.value.slice().spans()).chain(&setting.overrides),
+            );
         }
         for variable in model.process_of(node).into_iter().flat_map(|process| &process.environment) {
             places.extend([variable.name.span()].iter().chain(&variable.overrides));
         }
     }
-    let lines = Vec::from_iter(places.into_iter().map(|place| report.sources.line(report.sources.origin(place))));
+    let lines =
+        Vec::from_iter(places.into_iter().map(|place| report.sources.line(report.sources.origin(place))));
 
-    for (name, bytes) in subject.files.iter().filter(|(name, _)| may_deploy(subject, name) && !names(&report, name)) {
+    for (name, bytes) in
+        subject.files.iter().filter(|(name, _)| may_deploy(subject, name) && !names(&report, name))
+    {
         let Ok(text) = std::str::from_utf8(bytes) else { continue };
         let line_of = |value: &Range<usize>| text[..value.start].matches('\n').count();
-        let is_in_node = |value: &Range<usize>| report.sources.find(name).is_some_and(|file| lines.contains(&(file, line_of(value))));
+        let is_in_node = |value: &Range<usize>| {
+            report.sources.find(name).is_some_and(|file| lines.contains(&(file, line_of(value))))
+        };
 
         let values = SETTING.captures_iter(text).map(|found| found.get(1).unwrap().range());
         let left = Vec::from_iter(values.filter(|value| !is_in_node(value)));
         if let Some(first) = left.first() {
-            complaints.check(only_repeats(subject, name, text, &left), || format!("{name}:{} is in no node and in no note", line_of(first) + 1));
+            complaints.check(only_repeats(subject, name, text, &left), || {
+                format!("{name}:{} is in no node and in no note", line_of(first) + 1)
+            });
         }
     }
 }
 
 fn may_deploy(subject: &Subject, name: &str) -> bool {
     let is_prose = matches!(by_name::extension(name), "md" | "txt" | "log");
-    !(is_prose || by_name::is_program(name) || by_name::why_foreign(name).is_some() || subject.files.is_ignored(name))
+    !(is_prose
+        || by_name::is_program(name)
+        || by_name::why_foreign(name).is_some()
+        || subject.files.is_ignored(name))
 }
 
 /// Does a note name the file or its chart, or a finding say why nothing reads it?
 fn names(report: &Report, file: &str) -> bool {
-    let about_files = report.diagnostics.iter().filter(|one| one.code.id() < "KL100" || one.code.id() == "KL620");
+    let about_files =
+        report.diagnostics.iter().filter(|one| one.code.id() < "KL100" || one.code.id() == "KL620");
     let mut labels = report.unread.iter().chain(about_files).flat_map(|finding| finding.labels());
     labels.any(|(label, _)| {
         let named = report.sources.name(label.span.file);
@@ -80,9 +104,15 @@ fn only_repeats(subject: &Subject, name: &str, text: &str, values: &[Range<usize
     for value in values.iter().rev().filter(|value| text[value.start..value.end].contains('@')) {
         edited.replace_range(value.clone(), "77@elsewhere.example.net:9777");
     }
-    let files = changed(subject, |file, bytes| vec![(file.to_owned(), if file == name { edited.as_bytes() } else { bytes }.to_vec())]);
+    let files = changed(subject, |file, bytes| {
+        vec![(file.to_owned(), if file == name { edited.as_bytes() } else { bytes }.to_vec())]
+    });
 
     let report = subject.lint_files(&files);
-    let mut voters = report.clusters.iter().flat_map(|cluster| &cluster.nodes).flat_map(|node| node.voters.iter().flatten());
+    let mut voters = report
+        .clusters
+        .iter()
+        .flat_map(|cluster| &cluster.nodes)
+        .flat_map(|node| node.voters.iter().flatten());
     voters.any(|voter| voter.contains("elsewhere")) || names(&report, name)
 }

@@ -42,10 +42,16 @@ const NEED_NAMES: &[(&str, &str)] = &[
 
 const DEFAULT_UNKNOWN: &str =
     "it compares with the broker's default, which a few lines of a file do not show";
+const BY_CONTENT: &str = "only its roles, voters and address show that the node runs beside the others";
 const NO_ADDRESS: &str = "the address of the program or command no longer leads to the node";
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    ("KL101-duplicate-node-id/content-broker-waits-with-a-tool", BY_CONTENT),
+    ("KL101-duplicate-node-id/content-extends-a-running-broker", BY_CONTENT),
+    ("KL101-duplicate-node-id/content-image-named-like-a-tool", BY_CONTENT),
+    ("KL101-duplicate-node-id/content-new-broker-with-other-tuning", BY_CONTENT),
+    ("KL101-duplicate-node-id/content-profile-of-the-voter", BY_CONTENT),
     ("KL116-voters-differ/list-of-other-compose-series", "without roles, neither series has a controller"),
     (
         "KL240-controller-port-not-exposed/variable-on-both-sides",

@@ -34,13 +34,17 @@ fn hides_nothing(subject: &Subject, complaints: &mut Complaints) {
         return;
     }
     for (kind, rename) in RENAMES {
-        let Some(neutral) = rename(subject, NEUTRAL).map(|files| subject.lint_files(&files)) else { continue };
+        let Some(neutral) = rename(subject, NEUTRAL).map(|files| subject.lint_files(&files)) else {
+            continue;
+        };
         for word in WORDS {
             let report = subject.lint_files(&rename(subject, word).unwrap());
             for check in checks(&neutral, Status::Broken) {
                 let is_found = checks(&report, Status::Broken).contains(&check);
                 let is_told = !report.unread.is_empty() && !checks(&report, Status::Holds).contains(&check);
-                complaints.check(is_found || is_told, || format!("`{word}` in the name of each {kind} hides the fault in {check}"));
+                complaints.check(is_found || is_told, || {
+                    format!("`{word}` in the name of each {kind} hides the fault in {check}")
+                });
             }
         }
     }
@@ -52,7 +56,9 @@ fn checks(report: &Report, status: Status) -> Vec<String> {
 }
 
 fn images(subject: &Subject, word: &str) -> Option<MemoryFiles> {
-    static VENDORS: LazyLock<Regex> = LazyLock::new(|| Regex::new("(?:apache/kafka|bitnami(?:legacy)?/kafka|confluentinc/cp-kafka):").unwrap());
+    static VENDORS: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new("(?:apache/kafka|bitnami(?:legacy)?/kafka|confluentinc/cp-kafka):").unwrap()
+    });
     replace(subject, &VENDORS, &format!("acme/kafka-{word}:"))
 }
 
@@ -68,7 +74,11 @@ fn scripts(subject: &Subject, word: &str) -> Option<MemoryFiles> {
     with_prefix(subject, names.filter(|name| name.ends_with(".sh") || name.ends_with(".py")), word)
 }
 
-fn with_prefix<'n>(subject: &Subject, names: impl Iterator<Item = &'n str>, word: &str) -> Option<MemoryFiles> {
+fn with_prefix<'n>(
+    subject: &Subject,
+    names: impl Iterator<Item = &'n str>,
+    word: &str,
+) -> Option<MemoryFiles> {
     let names = Vec::from_iter(names.map(regex::escape)).join("|");
     if names.is_empty() {
         return None;
@@ -79,7 +89,8 @@ fn with_prefix<'n>(subject: &Subject, names: impl Iterator<Item = &'n str>, word
 /// In the names of the files, and in their texts.
 fn replace(subject: &Subject, old: &Regex, new: &str) -> Option<MemoryFiles> {
     let files = changed(subject, |name, bytes| {
-        let text = std::str::from_utf8(bytes).map(|text| old.replace_all(text, new).into_owned().into_bytes());
+        let text =
+            std::str::from_utf8(bytes).map(|text| old.replace_all(text, new).into_owned().into_bytes());
         vec![(old.replace_all(name, new).into_owned(), text.unwrap_or_else(|_| bytes.to_vec()))]
     });
     let is_changed = files.iter().ne(subject.files.iter());

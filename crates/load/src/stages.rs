@@ -6,8 +6,8 @@ use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs, paths,
-    project_names, release, select, setup_scripts, size_limits, state, test_data, unread,
+    account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs,
+    paths, project_names, release, select, setup_scripts, size_limits, state, test_data, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -113,7 +113,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.left_out.retain(|gap| places.insert(gap.span));
     Inferred::of_mut(&mut model).set_aside = selected.take_unused(&reader.sources, &notes);
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
-    Inferred::of_mut(&mut model).overlooked = account::find_overlooked(&mut reader, &model, &manifests, &containers.without_server);
+    Inferred::of_mut(&mut model).overlooked =
+        account::find_overlooked(&mut reader, &model, &manifests, &containers.without_server);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);

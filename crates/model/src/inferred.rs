@@ -99,7 +99,9 @@ pub enum Obstacle {
     /// The command of their container starts no server.
     Command,
     /// Its image is not known to make a server of them.
-    Image,
+    UnknownImage,
+    /// Its image has Kafka, but does not read them.
+    IgnoredByImage,
     /// Their file was taken for this: `a copy of server.properties`.
     SetAside(String),
     /// No reader has followed them to a server.

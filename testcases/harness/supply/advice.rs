@@ -24,6 +24,7 @@ const GIVERS: &[&str] = &[
     "rules/files/partly_seen/saved_node.rs",
     "rules/files/partly_seen/set_aside.rs",
     "rules/address/controller_port_not_exposed/mod.rs",
+    "rules/quorum/duplicate_node_id/alternatives.rs",
     "rules/quorum/duplicate_node_id/mod.rs",
     "rules/quorum/voters_differ/agreed.rs",
     "rules/sizes/message_size_mismatch/gaps.rs",
@@ -187,6 +188,7 @@ fn of_values() -> Vec<Way> {
             |at| edited(at, "site.yml", "group", "group | default('trees')"),
         ),
         way("Run only one copy", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
+        way("before you scale it up", with_spare, |at| edited(at, "compose.yml", "${SPARE:-7}", "8")),
         way("Set it in the resource", without_limit_in_resource, |at| {
             edited(at, "kafka.yaml", "num.io.threads=8", "message.max.bytes=6000000")
         }),
@@ -393,6 +395,12 @@ fn with_old_saved_file() -> String {
     let all = form("properties");
     let broker = all.split("=== ").find(|file| file.starts_with("b7/server.properties")).unwrap();
     format!("{all}=== kraftlint-nodes/{}", broker.replace("«limit»", "5500000"))
+}
+
+fn with_spare() -> String {
+    let spare = "  b8:\n    extends: b7\n    scale: 0\n    environment:\n      KAFKA_NODE_ID: ${SPARE:-7}\n      \
+                 KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://b8:9092\n";
+    form("compose").replace("  b7:\n", &format!("{spare}  b7:\n"))
 }
 
 fn with_copies() -> String {

@@ -46,7 +46,9 @@ impl Identities {
             let own = [node.settings.get("advertised.listeners"), node.id_setting()];
             let voters = quorum::list(node).map(|list| marks_of_text(list, sources)).unwrap_or_default();
             for voter in voters.into_iter().take(MOST_VOTERS) {
-                all.entry(voter).or_default().extend(own.iter().flatten().flat_map(|one| marks_of_text(&one.value, sources)));
+                all.entry(voter)
+                    .or_default()
+                    .extend(own.iter().flatten().flat_map(|one| marks_of_text(&one.value, sources)));
             }
         }
         Identities(all)
@@ -56,7 +58,8 @@ impl Identities {
     pub(super) fn include(&self, written: &Written) -> bool {
         let voters = HashSet::from_iter(written.values(Key::Voters).flat_map(marks));
         let peers = Vec::from_iter(voters.iter().filter_map(|voter| self.0.get(voter)));
-        let is_checked = |value| marks(value).iter().any(|mark| peers.iter().any(|known| known.contains(mark)));
+        let is_checked =
+            |value| telling_marks(value).iter().any(|mark| peers.iter().any(|known| known.contains(mark)));
 
         let key = if written.has(Key::Advertised) { Key::Advertised } else { Key::Id };
         !peers.is_empty() && written.values(key).all(is_checked)
@@ -71,8 +74,21 @@ fn marks_of_text(text: &Text, sources: &Sources) -> Vec<Mark> {
     all
 }
 
+/// Each node may also advertise `localhost`.
+fn telling_marks(value: &str) -> Vec<Mark> {
+    let mut all = marks(value);
+    if addresses(value).any(|(host, _)| !address::is_loopback(host)) {
+        all.retain(|mark| !matches!(mark, Mark::Address(host, _) if address::is_loopback(host)));
+    }
+    all
+}
+
 fn marks(value: &str) -> Vec<Mark> {
     let mut all = vec![Mark::Text(value.trim().to_owned())];
-    all.extend(addresses(value).filter(|(host, _)| !host.is_empty()).map(|(host, port)| Mark::Address(host.to_ascii_lowercase(), port)));
+    all.extend(
+        addresses(value)
+            .filter(|(host, _)| !host.is_empty())
+            .map(|(host, port)| Mark::Address(host.to_ascii_lowercase(), port)),
+    );
     all
 }

@@ -17,8 +17,10 @@ use reading::source::role_of;
 use reading::words::contains_any;
 
 /// Prose, logs and data.
-const NOT_DEPLOYED: [&str; 14] =
-    ["adoc", "csv", "diff", "htm", "html", "ipynb", "json", "log", "markdown", "md", "out", "patch", "rst", "txt"];
+const NOT_DEPLOYED: [&str; 14] = [
+    "adoc", "csv", "diff", "htm", "html", "ipynb", "json", "log", "markdown", "md", "out", "patch", "rst",
+    "txt",
+];
 
 /// Opens the files with roles or voters that no reader has asked for. To read every file would be slow, so the name must suggest settings.
 pub(super) fn open_rest(reader: &mut Reader<'_>) {
@@ -39,12 +41,15 @@ fn may_have_settings(name: &str) -> bool {
     if by_name::is_source(name) || role_of(name).is_some_and(|role| role != Role::Dotenv) {
         return false;
     }
-    let is_plain = by_name::may_be_shell(name) || by_name::has_plain_extension(name) || by_name::is_sample(name);
+    let is_plain =
+        by_name::may_be_shell(name) || by_name::has_plain_extension(name) || by_name::is_sample(name);
     FORMATS.contains(&by_name::extension(name))
         || by_name::is_env_file(name)
         || by_name::split_at_suffix(name).is_some()
         || dockerfile::variant(name).is_some()
-        || is_plain && !is_prose_or_code(name) && (signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))
+        || is_plain
+            && !is_prose_or_code(name)
+            && (signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))
 }
 
 fn is_prose_or_code(name: &str) -> bool {
@@ -88,7 +93,8 @@ pub(super) fn followed(reader: &Reader<'_>, model: &Model) -> HashSet<FileId> {
         }));
     }
 
-    for deployment in model.deployments.iter().filter(|one| matches!(one.platform, model::Platform::Compose)) {
+    for deployment in model.deployments.iter().filter(|one| matches!(one.platform, model::Platform::Compose))
+    {
         files.extend(deployment.files.iter().chain(&deployment.env_files));
         for variable in deployment.processes.iter().flat_map(|process| &process.environment) {
             files.insert(variable.name.file());
@@ -106,8 +112,11 @@ pub(super) fn is_exempt(reader: &Reader<'_>, model: &Model, manifests: &Manifest
         _ => by_name::is_env_file(name) && !options.env_files.is_empty(),
     };
     // The note about their chart or role covers these.
-    let is_input = manifests.objects.is_input(file) || unread::is_part_of_chart(&manifests.charts, name) || by_name::has_variables(name);
-    let is_sample_for_node = by_name::is_env_file(name) && by_name::is_sample(name) && model.nodes_near(name).next().is_some();
+    let is_input = manifests.objects.is_input(file)
+        || unread::is_part_of_chart(&manifests.charts, name)
+        || by_name::has_variables(name);
+    let is_sample_for_node =
+        by_name::is_env_file(name) && by_name::is_sample(name) && model.nodes_near(name).next().is_some();
 
     is_deselected
         || is_input

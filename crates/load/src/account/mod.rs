@@ -10,10 +10,11 @@ mod written;
 use std::cell::OnceCell;
 
 use crate::platform::kubernetes::Manifests;
-use crate::shared::identity::Key;
 use crate::shared::prelude::*;
 use crate::unread;
 use checked::Identities;
+use knowledge::image;
+use model::Phase;
 use model::inferred::{Inferred, Obstacle, Overlooked};
 use written::{Entry, SIGNS, Written};
 
@@ -48,10 +49,18 @@ struct Account<'a> {
 
 impl Account<'_> {
     /// Adds the lines of all containers that are not nodes to `judged`.
-    fn in_containers(&self, without_server: &HashSet<ProcessRef>, judged: &mut HashSet<Line>) -> Vec<Overlooked> {
+    fn in_containers(
+        &self,
+        without_server: &HashSet<ProcessRef>,
+        judged: &mut HashSet<Line>,
+    ) -> Vec<Overlooked> {
         let mut found = Vec::new();
         for (at, process) in self.model.processes().filter(|(at, _)| self.model.node_of(*at).is_none()) {
-            let (written, place) = (Written::in_process(process), process.name.span());
+            let (mut written, place) = (Written::in_variables(process), process.name.span());
+            let may_serve = !without_server.contains(&at);
+            if may_serve && process.phase == Phase::Main {
+                written.add_command(process);
+            }
             if written.place().is_none() {
                 continue;
             }
@@ -67,7 +76,11 @@ impl Account<'_> {
                 continue;
             }
 
-            let obstacle = if without_server.contains(&at) { Obstacle::Command } else { Obstacle::Image };
+            let obstacle = match &process.image {
+                _ if !may_serve => Obstacle::Command,
+                Some(name) if image::identify(name, &[]).is_kafka() => Obstacle::IgnoredByImage,
+                _ => Obstacle::UnknownImage,
+            };
             found.push(Overlooked { place, obstacle, process: Some(at), voters: written.voters() });
         }
         found
@@ -81,9 +94,14 @@ impl Account<'_> {
             Inferred::of(model).set_aside.iter().map(|file| (file.place.file, &file.what)).collect();
 
         let mut found = Vec::new();
-        for file in reader.sources.ids().filter(|file| !followed.contains(file) && !self.reported.contains(file)) {
+        for file in
+            reader.sources.ids().filter(|file| !followed.contains(file) && !self.reported.contains(file))
+        {
             let source = reader.sources.file(file);
-            if source.rendering().is_some() || !reader.mentions(file, &SIGNS) || files::is_exempt(reader, model, manifests, file) {
+            if source.rendering().is_some()
+                || !reader.mentions(file, &SIGNS)
+                || files::is_exempt(reader, model, manifests, file)
+            {
                 continue;
             }
 
@@ -93,12 +111,14 @@ impl Account<'_> {
 
             // The start of a container has branches that no node takes. Elsewhere, a further node shows by its id.
             let is_of_node = of_nodes.get_or_init(|| unread::files_of_nodes(model)).contains(&file);
-            let is_in_container = reader.in_containers.contains(&file) && model.nodes_near(source.name()).next().is_some();
-            if is_in_container || is_of_node && !written.has(Key::Id) || self.only_repeats_nodes(&written) {
+            let is_in_container =
+                reader.in_containers.contains(&file) && model.nodes_near(source.name()).next().is_some();
+            if is_in_container || is_of_node && !written.names_node() || self.only_repeats_nodes(&written) {
                 continue;
             }
 
-            let obstacle = set_aside.get(&file).map_or(Obstacle::UnknownUse, |what| Obstacle::SetAside((*what).clone()));
+            let obstacle =
+                set_aside.get(&file).map_or(Obstacle::UnknownUse, |what| Obstacle::SetAside((*what).clone()));
             found.push(Overlooked { place, obstacle, process: None, voters: written.voters() });
         }
         found
@@ -109,7 +129,9 @@ impl Account<'_> {
     }
 
     fn is_in_node(&self, entry: &Entry) -> bool {
-        self.lines.get_or_init(|| checked::lines(self.model, &self.reader.sources)).contains(&self.line(entry.place))
+        self.lines
+            .get_or_init(|| checked::lines(self.model, &self.reader.sources))
+            .contains(&self.line(entry.place))
     }
 
     fn only_repeats_nodes(&self, written: &Written) -> bool {

@@ -1,13 +1,16 @@
 //! What a file or a container says about a node, in any syntax.
 
+use std::ops::Range;
+
 use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use reading::text::HOLE;
+use reading::words::contains_any;
 
-/// A text without any of these sets neither roles nor voters.
-pub(super) const SIGNS: [&str; 6] =
-    ["process.roles", "process_roles", "PROCESS_ROLES", "controller.quorum.", "controller_quorum_", "CONTROLLER_QUORUM_"];
+/// A text without any of these sets neither roles nor voters. `kafka_process_roles` is only a variable for a template.
+pub(super) const SIGNS: [&str; 4] =
+    ["process.roles", "PROCESS_ROLES", "controller.quorum.", "CONTROLLER_QUORUM_"];
 
 pub(super) struct Entry {
     pub(super) key: Key,
@@ -21,29 +24,29 @@ pub(super) struct Written(pub(super) Vec<Entry>);
 impl Written {
     /// `code` has neither comments nor prose.
     pub(super) fn in_file(file: FileId, code: &[u8]) -> Written {
+        Written(entries(code, &|range| Span::new(file, range)))
+    }
+
+    pub(super) fn in_variables(process: &Process) -> Written {
         let mut entries = Vec::new();
-        let mut lines = signs::lines(code).peekable();
-        while let Some(line) = lines.next() {
-            let next = lines.peek().map_or("", |next| next.text);
-            for (key, name, value) in assignments(line.text, next) {
-                entries.push(Entry { key, place: Span::new(file, line.place(name)), value: value.to_owned() });
+        for Variable { name, value, .. } in &process.environment {
+            if let Some((key, value)) = Key::of(name.as_str()).zip(value.as_ref())
+                && is_plausible(key, value.as_str())
+            {
+                entries.push(Entry { key, place: name.span(), value: value.as_str().to_owned() });
             }
         }
         Written(entries)
     }
 
-    /// In its variables and its arguments.
-    pub(super) fn in_process(process: &Process) -> Written {
-        let variables = process.environment.iter().filter_map(|one| Some((one.name.slice(), one.value.as_ref()?.slice())));
-        let arguments = process.words().filter_map(|word| word.slice().split_once(b'='));
-
-        let mut entries = Vec::new();
-        for (name, value) in variables.chain(arguments.filter(|(name, _)| name.as_str().chars().all(is_in_name))) {
-            if let Some(key) = Key::of(name.as_str()).filter(|key| is_plausible(*key, value.as_str())) {
-                entries.push(Entry { key, place: name.span(), value: value.as_str().to_owned() });
-            }
+    pub(super) fn add_command(&mut self, process: &Process) {
+        if !process.words().any(|word| contains_any(word.as_str(), &SIGNS)) {
+            return;
         }
-        Written(entries)
+        for word in process.words() {
+            let code = script::without_prose(word);
+            self.0.extend(entries(code.as_str().as_bytes(), &|range| code.slice().range(range).span()));
+        }
     }
 
     /// The first place that sets roles or voters.
@@ -59,9 +62,31 @@ impl Written {
         self.values(key).next().is_some()
     }
 
-    pub(super) fn voters(&self) -> Vec<(String, u16)> {
-        distinct(self.values(Key::Voters).flat_map(addresses).map(|(host, port)| (host.to_ascii_lowercase(), port)))
+    /// Does it say which node it is for? The file of a format step only has a computed id.
+    pub(super) fn names_node(&self) -> bool {
+        self.values(Key::Id).any(|id| id.starts_with(|sign: char| sign.is_ascii_digit()))
+            || self.has(Key::Id) && self.has(Key::Advertised)
     }
+
+    pub(super) fn voters(&self) -> Vec<(String, u16)> {
+        distinct(
+            self.values(Key::Voters)
+                .flat_map(addresses)
+                .map(|(host, port)| (host.to_ascii_lowercase(), port)),
+        )
+    }
+}
+
+fn entries(code: &[u8], place: &dyn Fn(Range<usize>) -> Span) -> Vec<Entry> {
+    let mut found = Vec::new();
+    let mut lines = signs::lines(code).peekable();
+    while let Some(line) = lines.next() {
+        let next = lines.peek().map_or("", |next| next.text);
+        for (key, name, value) in assignments(line.text, next) {
+            found.push(Entry { key, place: place(line.place(name)), value: value.to_owned() });
+        }
+    }
+    found
 }
 
 /// Each key in a line, with its name and its value. After `name: KEY`, the value may be in the `next` line.

@@ -30,7 +30,12 @@ struct Receivers<'d> {
 
 /// One for each process, or none if each container with such variables plainly runs Kafka.
 pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<Claim> {
-    let candidates = || deployment.processes.iter().filter(|one| !one.workload().is_template && of_server(one).next().is_some());
+    let candidates = || {
+        deployment
+            .processes
+            .iter()
+            .filter(|one| !one.workload().is_template && of_server(one).next().is_some())
+    };
     if candidates().all(|process| !process.has_command() && facts(reader, process).is_kafka()) {
         return Vec::new();
     }
@@ -38,7 +43,11 @@ pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<Cla
     let mut lines: HashMap<Span, Receivers<'_>> = HashMap::default();
     for process in candidates() {
         for variable in of_server(process) {
-            let receivers = lines.entry(variable.name.span()).or_insert(Receivers { first: process, are_several: false, best: None });
+            let receivers = lines.entry(variable.name.span()).or_insert(Receivers {
+                first: process,
+                are_several: false,
+                best: None,
+            });
             receivers.are_several |= receivers.first.name.span() != process.name.span();
         }
     }
@@ -51,7 +60,9 @@ pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<Cla
         }
         let own = Some((evidence(reader, process), image_of(process)));
         for variable in of_server(process) {
-            lines.entry(variable.name.span()).and_modify(|receivers| receivers.best = receivers.best.max(own));
+            lines
+                .entry(variable.name.span())
+                .and_modify(|receivers| receivers.best = receivers.best.max(own));
         }
     }
     deployment.processes.iter().map(|process| claim(process, evidence(reader, process), &lines)).collect()
@@ -66,7 +77,8 @@ fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<
         has_own_line |= key.is_some() && !receivers.are_several;
         // An env file may also serve another project.
         has_own_id |= key == Some(Key::Id) && !receivers.are_several && !variable.from_file;
-        is_outranked |= receivers.best.is_some_and(|(best, image)| best > evidence && image != image_of(process));
+        is_outranked |=
+            receivers.best.is_some_and(|(best, image)| best > evidence && image != image_of(process));
     }
 
     if is_outranked && !has_own_line && !evidence.is_certain {

@@ -34,7 +34,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     model.nodes.reserve(deployments.len() - first);
     model.clients.reserve(deployments.len() - first);
     taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
-    let mut stage = Stage { reader, model, found: Containers::default(), clients: Vec::new(), claims: Vec::new() };
+    let mut stage =
+        Stage { reader, model, found: Containers::default(), clients: Vec::new(), claims: Vec::new() };
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let (place, first_own) = (place(stage.reader, deployment), stage.model.nodes.next());

@@ -4,6 +4,7 @@ use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use super::view::{Claim, Container};
 use super::{own_cluster_ids, own_start, vendor_scripts};
+use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::toolbox::is_toolbox;
 use crate::shared::{commands, edited};
@@ -115,16 +116,33 @@ pub(super) fn read(
 }
 
 /// What is known about its image. A tool is only recognised by its name, which counts for less than the settings or the start of a server.
-fn recognise(reader: &Reader<'_>, container: &Container<'_>, run: &Run) -> Recognised {
+fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> Recognised {
     let by_name = container.image(reader.options_of_process(container.process).images);
-    let is_server = container.claim == Claim::Own || run.program == Program::Server;
+    let mut is_server =
+        || container.claim == Claim::Own || run.program == Program::Server || has_own_file(reader, container);
     match container.reference() {
-        Some(name) if is_server && by_name.facts.family == Family::Tool => {
+        Some(name) if by_name.facts.family == Family::Tool && is_server() => {
             let repository = Reference::parse(name.as_str()).repository.to_owned();
             Recognised::of(name, &[(repository, Family::Unknown)])
         }
         _ => by_name,
     }
+}
+
+/// Does it get the file of a server that has its name, or in the place where only Kafka looks? A tool may read such a file, too.
+fn has_own_file(reader: &mut Reader<'_>, container: &Container<'_>) -> bool {
+    if image::guess(container.mounts().map(|mount| mount.target.as_str()), std::iter::empty()).is_some() {
+        return true;
+    }
+    let Some(file) =
+        server_mount(reader, container).and_then(|(mount, _)| reader.sources.find(mount.beside()?))
+    else {
+        return false;
+    };
+    let parsed = reader.parse(file);
+    let lists = parsed.properties.iter().filter(|line| Key::of(line.key.as_str()).is_some());
+    let mut named = lists.flat_map(|line| addresses(line.value.as_str()));
+    named.any(|(host, _)| container.process.endpoints().iter().any(|own| own.host.as_str() == host))
 }
 
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {

@@ -45,7 +45,7 @@ impl Stage<'_, '_> {
         let Some(process) = deployment.processes.get(at.process) else { return };
         let (variables, invisible) = invisible::take_out(&process.environment);
         let (mut container, preparations) = preparation::prepared(self.reader, process);
-container.claim = self.claims.get(at.process).copied().unwrap_or_default();
+        container.claim = self.claims.get(at.process).copied().unwrap_or_default();
         let run = program::run(self.reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
@@ -74,7 +74,7 @@ container.claim = self.claims.get(at.process).copied().unwrap_or_default();
         };
         let (variables, invisible) = invisible::take_out(&process.environment);
         let (mut container, preparations) = preparation::prepared(reader, process);
-container.claim = claims.get(at.process).copied().unwrap_or_default();
+        container.claim = claims.get(at.process).copied().unwrap_or_default();
         let mut run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);

@@ -36,12 +36,16 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 /// Does it list a voter of the node? The name of a container only means that container in its own deployment.
 fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
     let is_beside = overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
-    let Some(voters) = quorum::addresses(node).filter(|_| !overlooked.voters.is_empty()) else { return is_beside };
+    let Some(voters) = quorum::addresses(node).filter(|_| !overlooked.voters.is_empty()) else {
+        return is_beside;
+    };
 
     voters.iter().any(|voter| {
         let is_reached = is_beside || node.process.is_none() || voter.host.contains('.');
         let is_telling = voters.len() > 1 || !address::stays_on_machine(&voter.host);
-        is_reached && is_telling && overlooked.voters.iter().any(|(host, port)| *host == voter.host && *port == voter.port)
+        is_reached
+            && is_telling
+            && overlooked.voters.iter().any(|(host, port)| *host == voter.host && *port == voter.port)
     })
 }
 

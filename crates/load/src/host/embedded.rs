@@ -153,7 +153,11 @@ pub(crate) fn find(
 /// The texts that a node mounts in vain. They are meant for that node, and not for a further one.
 fn ignored_by_images(model: &Model) -> HashSet<Span> {
     let mounts = model.nodes.iter().filter_map(|node| model.unread_file(node));
-    mounts.filter_map(|mount| if let MountSource::Content(text) = &mount.source { Some(text.span()) } else { None }).collect()
+    mounts
+        .filter_map(
+            |mount| if let MountSource::Content(text) = &mount.source { Some(text.span()) } else { None },
+        )
+        .collect()
 }
 
 /// The same for the ConfigMaps of each rendered chart or overlay whose pods have given no node.

@@ -3,9 +3,9 @@
 //! Such a file looks like a node on a further host. It is not one if it is a spare among the mounted files, or if it
 //! describes the node of a container a second time.
 
-use super::{drafts, samples};
 use super::projects::{Project, Projects};
 use super::servers::{Server, Verdict};
+use super::{drafts, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use model::{doubts, quorum};

@@ -27,7 +27,11 @@ pub(super) fn beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec
     for (folder, files) in by_folder {
         let is_near = path::upwards(folder).take(2).any(|above| with_container.contains(above));
         if is_near && files.len() > 2 && files.iter().all(is_unused) {
-            verdicts.extend(files.into_iter().map(|file| (file, Verdict::SetAside { what: UNUSED.to_owned(), is_guess: false })));
+            verdicts.extend(
+                files
+                    .into_iter()
+                    .map(|file| (file, Verdict::SetAside { what: UNUSED.to_owned(), is_guess: false })),
+            );
         }
     }
     verdicts

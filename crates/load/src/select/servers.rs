@@ -232,7 +232,8 @@ pub(super) fn suspect_name(found: &Found, file: &str) -> Option<Suspicion> {
         return Some(Suspicion::Backup(original));
     }
     // `compose.yml.prod` is no more a copy than `compose.prod.yml`.
-    let is_for_stage = by_name::split_at_suffix(file).is_some_and(|(_, suffix)| by_name::stage(suffix).is_some());
+    let is_for_stage =
+        by_name::split_at_suffix(file).is_some_and(|(_, suffix)| by_name::stage(suffix).is_some());
     (has_original && !is_for_stage).then_some(Suspicion::Copy(original))
 }
 

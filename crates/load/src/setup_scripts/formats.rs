@@ -26,7 +26,7 @@ pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clust
             let runs = runs(reader, &reached, &members, file, script);
             let name = reach::below_setup(reader, model, file);
             for run in &runs {
-                let choice = Choice::of(script, run, &runs, by_name::narrowing_word(&name));
+                let choice = Choice::of(script, run, &runs, narrowing_word(&name, &run.format));
                 run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
             }
         }
@@ -175,4 +175,10 @@ fn may_skip_hosts(script: &Script, format: &Command) -> bool {
     let compares =
         |command: &Command| command.texts().any(|word| matches!(word, "=" | "==" | "!=" | "=~" | "-eq"));
     before().any(compares) || !format.is_repeated && !script.mentions("meta.properties")
+}
+
+/// A list of all controllers is meant for each of them, even if its script has `backup` in its name.
+fn narrowing_word<'n>(script: &'n str, format: &Format) -> Option<&'n str> {
+    let is_for_all = format.initial_controllers.is_some() && !by_name::is_retired(path::parent(script));
+    by_name::narrowing_word(script).filter(|word| !(is_for_all && by_name::is_retired(word)))
 }

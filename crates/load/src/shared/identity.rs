@@ -23,7 +23,8 @@ const NAMES: [(&str, Key); 6] = [
 impl Key {
     /// The key that a name ends in.
     pub(crate) fn of(name: &str) -> Option<Key> {
-        let plain = || name.bytes().rev().map(|byte| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() });
+        let plain =
+            || name.bytes().rev().map(|byte| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() });
         NAMES.into_iter().find(|(end, _)| plain().take(end.len()).eq(end.bytes().rev())).map(|(_, key)| key)
     }
 

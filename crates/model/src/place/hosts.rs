@@ -116,7 +116,7 @@ impl Model {
         let is_one_deployment = x.deployment == y.deployment;
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
         if is_one_deployment {
-            return x.workload().runs_with(y.workload()) || x.is_selected && y.is_selected;
+            return x.workload().runs_with(y.workload()) || are_switched_on_together(x, y);
         }
 
         // Two files in one folder with the same service and the same settings. In KRaft mode, the voters show how many of them run.
@@ -155,6 +155,12 @@ impl Node {
     pub fn machine(&self) -> Option<&str> {
         self.known.machine.get_or_init(|| machine(self)).as_deref()
     }
+}
+
+fn are_switched_on_together(a: &Process, b: &Process) -> bool {
+    let has_profile =
+        |name: &String| name == "*" || b.workload().profiles.iter().any(|own| own.as_str() == name);
+    a.active_profiles.iter().any(has_profile)
 }
 
 /// Otherwise, files next to each other are examples of which only one runs at a time.

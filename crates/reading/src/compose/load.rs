@@ -88,7 +88,7 @@ pub(super) fn load(
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
-    mark_selected(&state, &mut services);
+    switch_on(&selected_profiles(&state), &mut services);
     templates(&state, &mut services);
     let project = Project {
         name,
@@ -116,15 +116,22 @@ fn may_hide_declarations(problem: &Problem) -> bool {
     }
 }
 
-/// Marks the services whose profiles are switched on. They run at the same time.
-fn mark_selected(state: &Loading<'_, '_>, services: &mut [Service]) {
+/// Records that one start switches on all of these profiles, so that their services run at the same time.
+pub(super) fn switch_on(profiles: &[String], services: &mut [Service]) {
+    let is_on = |own: &Text| profiles.iter().any(|on| on == "*" || on == own.as_str());
+    for service in services.iter_mut().filter(|service| service.profiles.iter().any(is_on)) {
+        service.active_profiles.extend_from_slice(profiles);
+    }
+}
+
+/// Those that the user has chosen, or else those of `COMPOSE_PROFILES`.
+fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
+    if let Some(active) = &state.active {
+        return active.clone();
+    }
     let scope = state.scope(0);
     let list = scope.variables.known("COMPOSE_PROFILES").unwrap_or("");
-    let is_listed = |profile: &Text| list.split(',').map(str::trim).any(|on| on == "*" || on == profile.as_str());
-    for service in services.iter_mut().filter(|service| !service.profiles.is_empty()) {
-        // With active profiles, the other services are gone already.
-        service.is_selected = state.active.is_some() || service.profiles.iter().any(is_listed);
-    }
+    list.split_terminator(',').map(|profile| profile.trim().to_owned()).collect()
 }
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
@@ -137,8 +144,9 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
     let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
     for service in services {
-        let is_used = service.is_selected || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
-        let is_off = !service.profiles.is_empty() && !is_used;
+        let is_used = !service.active_profiles.is_empty()
+            || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
+        let is_off = state.active.is_none() && !service.profiles.is_empty() && !is_used;
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);
     }

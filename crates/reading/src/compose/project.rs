@@ -141,9 +141,9 @@ pub struct Service {
     pub needs: Vec<Text>,
     /// Other services extend it, and it is never started itself.
     pub template: bool,
-    /// One of its profiles is switched on.
+    /// The profiles that are switched on together with one of its own; `*` for all.
     #[doc(hidden)]
-    pub is_selected: bool,
+    pub active_profiles: Vec<String>,
 }
 
 /// A service that another one waits for.
@@ -224,7 +224,7 @@ impl Service {
             swarm: None,
             needs: Vec::new(),
             template: false,
-is_selected: false,
+            active_profiles: Vec::new(),
         }
     }
 }

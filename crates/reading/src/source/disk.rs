@@ -107,7 +107,7 @@ impl Files for DiskFiles {
             Arc::clone(known.entry(folder.to_owned()).or_insert_with(look))
         };
         let real = path::child(&native::from_system(&real), rest);
-ignore::is_ignored(&real, look) && !self.tracked.has(&real)
+        ignore::is_ignored(&real, look) && !self.tracked.has(&real)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

@@ -3,11 +3,19 @@
 use super::path;
 
 /// The tools with these files write to `target`. The last one is in sbt's own `project`.
-const FOR_TARGET: [&str; 6] = ["pom.xml", "Cargo.toml", "build.sbt", "project.clj", "dbt_project.yml", "build.properties"];
+const FOR_TARGET: [&str; 6] =
+    ["pom.xml", "Cargo.toml", "build.sbt", "project.clj", "dbt_project.yml", "build.properties"];
 
 /// The tools with these files write to one of the [`OUTPUTS`].
-const FOR_OUTPUTS: [&str; 7] =
-    ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "pyproject.toml", "setup.py", "CMakeLists.txt"];
+const FOR_OUTPUTS: [&str; 7] = [
+    "pom.xml",
+    "build.gradle",
+    "build.gradle.kts",
+    "package.json",
+    "pyproject.toml",
+    "setup.py",
+    "CMakeLists.txt",
+];
 const OUTPUTS: [&str; 5] = ["bin", "build", "dist", "out", "target"];
 
 /// Has this folder third-party files or the output of a build? `exists` looks for another path.
@@ -25,7 +33,8 @@ pub(super) fn is_generated(folder: &str, exists: &dyn Fn(&str) -> bool) -> bool 
 
 /// The same for a folder that `.gitignore` matches. Other folders with these names often have the user's own files.
 pub(super) fn is_ignored_output(folder: &str, exists: &dyn Fn(&str) -> bool) -> bool {
-    let is_built = OUTPUTS.contains(&path::file_name(folder)) && has_any(path::parent(folder), &FOR_OUTPUTS, exists);
+    let is_built =
+        OUTPUTS.contains(&path::file_name(folder)) && has_any(path::parent(folder), &FOR_OUTPUTS, exists);
     // Python marks its environments, and .NET has a folder for each configuration.
     is_built || has_any(folder, &["pyvenv.cfg", "Debug", "Release"], exists)
 }

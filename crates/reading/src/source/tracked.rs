@@ -33,7 +33,9 @@ impl Tracked {
         let is_top = |folder: &str| fs::exists(local(&path::child(folder, ".git")));
 
         let index = match path::upwards(folder).find(|above| known.contains_key(*above) || is_top(above)) {
-            Some(above) => Arc::clone(known.entry(above.to_owned()).or_insert_with(|| Arc::new(Index::at(above)))),
+            Some(above) => {
+                Arc::clone(known.entry(above.to_owned()).or_insert_with(|| Arc::new(Index::at(above))))
+            }
             None => Arc::default(),
         };
         known.insert(folder.to_owned(), Arc::clone(&index));

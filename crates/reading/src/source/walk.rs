@@ -8,9 +8,9 @@ use std::rc::Rc;
 use gix_glob::Pattern;
 
 use super::fs::{self, FileType};
+use super::generated::{is_generated, is_ignored_output};
 use super::names::{self, local};
 use super::native;
-use super::generated::{is_generated, is_ignored_output};
 use super::tracked::Tracked;
 use super::{ignore, path};
 use crate::sort::Order as _;
@@ -118,7 +118,7 @@ fn list(folder: &str) -> io::Result<Listing> {
     for entry in fs::read_dir(local(folder))? {
         let entry = entry?;
         let name = names::to_text(entry.file_name()).into_boxed_str();
-all.push(Listed { name, kind: entry.file_type()?, is_excluded: false });
+        all.push(Listed { name, kind: entry.file_type()?, is_excluded: false });
     }
     all.order_by(|a, b| a.name.cmp(&b.name));
     Ok(Listing(all))
@@ -188,10 +188,10 @@ impl Rules {
             rules = at.up.as_deref();
         }
         match (own, git) {
-(Some(true), _) => Ignored::Always,
-(None, Some(true)) => Ignored::UnlessTracked,
-_ => Ignored::No,
-}
+            (Some(true), _) => Ignored::Always,
+            (None, Some(true)) => Ignored::UnlessTracked,
+            _ => Ignored::No,
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use model::is_parked;
 
-/// Makes hints of their refusals, and warnings of their founding faults. A cluster that is scaled to zero as a whole is meant to come back as it is.
+/// Makes hints of their refusals. A cluster that is scaled to zero as a whole is meant to come back as it is.
 pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let (parked, running): (Vec<&Node>, Vec<&Node>) =
         cx.model.nodes.iter().partition(|node| is_parked(cx.model, node));
@@ -18,10 +18,22 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     for finding in found.iter_mut().filter(|finding| finding.severity > Severity::Info) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
         if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
-            let (severity, name) = if finding.is_founding() { (Severity::Warning, "warning") } else { (Severity::Info, "hint") };
+            let is_serious =
+                finding.is_founding() && finding.nodes.iter().any(|at| is_scaled_by_variable(cx, *at));
+            let (severity, name) =
+                if is_serious { (Severity::Warning, "warning") } else { (Severity::Info, "hint") };
             finding.severity = severity;
-            let why = format!("This is only a {name} because it has 0 replicas; fix it before you scale it up.");
+            let why =
+                format!("This is only a {name} because it has 0 replicas; fix it before you scale it up.");
             finding.advice.push(why.into());
         }
     }
+}
+
+/// With `replicas: ${EXTRA:-0}`, it starts without any edit of the files.
+fn is_scaled_by_variable(cx: &Context<'_>, at: NodeRef) -> bool {
+    let count = cx.model.node(at).and_then(|node| cx.process_of(node)?.workload().count.as_ref());
+    count.is_some_and(|count| {
+        count.slice().uses().next().is_some() || cx.sources.text(count.place()).contains('$')
+    })
 }

@@ -440,7 +440,9 @@ impl Files for GitFiles {
         for tree_path in self.then.below(&folder) {
             let Some(rest) = tree_path.strip_prefix(&below) else { continue };
             let name = path::join(&root, rest);
-            if path::folders_above(&name).take(rest.matches('/').count()).any(|above| is_generated(above, &exists))
+            if path::folders_above(&name)
+                .take(rest.matches('/').count())
+                .any(|above| is_generated(above, &exists))
                 || self.disk.excluded().covers(&root, &name)
                 || self.left_out.contains(&tree_path)
             {

@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::source::git_command::prefixes;
 use super::tree::Tree;
 use super::work_tree::WorkTree;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
+use crate::source::git_command::prefixes;
 use crate::source::{DiskFiles, Files, Kind, discovery, path};
 
 /// How many of its lines a moved file keeps at least, in percent.

@@ -5,10 +5,10 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-use crate::source::git_command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
 use crate::hash::HashMap;
 use crate::source::failures::Failures;
+use crate::source::git_command::{command, line, output, prefixes, records};
 use crate::source::{ReadError, path};
 
 /// The number of links to follow before treating them as a cycle.

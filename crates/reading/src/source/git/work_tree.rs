@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 
-use crate::source::git_command::{command, line, output, prefixes, records};
 use super::objects::CatFile;
 use super::tree::{Listed, Repository, Tree};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
+use crate::source::git_command::{command, line, output, prefixes, records};
 use crate::source::path;
 
 /// Lists the untracked files and whole folders that git does not ignore.

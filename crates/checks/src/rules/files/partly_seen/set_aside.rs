@@ -15,24 +15,32 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Overlooked) -> Finding {
+    let container = process.and_then(|at| cx.model.process(at));
+    let lacks_dockerfile = container.is_some_and(|one| one.build.is_none()) && !cx.is_picked(place.file);
     let (why, advice) = match obstacle {
         Obstacle::SetAside(what) => {
-            return unused_file(*place, format!("the node in this file was not checked, because the file looks like {what}"));
+            let message =
+                format!("this file has a Kafka node that was not checked, because it looks like {what}");
+            return unused_file(*place, message);
         }
-        Obstacle::Command => ("the command of this container does not seem to start Kafka", supply::FINISHED_FILE),
-        Obstacle::Image => ("kraftlint cannot tell what the image of this container does with them", supply::DOCKERFILE),
-        Obstacle::UnknownUse => ("kraftlint found nothing that starts Kafka with them", supply::UNUSED_FILE),
+        Obstacle::Command => ("its command does not seem to start Kafka", supply::FINISHED_FILE),
+        Obstacle::IgnoredByImage => ("its image does not read them", supply::FINISHED_FILE),
+        Obstacle::UnknownImage => {
+            let advice = if lacks_dockerfile { supply::DOCKERFILE } else { supply::FINISHED_FILE };
+            ("kraftlint cannot tell what its image does with them", advice)
+        }
+        Obstacle::UnknownUse => ("kraftlint cannot tell how they are used", supply::UNUSED_FILE),
     };
-    let container = process.and_then(|at| cx.model.process(at));
-    let is_built = container.is_some_and(|container| container.build.is_some());
-    let advice = if is_built || cx.is_picked(place.file) { supply::FINISHED_FILE } else { advice };
 
-    let mut finding = Finding::new(Code::KL903, *place, format!("the settings of a Kafka node were not checked, because {why}"))
+    let owner = container.map_or("this file".to_owned(), ToString::to_string);
+    let message = format!("{owner} has settings of a Kafka node that were not checked, because {why}");
+    let finding = Finding::new(Code::KL903, *place, message)
         .label("not counted as a node")
-        .help(supply::at(cx, *place, advice))
-        .key("settings");
-    finding.options.extend(container.is_none().then_some(ProgramOption::Exclude));
-    finding
+        .help(supply::at(cx, *place, advice));
+    match container {
+        Some(_) => finding.key("image"),
+        None => finding.key("settings").needs(ProgramOption::Exclude),
+    }
 }
 
 fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {

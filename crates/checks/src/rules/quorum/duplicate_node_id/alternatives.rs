@@ -1,6 +1,7 @@
 //! Which nodes may share an id, because only one of them runs at a time.
 
 use crate::base::lookups::voter_lists::is_own_address;
+use crate::base::outcome::Missing;
 use crate::base::prelude::*;
 use model::is_parked;
 
@@ -11,11 +12,26 @@ pub(super) fn clashing<'m>(cx: &OneCluster<'_>, nodes: &[&'m Node]) -> Vec<&'m N
     clashing
 }
 
+/// Makes sure that a node with 0 replicas only stands in for the running one. At another address, it may be a further node.
+pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Result<(), Missing> {
+    let Some(running) = nodes.iter().find(|node| !is_parked(cx.model, node)) else { return Ok(()) };
+    let is_elsewhere = |node: &Node| advertised(node).zip(advertised(running)).is_some_and(|(a, b)| a != b);
+    let Some(parked) = nodes.iter().find(|node| is_parked(cx.model, node) && is_elsewhere(node)) else {
+        return Ok(());
+    };
+
+    let what = format!("if {parked} is scaled up from 0 replicas, it has the id {id}, like {running}");
+    let place = parked.id_setting().map_or(parked.anchor, |setting| setting.value.span());
+    Err(Missing::to_supply(what, place, "Give it its own id before you scale it up."))
+}
+
 /// Says why these nodes may share their id.
 pub(super) fn describe(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> String {
     let why = match nodes.iter().find(|node| is_parked(cx.model, node)) {
         Some(parked) => format!("{parked} has 0 replicas"),
-        None if nodes.iter().all(|node| !profiles(cx, node).is_empty()) => "are in different profiles".to_owned(),
+        None if nodes.iter().all(|node| !profiles(cx, node).is_empty()) => {
+            "are in different profiles".to_owned()
+        }
         None => "are alternatives".to_owned(),
     };
     format!("{} share id {id}, but {why}", join_nodes(nodes))
@@ -25,10 +41,8 @@ fn clash(cx: &OneCluster<'_>, a: &Node, b: &Node) -> bool {
     if cx.model.together(a, b) {
         return true;
     }
-    if is_parked(cx.model, a) != is_parked(cx.model, b) {
-        return advertised(a).zip(advertised(b)).is_some_and(|(ours, theirs)| ours != theirs);
-    }
-    needs_profile_of(cx, a, b) || needs_profile_of(cx, b, a)
+    is_parked(cx.model, a) == is_parked(cx.model, b)
+        && (needs_profile_of(cx, a, b) || needs_profile_of(cx, b, a))
 }
 
 /// Does `node` need a voter whose profile also starts the `other` one?
@@ -63,5 +77,9 @@ fn advertised(node: &Node) -> Option<(&str, u16)> {
 }
 
 fn profiles<'m>(cx: &Context<'m>, node: &Node) -> Vec<&'m str> {
-    cx.process_of(node).into_iter().flat_map(|process| &process.workload().profiles).map(Text::as_str).collect()
+    cx.process_of(node)
+        .into_iter()
+        .flat_map(|process| &process.workload().profiles)
+        .map(Text::as_str)
+        .collect()
 }

@@ -7,8 +7,7 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_own_address, lists_id_twice};
 use crate::base::prelude::*;
 use model::inferred::Inferred;
-use model::is_parked;
-use model::quorum::is_meant_as_controller;
+use model::quorum::{is_meant_as_controller, may_be_controller};
 use model::state::{address_in_files, address_of};
 
 pub(super) const WHY: &str = "If two nodes have the same id, one of them is kicked out.";
@@ -29,12 +28,6 @@ pub(super) fn report_duplicates(
     let formatted = Vec::from_iter(duplicates.iter().copied().filter(|node| id_on_disk(node) == Some(id)));
     finding.advice.extend(already_formatted(&formatted, &format!("the id {id}")).map(Advice::from));
 
-    let (parked, running): (Vec<&Node>, Vec<&Node>) = duplicates.iter().partition(|node| is_parked(cx.model, node));
-    if let ([parked, ..], [_]) = (parked.as_slice(), running.as_slice()) {
-        finding.severity = Severity::Warning;
-        finding.advice.push(format!("{parked} has 0 replicas, so fix this before you scale it up.").into());
-    }
-
     // Baselines know the finding by the node that the hosts alone would blame.
     let file = place_of_id(known).file;
     if file != finding.primary.span.file {
@@ -49,7 +42,7 @@ pub(super) fn report_duplicates(
 }
 
 /// The node that runs with `id` keeps it, or else the one at the address of that voter, or else the first
-/// node that is not a copy.
+/// node that is neither a copy nor in another profile than the voters.
 fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
     let is_copy = |node: &Node| Inferred::of(cx.model).copies.contains(&node.at);
     let is_voter = |node: &Node| {
@@ -57,9 +50,13 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
         voter.is_some_and(|voter| is_own_address(cx.model, node, &voter)) || has_own_place(cx.model, node)
     };
 
+    let runs_with_voter =
+        |node: &Node| cx.members().any(|other| may_be_controller(other) && cx.model.together(other, node));
+
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
-    let keeper =
-        duplicates.iter().min_by_key(|node| (holder != Some(node.at), is_parked(cx.model, node), !is_voter(node), is_copy(node)))?;
+    let keeper = duplicates.iter().min_by_key(|node| {
+        (holder != Some(node.at), !is_voter(node), is_copy(node), !runs_with_voter(node))
+    })?;
     duplicates.iter().copied().find(|node| node != keeper)
 }
 

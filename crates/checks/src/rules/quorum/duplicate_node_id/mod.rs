@@ -51,6 +51,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     cx.all_nodes()?;
 
     let mut shared = by_id.iter().filter(|(_, nodes)| nodes.len() > 1);
+    shared.clone().try_for_each(|(id, nodes)| alternatives::only_stand_in(cx, *id, nodes))?;
     let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(&by_id))) };
     let more = match shared.count() {
         0 => String::new(),
