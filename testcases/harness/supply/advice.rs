@@ -399,7 +399,7 @@ fn with_old_saved_file() -> String {
 
 fn with_spare() -> String {
     let spare = "  b8:\n    extends: b7\n    scale: 0\n    environment:\n      KAFKA_NODE_ID: ${SPARE:-7}\n      \
-                 KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://b8:9092\n";
+                 KAFKA_LISTENERS: DATA://b8:9092\n";
     form("compose").replace("  b7:\n", &format!("{spare}  b7:\n"))
 }
 

@@ -69,9 +69,9 @@ fn is_at(cx: &Context<'_>, node: &Node, voter: &Voter<'_>) -> bool {
     node.is_controller() && has_port && is_own_address(cx.model, node, voter)
 }
 
-/// The host and the port of its first advertised listener.
+/// The host and the port that it advertises first, also by default.
 fn advertised(node: &Node) -> Option<(&str, u16)> {
-    let (_, listeners) = node.advertised()?;
+    let (_, listeners) = node.advertised().or_else(|| node.listeners())?;
     let first = listeners.iter().next()?;
     first.host().zip(first.port())
 }
