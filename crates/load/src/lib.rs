@@ -23,7 +23,6 @@ mod setup_scripts;
 mod project_names;
 mod release;
 
-mod account;
 mod application;
 
 mod paths;
@@ -31,6 +30,8 @@ mod paths;
 mod unread;
 
 mod group;
+
+mod account;
 
 mod commands;
 

@@ -33,7 +33,9 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
 /// With `replicas: ${EXTRA:-0}`, it starts without any edit of the files.
 fn is_scaled_by_variable(cx: &Context<'_>, at: NodeRef) -> bool {
     let count = cx.model.node(at).and_then(|node| cx.process_of(node)?.workload().count.as_ref());
-    count.is_some_and(|count| {
-        count.slice().uses().next().is_some() || cx.sources.text(count.place()).contains('$')
-    })
+    let Some(count) = count else { return false };
+
+    // A default leaves no trace of its variable, but takes more room than a number in quotes.
+    let is_default = count.place().range().len() > count.as_str().len() + 2;
+    is_default || count.slice().uses().next().is_some()
 }
