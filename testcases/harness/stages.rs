@@ -96,6 +96,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("stages::variables of a script", variables),
         trial("stages::an overlay leaves a justfile", justfile),
         trial("stages::saved nodes", saved_nodes),
+        trial("stages::profiles of a command", profiles),
         trial("stages::clients", clients),
         trial("stages::stored names", stored_names),
     ];
@@ -325,6 +326,22 @@ fn saved_nodes(c: &mut Complaints) {
     let report = lint(&files);
     let errors = report.diagnostics.iter().filter(|found| found.severity == Severity::Error);
     c.equal("the node at fault", &Some("prod/oak3"), &errors.flat_map(|found| found.at_fault()).next());
+}
+
+fn profiles(c: &mut Complaints) {
+    let broker = "  ash#:\n    extends: oak1\n    profiles: [p#]\n    volumes: ['/srv/#:/var/lib/kafka/data']\n    environment:\n      \
+                  KAFKA_NODE_ID: 7\n      KAFKA_PROCESS_ROLES: broker\n      KAFKA_LISTENERS: PLAINTEXT://:9092\n      \
+                  KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://ash#:9092\n";
+    let compose = base() + &broker.replace('#', "1") + &broker.replace('#', "2");
+    for (commands, is_fault) in [
+        ("DC --profile p1 --profile p2 up", true),
+        ("COMPOSE_PROFILES=p1,p2 DC up", true),
+        ("DC --profile p1 up\nDC --profile p2 up\nDC --profile p1 --profile p2 down", false),
+    ] {
+        let files = [("compose.yml", compose.clone()), ("README.md", commands.replace("DC", "docker compose"))];
+        let found = faults(&files.map(|(name, text)| (name.to_owned(), text)).into());
+        c.equal(commands, &is_fault, &found.contains("KL101"));
+    }
 }
 
 fn clients(c: &mut Complaints) {

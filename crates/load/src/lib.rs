@@ -31,6 +31,8 @@ mod unread;
 
 mod group;
 
+mod account;
+
 mod commands;
 
 mod doubts;

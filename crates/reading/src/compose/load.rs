@@ -101,6 +101,7 @@ pub(super) fn load(
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
+    switch_on(&selected_profiles(&state), &mut services);
     templates(&state, &mut services);
     let project = Project {
         name,
@@ -137,6 +138,24 @@ fn may_hide_declarations(problem: &Problem) -> bool {
     }
 }
 
+/// Records that one start switches on all of these profiles, so that their services run at the same time.
+pub(super) fn switch_on(profiles: &[String], services: &mut [Service]) {
+    let is_on = |own: &Text| profiles.iter().any(|on| on == "*" || on == own.as_str());
+    for service in services.iter_mut().filter(|service| service.profiles.iter().any(is_on)) {
+        service.active_profiles.extend_from_slice(profiles);
+    }
+}
+
+/// Those that the user has chosen, or else those of `COMPOSE_PROFILES`.
+fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
+    if let Some(active) = &state.active {
+        return active.clone();
+    }
+    let scope = state.scope(0);
+    let list = scope.variables.known("COMPOSE_PROFILES").unwrap_or("");
+    list.split_terminator(',').map(|profile| profile.trim().to_owned()).collect()
+}
+
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
 fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
@@ -144,20 +163,12 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
         return;
     }
     let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
-    let scope = state.scope(0);
-    let mut selected: HashSet<String> = scope
-        .variables
-        .known("COMPOSE_PROFILES")
-        .unwrap_or("")
-        .split(',')
-        .map(|p| p.trim().to_owned())
-        .collect();
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
-    selected.extend(others.map(|p| p.as_str().to_owned()));
+    let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
     for service in services {
-        let is_on = |p: &Text| selected.contains("*") || selected.contains(p.as_str());
-        let is_off =
-            state.active.is_none() && !service.profiles.is_empty() && !service.profiles.iter().any(is_on);
+        let is_used = !service.active_profiles.is_empty()
+            || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
+        let is_off = state.active.is_none() && !service.profiles.is_empty() && !is_used;
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);
     }

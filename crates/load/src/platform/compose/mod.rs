@@ -1,6 +1,7 @@
 //! A deployment for each way in which compose files are started. `reading::compose` lists those ways; here they become stages and hosts.
 
 mod earlier;
+mod extended;
 mod hosts;
 mod nodes;
 mod stages;
@@ -38,13 +39,15 @@ pub(super) fn projects(
     let yaml =
         Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
     let known = Known { commands, is_node: nodes::is_node, purpose: nodes::purpose };
-    let (found, starts) = compose::projects_with_starts(
+    let (mut found, starts) = compose::projects_with_starts(
         reader.files,
         &mut reader.sources,
         &yaml,
         reader.options.compose,
         &known,
     );
+
+    extended::keep_nodes(&mut found.projects);
 
     for (file, why) in found.skipped {
         reader.log.note(reader.sources.name(file), false, why);
