@@ -20,10 +20,9 @@ pub(super) struct Found<'t> {
     pub(super) has_too_many: bool,
 }
 
-pub(super) fn find<'t>(text: &'t str, lines: &[Line<'t>]) -> Found<'t> {
+pub(super) fn find<'t>(hosts: &Hosts<'t>, lines: &[Line<'t>]) -> Found<'t> {
     let (above, pieces, scripts) = Default::default();
-    let mut scanner =
-        Scanner { hosts: Hosts::new(text), is_fenced: false, above, pieces, scripts, host: None };
+    let mut scanner = Scanner { hosts, is_fenced: false, above, pieces, scripts, host: None };
 
     let (mut rest, mut has_too_many) = (lines, false);
     while !rest.is_empty() && !has_too_many {
@@ -34,8 +33,8 @@ pub(super) fn find<'t>(text: &'t str, lines: &[Line<'t>]) -> Found<'t> {
     Found { pieces: scanner.pieces, has_too_many }
 }
 
-struct Scanner<'t> {
-    hosts: Hosts<'t>,
+struct Scanner<'h, 't> {
+    hosts: &'h Hosts<'t>,
     is_fenced: bool,
     /// The lines since the last file.
     above: Vec<Line<'t>>,
@@ -45,7 +44,7 @@ struct Scanner<'t> {
     scripts: commands::Scripts<'t>,
 }
 
-impl<'t> Scanner<'t> {
+impl<'t> Scanner<'_, 't> {
     /// Reads the block at the start of `lines`, and returns its length.
     fn take(&mut self, lines: &[Line<'t>]) -> usize {
         let Some(first) = lines.first() else { return 0 };
@@ -83,8 +82,8 @@ impl<'t> Scanner<'t> {
 
     fn prose(&mut self, line: &Line<'t>) -> usize {
         match line.shape {
-            // Only an opening fence has a language, so one that was forgotten does not turn all others around.
-            Shape::Fence => self.is_fenced = !self.is_fenced || line.text.ends_with(char::is_alphabetic),
+            Shape::Fence => self.is_fenced = line.leaves_fence_open(self.is_fenced),
+            Shape::Diff => return 1,
             Shape::Blank => {}
             _ => self.host = caption::only(self.hosts.named_in(line)),
         }

@@ -46,6 +46,7 @@ pub(super) fn join(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
         if piece.is_excerpt() || piece.is_framed && piece.kind == Kind::Properties {
             above.caveat.extent = Extent::Excerpt;
         }
+        above.has_gaps |= piece.has_gaps;
         above.is_framed |= piece.is_framed;
         above.note_settings(&piece.lines);
         above.lines.extend(piece.lines);

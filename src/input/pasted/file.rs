@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::lines::Line;
 use super::piece::{Kind, Piece};
-use super::{caption, placeholders, yaml};
+use super::{caption, placeholders, sentences, yaml};
 use engine::cluster::caveats::Caveat;
 
 /// It has two bytes.
@@ -28,6 +28,8 @@ pub(super) struct File {
 pub(super) struct Row {
     pub(super) own: Range<usize>,
     pub(super) in_text: usize,
+    /// No fix may touch it.
+    pub(super) may_be_sentence: bool,
 }
 
 impl File {
@@ -44,6 +46,9 @@ impl File {
         piece.lines.iter().for_each(|line| file.push(line, piece));
         file.own_end = file.text.len();
         piece.borrowed.iter().for_each(|line| file.push(line, piece));
+        for (key, value) in &piece.from_sample {
+            file.text.extend([key, "=", value, "\n"]);
+        }
         file
     }
 
@@ -61,9 +66,17 @@ impl File {
             Kind::Compose | Kind::Script => self.text += &masked.replace(NO_BREAK, "  "),
             _ => self.text += &masked,
         }
-        self.rows
-            .push(Row { own: start..self.text.len(), in_text: line.start + line.text.len() - text.len() });
+        self.rows.push(Row {
+            own: start..self.text.len(),
+            in_text: line.start + line.text.len() - text.len(),
+            may_be_sentence: sentences::may_be_one(line, piece.kind),
+        });
         self.text.push('\n');
+    }
+
+    pub(super) fn may_have_sentence_at(&self, range: &Range<usize>) -> bool {
+        let rows = self.rows.iter().skip(self.rows.partition_point(|row| row.own.end < range.start));
+        rows.take_while(|row| row.own.start < range.end.max(range.start + 1)).any(|row| row.may_be_sentence)
     }
 
     /// The place of these bytes in the text. What was added to the file counts as the start of the next row.

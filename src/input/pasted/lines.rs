@@ -60,6 +60,14 @@ impl<'t> Line<'t> {
         self.shape != Shape::Comment && self.text.trim_end().ends_with('\\')
     }
 
+    /// Only an opening fence has a language, so one that was forgotten does not turn all others around.
+    pub(super) fn leaves_fence_open(&self, was_open: bool) -> bool {
+        match self.shape {
+            Shape::Fence => !was_open || self.text.ends_with(char::is_alphabetic),
+            _ => was_open && !self.closes_fence,
+        }
+    }
+
     /// Is it written for people? `Note: it fails` has the shape of YAML.
     pub(super) fn is_sentence(&self) -> bool {
         let starts_so =

@@ -1,12 +1,13 @@
 //! Splits a pasted text into files: a tutorial, a question in a forum, or what a terminal shows.
 //!
-//! `lines` removes the margins, and `blocks` cuts out the pieces. `excerpts`, `steps` and `versions` decide what each stands for,
+//! `lines` removes the margins, and `blocks` cuts out the pieces. Within each of its `setups`, `interpret` decides what each stands for,
 //! and `names` where it goes. `disk` shows them to the engine, and `trace` leads the findings back to the text.
 
 mod blocks;
 mod caption;
 mod changes;
 mod commands;
+mod diffs;
 mod disk;
 mod excerpts;
 mod file;
@@ -20,8 +21,10 @@ mod placeholders;
 mod release;
 mod restarts;
 mod root;
+mod samples;
 mod sentences;
 mod services;
+mod setups;
 mod shape;
 mod steps;
 mod summary;
@@ -37,11 +40,13 @@ mod yaml;
 use std::borrow::Cow;
 
 use crate::failure::Failure;
+use caption::Hosts;
 use file::File;
 use lines::Line;
 use piece::{Kind, Piece};
 use reading::sort::Order as _;
 use reading::source::{Content, Role, path, role_of, role_of_text};
+use samples::Samples;
 use shape::Shape;
 
 pub(crate) use disk::Texts;
@@ -83,8 +88,9 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     let content = Content::from(bytes);
     let text = readable(&content);
     let lines = read_lines(&text);
-    let blocks::Found { pieces, has_too_many } = blocks::find(&text, &lines);
-    let mut pieces = assemble(pieces);
+    let hosts = Hosts::new(&text);
+    let blocks::Found { pieces, has_too_many } = blocks::find(&hosts, &lines);
+    let pieces = assemble(pieces);
     let is_cut_off = text.len() < content.bytes().len();
     if is_one_file(&text, &lines, &pieces) && (!is_cut_off || starts_as_one_file(name, &text)) {
         return Ok(None);
@@ -100,25 +106,52 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
         return Err(refusal(format!("{MOST_PIECES} pieces")));
     }
 
-    excerpts::measure(&mut pieces);
-    excerpts::leave_out_recaps(&mut pieces);
-    excerpts::borrow(&mut pieces);
-    steps::follow(&mut pieces);
-    versions::choose(&mut pieces);
-    changes::cast_doubt(&mut pieces);
-    formats::choose(&mut pieces);
-    release::assign(&lines, &mut pieces);
+    let mut setups = match setups::divide(&lines, &pieces).as_slice() {
+        [] | [_] => vec![pieces],
+        parts => parts.iter().map(|part| assemble(blocks::find(&hosts, part).pieces)).collect(),
+    };
+    let samples = Samples::named_in(&lines);
+    setups.iter_mut().for_each(|pieces| interpret(pieces, &samples));
+    release::assign(&lines, &mut setups);
 
+    let files = files(name, &setups);
+    let pieces = Vec::from_iter(setups.into_iter().flatten());
     let summary = summary::write(name, &pieces, &unread::find(&lines, &pieces));
-    let kept = pieces.iter().filter(|piece| piece.left_out.is_none());
-    let (logs, kept): (Vec<_>, Vec<_>) = kept.partition(|piece| piece.kind == Kind::Log);
-    let files = names::give(&kept).into_iter().zip(kept);
-    let files = files.map(|(own, piece)| File::new(path::child(name, &own), piece)).collect();
-    let logs = logs.into_iter().map(|log| Log {
+    let logs = pieces.iter().filter(|piece| piece.kind == Kind::Log && piece.left_out.is_none());
+    let logs = logs.map(|log| Log {
         place: format!("{} of {name}", piece::places(&[log.bounds()])),
         text: File::new(String::new(), log).text,
     });
     Ok(Some(Paste { name: name.to_owned(), files, summary, logs: logs.collect(), content: content.clone() }))
+}
+
+/// Decides what the pieces of one setup stand for.
+fn interpret<'t>(pieces: &mut Vec<Piece<'t>>, samples: &Samples<'t>) {
+    excerpts::measure(pieces);
+    samples.give_ids(pieces);
+    excerpts::leave_out_recaps(pieces);
+    excerpts::borrow(pieces);
+    steps::follow(pieces);
+    versions::choose(pieces);
+    changes::cast_doubt(pieces);
+    samples.complete(pieces);
+    formats::choose(pieces);
+}
+
+/// The files below the `name` of the text. Each of several setups gets a folder.
+fn files(name: &str, setups: &[Vec<Piece<'_>>]) -> Vec<File> {
+    let mut files = Vec::new();
+    for (number, pieces) in (1..).zip(setups) {
+        let folder = if setups.len() > 1 { format!("setup-{number}") } else { String::new() };
+        let kept =
+            Vec::from_iter(pieces.iter().filter(|piece| piece.left_out.is_none() && piece.kind != Kind::Log));
+        for (own, piece) in names::give(&kept).into_iter().zip(kept) {
+            let mut file = File::new(path::child(name, &path::child(&folder, &own)), piece);
+            file.caveat.setup += &folder;
+            files.push(file);
+        }
+    }
+    files
 }
 
 /// The text up to the limit, with each character at the offset of its bytes. In other encodings, only ASCII is read.
@@ -135,6 +168,7 @@ fn readable(content: &Content) -> Cow<'_, str> {
 /// Each with the shape that it has among its neighbours.
 fn read_lines(text: &str) -> Vec<Line<'_>> {
     let mut lines = lines::read(text);
+    diffs::mark(&mut lines);
     sentences::mark(&mut lines);
     root::remove_prompts(&mut lines);
     lines
@@ -160,6 +194,9 @@ fn assemble(mut pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
 
 /// A file may have stray lines and repeated keys. They are faults, and splitting it would hide them.
 fn is_one_file(text: &str, lines: &[Line<'_>], pieces: &[Piece<'_>]) -> bool {
+    if lines.iter().any(|line| line.shape == Shape::Diff) {
+        return role_of_text(text.as_bytes()) == Some(Role::Script);
+    }
     let (Some(first), Some(last)) = (pieces.first(), pieces.last()) else { return true };
     match role_of_text(text.as_bytes()) {
         None => return false,

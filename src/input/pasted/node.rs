@@ -28,7 +28,7 @@ pub(super) struct Node<'t> {
 }
 
 impl<'t> Node<'t> {
-    fn new(at: usize, piece: &Piece<'t>) -> Node<'t> {
+    pub(super) fn new(at: usize, piece: &Piece<'t>) -> Node<'t> {
         let listeners = piece.values(&["advertised.listeners", "listeners"]).iter();
         let voters = piece.quorum().into_iter().flat_map(|list| list.split(','));
         Node {

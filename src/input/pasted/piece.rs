@@ -45,6 +45,10 @@ pub(super) struct Piece<'t> {
     pub(super) lines: Vec<Line<'t>>,
     /// The lines of another piece that count for this one too.
     pub(super) borrowed: Vec<Line<'t>>,
+    /// The keys and values that it keeps from Kafka's sample file.
+    pub(super) from_sample: Vec<(&'static str, &'static str)>,
+    /// Dots stand for lines that are not shown.
+    pub(super) has_gaps: bool,
     /// See [`yaml::level`].
     pub(super) level: usize,
     pub(super) host: Option<String>,
@@ -100,6 +104,8 @@ impl<'t> Piece<'t> {
             kind: if level.is_some() { Kind::Compose } else { kind },
             lines: dedent(&lines),
             borrowed: Vec::new(),
+            from_sample: Vec::new(),
+            has_gaps: !elided.is_empty(),
             level: level.unwrap_or(0),
             file: caption.files.into_iter().find(|file| kind.fits(file)),
             host: caption.host,
@@ -152,7 +158,7 @@ impl<'t> Piece<'t> {
             r"^\s*(?:apiVersion|bootstrap.?[sS]ervers|listeners|kraft):|\bKAFKA_|process\.roles",
         );
         static IN_SCRIPT: Pattern = Pattern::new(
-            r"kafka-(?:storage|server-start)|max\.|-e\s+.?KAFKA_|--env|^\s*node\.id|/.*kafka:|ufw|firewall",
+            r"kafka-(?:storage|server-start)|max\.|-e\s+.?KAFKA_|--env|^\s*node\.id|/.*kafka(?:-native)?:|ufw|firewall",
         );
         let is_known = |key: &String| Scope::ALL.into_iter().any(|scope| catalog::known_in(scope, key) != 0);
         let mut lines = filled(&self.lines);

@@ -11,12 +11,12 @@ use engine::kafka::version::{Named, VersionSet, with_kraft};
 /// A longer line is an embedded image or a dump.
 const LONGEST_LINE: usize = 2000;
 
-pub(super) fn assign(lines: &[Line<'_>], pieces: &mut [Piece<'_>]) {
+pub(super) fn assign(lines: &[Line<'_>], setups: &mut [Vec<Piece<'_>>]) {
     let Some(release) = find(lines) else { return };
     // A migration from ZooKeeper comes before the upgrade to Kafka 4.
     let is_upgrade = release.named.versions.within(VersionSet::since((4, 0, 0)))
-        && pieces.iter().any(|piece| piece.has("zookeeper.metadata.migration.enable"));
-    for piece in pieces.iter_mut().filter(|piece| !(is_upgrade && piece.has("zookeeper.connect"))) {
+        && setups.iter().flatten().any(|piece| piece.has("zookeeper.metadata.migration.enable"));
+    for piece in setups.iter_mut().flatten().filter(|piece| !(is_upgrade && piece.has("zookeeper.connect"))) {
         piece.caveat.release = Some(release.clone());
     }
 }

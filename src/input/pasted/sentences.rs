@@ -2,6 +2,7 @@
 
 use super::lines::Line;
 use super::pattern::Pattern;
+use super::piece::Kind;
 use super::shape::Shape;
 use engine::kafka::catalog::{self, Scope};
 use reading::hash::HashSet;
@@ -23,6 +24,14 @@ pub(super) fn mark(lines: &mut [Line<'_>]) {
         if 2 * remarks > paragraph.len() {
             paragraph.iter_mut().for_each(|line| line.shape = Shape::Prose);
         }
+    }
+}
+
+/// Does a line that was taken for a part of a file read like prose?
+pub(super) fn may_be_one(line: &Line<'_>, kind: Kind) -> bool {
+    match kind {
+        Kind::Properties => line.is_sentence() || has_words(line.value()),
+        _ => is_remark(line),
     }
 }
 

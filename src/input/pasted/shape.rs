@@ -22,6 +22,8 @@ pub(super) enum Shape {
     /// `[Service]`
     Section,
     Yaml,
+    /// Any line of one. Only its neighbours show that.
+    Diff,
     Prose,
 }
 
@@ -97,7 +99,7 @@ impl Shape {
 
     /// No file goes on past such a line.
     pub(super) fn is_border(self) -> bool {
-        matches!(self, Shape::Fence | Shape::Banner | Shape::Prompt)
+        matches!(self, Shape::Fence | Shape::Banner | Shape::Prompt | Shape::Diff)
     }
 
     /// Any file may have such a line.

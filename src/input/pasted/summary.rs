@@ -52,6 +52,9 @@ pub(super) fn write(name: &str, pieces: &[Piece<'_>], unread: &[Unread]) -> Vec<
 fn noun(piece: &Piece<'_>) -> (&'static str, &'static str) {
     match piece.kind {
         Kind::Properties if piece.is_meta() => ("a meta.properties", "meta.properties"),
+        Kind::Properties if !piece.from_sample.is_empty() => {
+            ("an edit of Kafka's sample file", "edits of Kafka's sample file")
+        }
         Kind::Properties if piece.is_excerpt() => ("part of a property file", "parts of property files"),
         Kind::Properties => ("a property file", "property files"),
         Kind::Compose if piece.is_excerpt() || piece.level > 0 => {

@@ -88,6 +88,7 @@ impl Trace<'_> {
             edit.span.start = if range.is_empty() { edit.span.end } else { edit.span.start };
         }
         range.end <= file.own_end
+            && !file.may_have_sentence_at(&range)
             && !(changes_lines && file.has_margins)
             && sources.text(edit.span).replace('\r', "") == old
     }

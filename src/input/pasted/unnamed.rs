@@ -1,5 +1,6 @@
 //! Names for texts that are pasted one after the other, as in the playground.
 
+use super::caption::Hosts;
 use super::piece::Kind;
 use super::shape::Shape;
 use super::{assemble, blocks, is_one_file, lines, names, read_lines, readable};
@@ -30,7 +31,7 @@ fn usual_name(bytes: &[u8]) -> Option<&'static str> {
     let text = readable(&content);
     let lines = read_lines(&text);
     let first = lines::filled(&lines).next()?.text.trim();
-    let pieces = assemble(blocks::find(&text, &lines).pieces);
+    let pieces = assemble(blocks::find(&Hosts::new(&text), &lines).pieces);
 
     Some(match (pieces.first(), role_of_text(text.as_bytes())) {
         (_, Some(Role::Script)) => "commands.sh",

@@ -26,10 +26,27 @@ fn format_with(id: &str) -> String {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let kinds =
-        [growth, changes, services, recaps, sentences, placeholders, formats, root, samples, releases];
+    let kinds = [
+        growth,
+        changes,
+        services,
+        recaps,
+        sentences,
+        placeholders,
+        formats,
+        root,
+        samples,
+        releases,
+        setups,
+        diffs,
+        sample_edits,
+    ];
     let guess = trial("pastes::a guess has no fix and no certain verdict", guesses);
-    kinds.into_iter().flat_map(|cases| cases()).chain([guess]).collect()
+    kinds
+        .into_iter()
+        .flat_map(|cases| cases())
+        .chain([guess, trial("pastes::no fix edits a sentence", fixes_beside_prose)])
+        .collect()
 }
 
 fn growth() -> Vec<Trial> {
@@ -193,6 +210,73 @@ fn samples() -> Vec<Trial> {
         case("a new file is edited", after("vim config/mine.properties"), 1, "warning KL310 8:1", ""),
         case("a wrong line for a sample", wrong, 1, "error KL216 8:28", ""),
     ]
+}
+
+fn sample_edits() -> Vec<Trial> {
+    let edit = |lines: &str| format!("Edit config/kraft/server.properties:\n```\n{lines}```\n");
+    let wrong = "node.id=1\ncontroller.quorum.voters=1@localhost:9092\n";
+    let on_hosts = |ids: [&str; 3]| {
+        String::from_iter(
+            (1..).zip(ids).map(|(host, id)| format!("## k{host}\n{}", edit(&format!("{VOTERS}{id}")))),
+        )
+    };
+    vec![
+        case("the sample has the listeners", edit(wrong), 1, "warning KL117 4:26", "sample file"),
+        case("the voter fits the sample", edit(&wrong.replace("9092", "9093")), 1, "", "sample file"),
+        case("dots may hide other listeners", edit(&format!("{wrong}...\n")), 1, "", "part of"),
+        case("no sample is named", fenced(&[wrong]), 1, "", "part of"),
+        case("the first node keeps its id", on_hosts(["", "node.id=2\n", "node.id=3\n"]), 3, "", ""),
+        case("an example has no id", three_nodes(3) + &edit(VOTERS), 3, "", "a recap"),
+    ]
+}
+
+/// Each has three lines above it, and one below.
+fn headed(files: &[&str]) -> String {
+    files.iter().flat_map(|file| ["## Größe\n\n```\n", file, "```\n"]).collect()
+}
+
+fn setups() -> Vec<Trial> {
+    let (wrong, other) = (format!("services:\n{SERVICE}"), compose() + "    restart: always\n");
+    let file = single() + "inter.broker.listener.name=CONTROLLER\n";
+    let [one, two, three] = [1, 2, 3].map(|id| server(id, id));
+    let local = file.replace("k1", "localhost");
+    let [old, new] = ["3.9.1", "4.0.0"].map(|tag| format!("docker run -d -p 9092:9092 apache/kafka:{tag}\n"));
+    let formatted =
+        headed(&[&single(), &format_with(ID), &single().replace("9093", "9193"), &format_with(OTHER_ID)]);
+    vec![
+        case("two recipes", headed(&[&wrong, &other]), 2, "error KL216 14:41", ""),
+        case("two versions without headings", fenced(&[&wrong, &other]), 1, "", "another version"),
+        case("one line is corrected", headed(&[&wrong, &compose()]), 1, "", "another version"),
+        case("a recipe of each kind", headed(&[&file, &compose()]), 2, "error KL216 13:28", ""),
+        case("a laptop, or three hosts", headed(&[&local, &one, &two, &three]), 4, "error KL216 13:28", ""),
+        case("the first host gets peers", headed(&[&file, &one, &two, &three]), 3, "", "an earlier step"),
+        case("a heading for each node", headed(&[&one, &two, &server(2, 3)]), 3, "error KL101 24:9", ""),
+        case("each recipe is formatted", formatted, 2, "", ""),
+        case("either container", headed(&[&old, &new]), 2, "", ""),
+        case("both containers", headed(&[&(old + &new)]), 2, "error KL242 5:18", ""),
+    ]
+}
+
+fn diffs() -> Vec<Trial> {
+    let change = " services:\n   mq:\n-    image: apache/kafka:4.0.0\n+    image: apache/kafka:4.1.0\n     environment:\n       KAFKA_NODE_ID: 1\n";
+    let after = |block: String| fenced(&[&compose()]) + &block;
+    vec![
+        case("a diff", after(format!("```diff\n{change}```\n")), 1, "", "lines 16-21 (a diff)"),
+        case("a diff that is called YAML", after(format!("```yaml\n{change}```\n")), 1, "", "a diff"),
+        case("a diff without a fence", after(format!("@@ -1,5 +1,5 @@\n{change}")), 1, "", "a diff"),
+        case("YAML that is called a diff", format!("```diff\n{}```\n", compose()), 1, "", "a compose file"),
+    ]
+}
+
+fn fixes_beside_prose(complaints: &mut Complaints) {
+    for sentence in
+        ["num.partitons=3 is what most people want", "num.partitions=3 # or more", "Then set the folder"]
+    {
+        let file = single().replace("log.dirs", &format!("{sentence}\nlog.dirs"));
+        let text = format!("$ cat server.properties\n{file}");
+        let is_kept = pipe(text.as_bytes(), &["--fix", "--unsafe-fixes"]).out == text;
+        complaints.equal(sentence, &!sentence.contains('#'), &is_kept);
+    }
 }
 
 fn releases() -> Vec<Trial> {

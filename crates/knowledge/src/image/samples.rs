@@ -91,6 +91,12 @@ pub fn of_client(name: &str) -> Option<Vec<(&'static str, &'static str)>> {
     CLIENTS.iter().find(|(own, _)| *own == name).map(|(_, lines)| lines.concat())
 }
 
+/// What the file for a node with these roles has for a key.
+pub fn value(roles: &str, key: &str) -> Option<&'static str> {
+    let file = FILES.iter().find(|file| file.contains(&("process.roles", roles)))?;
+    file.iter().chain(SHARED).find(|(own, _)| *own == key).map(|(_, value)| *value)
+}
+
 /// Is each setting as in one of these files? `log.dirs` must be among them, because anybody may write `node.id=1`.
 pub fn is_sample(settings: &KafkaSettings) -> bool {
     settings.get("log.dirs").is_some() && FILES.iter().any(|file| has_all(file, settings))
