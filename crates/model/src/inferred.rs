@@ -60,6 +60,8 @@ pub struct Inferred {
     pub tool_folders: HashMap<String, String>,
     /// The firewalls of the hosts of inventories, by machine.
     pub firewalls: HashMap<String, Vec<Firewall>>,
+    /// The folders of the hosts that stand for all hosts of a play, because no inventory lists those.
+    pub unlisted_hosts: HashSet<String>,
     /// What the tasks of Ansible leave on each host, by its folder. Only collected for a plan.
     pub outcomes: HashMap<String, Vec<crate::handlers::Outcome>>,
     /// Comments for kraftlint in files that were only searched. Another run may need those that seem unused.

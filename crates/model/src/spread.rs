@@ -1,5 +1,6 @@
 //! Whether the nodes of a cluster share one machine, so that they fail together whatever their settings are.
 
+use crate::inferred::Inferred;
 use crate::node::Node;
 use crate::tables::{Cluster, Model};
 use crate::{Resolved, machine, quorum};
@@ -52,4 +53,9 @@ fn has_controllers_beside(model: &Model, node: &Node) -> bool {
         Some(_) => matches!(model.resolve(node, &controller.host), Resolved::Own | Resolved::Node(_)),
         None => address::stays_on_machine(&controller.host),
     })
+}
+
+/// Does the node stand for those on all hosts of a play, which no inventory lists?
+pub fn is_on_unlisted_hosts(model: &Model, node: &Node) -> bool {
+    node.host.as_ref().is_some_and(|host| Inferred::of(model).unlisted_hosts.contains(&host.folder))
 }

@@ -1,7 +1,25 @@
 //! A template that takes the node id and the ids of the voters from the positions of hosts in one group.
 
 use crate::shared::prelude::*;
-use model::inferred::Numbering;
+use crate::shared::{standalone, template};
+use model::inferred::{Inferred, Numbering};
+use model::spread::is_on_unlisted_hosts;
+use reading::jinja::Syntax;
+
+/// For the templates that were filled in without an inventory, where the node id stays unknown.
+pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model) {
+    let mut found = Vec::new();
+    for node in model.nodes.iter().filter(|node| node.process.is_none() && is_on_unlisted_hosts(model, node))
+    {
+        let file = reader.sources.template_of(node.anchor.file);
+        let name = reader.sources.name(file).to_owned();
+        let Some(text) = reader.text(&name) else { continue };
+        let (parsed, _) = template::certain(&text, Syntax::Jinja);
+        let unfilled = standalone::node(file, "", "", &parsed, node.versions, false);
+        found.extend(find(&unfilled, &text).map(|numbering| (node.at, numbering)));
+    }
+    Inferred::of_mut(model).numberings.extend(found);
+}
 
 /// Where both start to count. That needs no inventory.
 pub(super) fn find(node: &Node, template: &Text) -> Option<Numbering> {

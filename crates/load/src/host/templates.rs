@@ -18,6 +18,7 @@ const EDITORS: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "assemble:"
 
 /// Adds a node for each template. If a finished file may have been made from it, it only counts if the user names it.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+    numbering::add_for_unlisted_hosts(reader, model);
     let is_wanted =
         |c: &Candidate| matches!(c.role, Role::Lookalike | Role::Properties) && jinja::is_template(&c.path);
     let templates: Vec<_> = candidates.iter().filter(|(candidate, _)| is_wanted(candidate)).collect();

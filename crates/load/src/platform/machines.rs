@@ -23,6 +23,8 @@ pub(crate) struct Machines {
     pub(crate) rendered: Rendered,
     /// The templates of `rendered` that have nothing else to read.
     pub(crate) used_up: Vec<FileId>,
+    /// The folders of the hosts that stand for all hosts of a play.
+    pub(crate) unlisted: HashSet<String>,
     /// By machine.
     pub(crate) firewalls: HashMap<String, Vec<Firewall>>,
     /// By the folder of the host.
@@ -42,6 +44,7 @@ impl Machines {
         self.rendered.clients.append(&mut other.rendered.clients);
         self.rendered.scripts.append(&mut other.rendered.scripts);
         self.used_up.append(&mut other.used_up);
+        self.unlisted.extend(other.unlisted);
         self.firewalls.extend(other.firewalls);
         self.tool_folders.extend(other.tool_folders);
         self.deliveries.append(&mut other.deliveries);
@@ -103,6 +106,7 @@ impl Machines {
         for (machine, firewalls) in &self.firewalls {
             model.firewalls.insert(machine.clone(), firewalls.iter().map(former::of).collect());
         }
+        Inferred::of_mut(model).unlisted_hosts = self.unlisted;
         Inferred::of_mut(model).firewalls = self.firewalls;
         Inferred::of_mut(model).tool_folders.extend(self.tool_folders);
         for (host, outcomes) in self.outcomes {

@@ -6,6 +6,7 @@ use super::rules::{Addresses, Firewall, Rule};
 use crate::inferred::Inferred;
 use crate::node::Node;
 use crate::scripted::Scripted;
+use crate::spread::is_on_unlisted_hosts;
 use crate::stack::Stack;
 use crate::{Model, machine};
 
@@ -31,7 +32,7 @@ impl Wall<'_> {
 /// What stands in the way when `from` connects to `port` on the machine of `to`.
 pub fn between<'m>(model: &'m Model, from: &Node, to: &'m Node, port: u16) -> Option<Wall<'m>> {
     let (at_start, at_end) = (around(model, from), around(model, to));
-    if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) {
+    if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) && !is_on_unlisted_hosts(model, to) {
         return None;
     }
 
@@ -42,7 +43,16 @@ pub fn between<'m>(model: &'m Model, from: &Node, to: &'m Node, port: u16) -> Op
 
     // KL240 is about the machine of the controller, so that of the caller only raises a doubt.
     let doubts = outgoing.map(|wall| Wall { is_certain: false, ..wall });
-    incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)
+    let mut wall = incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)?;
+    // If nothing here opens a port for Kafka, the missing inventory probably does.
+    wall.is_certain &= !is_on_unlisted_hosts(model, to) || opens_a_port(wall.firewall, to);
+    Some(wall)
+}
+
+/// Does it open Kafka's usual port, or one of the node's?
+fn opens_a_port(firewall: &Firewall, node: &Node) -> bool {
+    let mut ports = machine::ports(node).into_iter().chain([9092]);
+    ports.any(|port| firewall.incoming.iter().any(|rule| rule.allows() && rule.ports.contains(&port)))
 }
 
 /// The firewalls that connections between this node and other machines must pass.

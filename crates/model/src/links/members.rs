@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
 use crate::quorum::may_be_controller;
+use crate::spread::is_on_unlisted_hosts;
 use crate::{Cluster, Model, Node, Resolved, machine, project_of};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
@@ -52,7 +53,8 @@ impl<'m> Members<'m> {
             voters_by_host: OnceCell::new(),
             voters_at_own_address: OnceCell::new(),
         };
-        members.has_unseen_machines = !cluster.complete && members.lists_unseen_machines();
+        members.has_unseen_machines = !cluster.complete && members.lists_unseen_machines()
+            || members.controllers.iter().any(|node| is_on_unlisted_hosts(model, node));
         members
     }
 

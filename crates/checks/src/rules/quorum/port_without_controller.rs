@@ -3,6 +3,7 @@
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 use model::quorum::may_be_controller;
+use model::spread::is_on_unlisted_hosts;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The checks that know more come first.
@@ -22,7 +23,10 @@ fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let is_judged = asked.host().is_some() && (has_id || cx.model.is_numbered(first));
     let are_all_here = || {
         let controllers = cx.members().filter(|node| may_be_controller(node)).count();
-        has_id || first.is_for_each_voter() || controllers >= cx.links.listed_on(from).len()
+        has_id
+            || first.is_for_each_voter()
+            || is_on_unlisted_hosts(cx.model, first)
+            || controllers >= cx.links.listed_on(from).len()
     };
     if is_judged || !are_all_here() || cx.is_in_doubt(Aspect::Ports, port.to_string().as_str()) {
         return None;

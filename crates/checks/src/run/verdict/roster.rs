@@ -5,6 +5,7 @@ use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::quorum::{self, may_be_controller};
+use model::spread::is_on_unlisted_hosts;
 
 pub(super) struct Roster<'m> {
     pub(super) cx: &'m Context<'m>,
@@ -65,6 +66,7 @@ impl<'m> Roster<'m> {
 
     pub(super) fn is_single_node(&self) -> bool {
         self.count(self.nodes.iter().copied()) == 1
+            && !self.nodes.iter().any(|node| is_on_unlisted_hosts(self.cx.model, node))
     }
 
     /// Has the user named it in a settings file?

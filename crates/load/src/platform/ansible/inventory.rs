@@ -34,6 +34,8 @@ pub(super) struct Inventory {
     pub(super) likely: Option<LikelyHosts>,
     /// Its own file is not here, so it was made of the names in `host_vars`.
     pub(super) is_missing: bool,
+    /// Not even that: each of its hosts stands for all hosts of a play.
+    pub(super) unlisted: Option<Unlisted>,
     /// What stands for it as a whole.
     pub(super) place: Span,
     pub(super) hosts: Vec<Host>,
@@ -48,6 +50,14 @@ pub(super) struct LikelyHosts {
     pub(super) pattern: String,
     pub(super) place: Span,
     pub(super) hosts: Vec<usize>,
+}
+
+/// What the files expect of an inventory that is not here.
+#[derive(Clone, Default)]
+pub(super) struct Unlisted {
+    pub(super) groups: BTreeSet<String>,
+    /// Node ids are made of these, so a default of theirs does not count.
+    pub(super) id_variables: BTreeSet<String>,
 }
 
 #[derive(Clone)]
@@ -79,6 +89,7 @@ impl Inventory {
             is_open: false,
             likely: None,
             is_missing: false,
+            unlisted: None,
             place,
             hosts: Vec::new(),
             groups: Vec::new(),

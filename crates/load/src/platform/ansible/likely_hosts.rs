@@ -12,7 +12,7 @@ use model::{Form, Unread};
 use reading::budget::Budget;
 use reading::jinja::Traced;
 
-const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
+pub(super) const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
 
 /// The hosts that each folder `host_vars` names, by the folder above it. Each name has its place in its file.
 pub(super) fn in_host_vars<'c>(
@@ -82,7 +82,12 @@ pub(super) fn choose(
 /// Names the guess, for the findings about the nodes in `folder` and as a gap.
 pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &str) {
     let Some(likely) = &inventory.likely else { return };
-    let (reason, assumption) = if inventory.is_missing {
+    let (reason, assumption) = if inventory.unlisted.is_some() {
+        (
+            "no inventory lists them",
+            "This assumes that the play runs on several hosts, and that their inventory overrides none of these values.",
+        )
+    } else if inventory.is_missing {
         (
             "there is no inventory",
             "This assumes that the play is for the hosts that have a node id in host_vars.",
@@ -101,27 +106,35 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
 
 /// The `hosts` that all plays for Kafka have. With several, it is unknown which host gets which.
 fn only_play(repository: &mut Repository<'_, '_>, playbooks: &[&str]) -> Option<LikelyHosts> {
-    let mut found: Option<LikelyHosts> = None;
-    for playbook in playbooks {
-        if !repository.leads_to(Goal::Server, playbook, path::parent(playbook), 0) {
-            continue;
-        }
+    let mut playbooks = playbooks.to_vec();
+    playbooks.retain(|playbook| repository.leads_to(Goal::Server, playbook, path::parent(playbook), 0));
+    let mut plays = plays_for_kafka(repository, &playbooks)?;
+    plays.pop().filter(|play| plays.is_empty() && !play.pattern.is_empty())
+}
 
+/// The different `hosts` of the plays for Kafka. Each of the `playbooks` has or imports such a play.
+pub(super) fn plays_for_kafka(
+    repository: &mut Repository<'_, '_>,
+    playbooks: &[&str],
+) -> Option<Vec<LikelyHosts>> {
+    let mut found: Vec<LikelyHosts> = Vec::new();
+    for playbook in playbooks {
         let plays = repository.value(playbook);
         for play in plays.listed() {
             let Some(hosts) = play.get("hosts") else { continue };
             if plays.listed().len() > 1 && !repository.play_leads_to(Goal::Server, play, playbook) {
                 continue;
             }
-
-            let own =
-                LikelyHosts { pattern: hosts.source().to_owned(), place: hosts.place()?, hosts: Vec::new() };
-            if own.pattern.is_empty() || found.get_or_insert(own).pattern != hosts.source() {
-                return None;
+            if found.iter().all(|known| known.pattern != hosts.source()) {
+                found.push(LikelyHosts {
+                    pattern: hosts.source().to_owned(),
+                    place: hosts.place()?,
+                    hosts: Vec::new(),
+                });
             }
         }
     }
-    found
+    Some(found)
 }
 
 fn with_hosts(

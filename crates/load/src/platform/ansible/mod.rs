@@ -51,6 +51,7 @@ mod rendered;
 mod slips;
 mod units;
 mod unknown_filter;
+mod unlisted_hosts;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -84,8 +85,89 @@ pub(crate) struct Applied {
     pub(crate) variants: BTreeMap<String, Variant>,
 }
 
-/// Follows the playbooks for Kafka with each inventory that belongs to them.
+/// Follows the playbooks for Kafka.
 pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Applied {
+    let mut applied = with_inventories(reader, candidates);
+    // An inventory may have been stopped by a mistake or a limit.
+    let is_explained =
+        !applied.variants.is_empty() && applied.unused.is_empty() || !reader.log.left_out.is_empty();
+    if applied.machines.servers().next().is_none() && !is_explained {
+        without_inventory(reader, candidates, &mut applied);
+    }
+    applied
+}
+
+/// Follows those of each folder with one host for each play.
+fn without_inventory(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], applied: &mut Applied) {
+    let yaml = candidates
+        .iter()
+        .filter(|(one, _)| one.role == Role::Yaml && !is_for_tests(reader.names.below_root(&one.path)));
+    let (playbooks, mut roles): (Vec<_>, Vec<_>) = yaml.partition(|(_, file)| is_playbook(reader, *file));
+    roles.retain(|(one, _)| unlisted_hosts::role_of(&one.path).is_some());
+    if playbooks.is_empty() && roles.is_empty() {
+        return;
+    }
+    let Some(expected) = unlisted_hosts::expected(reader) else { return };
+    let script = beside::firewall_scripts(reader, candidates).first().copied();
+
+    let mut repository = Repository::new(reader);
+    let paths = playbooks.iter().map(|(one, _)| one.path.as_str());
+    let (mut for_kafka, mut others): (Vec<_>, Vec<_>) =
+        paths.partition(|file| repository.leads_to(Goal::Server, file, path::parent(file), 0));
+    others = first_playbooks(&mut repository, Goal::Surroundings, &others);
+    roles.retain(|_| for_kafka.is_empty());
+    for_kafka.retain(|playbook| !confluent::owns(&mut repository, playbook));
+    let for_roles = Vec::from_iter(
+        roles.iter().filter_map(|(one, _)| unlisted_hosts::add_playbook(&mut repository, &one.path)),
+    );
+
+    let mut folders = Groups::default();
+    let first = first_playbooks(&mut repository, Goal::Server, &for_kafka);
+    for playbook in first.into_iter().chain(for_roles.iter().map(String::as_str)) {
+        folders.add(path::parent(playbook), playbook);
+    }
+    for_kafka.extend(for_roles.iter().map(String::as_str));
+
+    // If it runs out, the templates are checked without their tasks, and KL903 says so.
+    let budget = Budget::for_guesses();
+    for (folder, own) in folders {
+        let near = Vec::from_iter(for_kafka.iter().copied().filter(|file| path::is_below(file, folder)));
+        let outcome = budget.part(|| {
+            let inventory = unlisted_hosts::inventory(&mut repository, folder, &near, &expected, &budget)?;
+            let all = [own.as_slice(), &others].concat();
+            Some((play(&mut repository, &inventory, folder, &all, &budget, None), inventory))
+        });
+        if let Ok((Some((results, inventory)), _)) = outcome {
+            apply_to_unlisted(repository.reader, results, &inventory, folder, script, applied);
+        }
+    }
+}
+
+/// Takes the nodes of hosts that no inventory lists. The `script` may change their firewalls.
+fn apply_to_unlisted(
+    reader: &mut Reader<'_>,
+    mut results: Vec<Played>,
+    inventory: &Inventory,
+    folder: &str,
+    script: Option<Span>,
+    applied: &mut Applied,
+) {
+    unlisted_hosts::keep_telling(&mut results);
+    let (mut machines, inputs) = apply(&reader.sources, &mut results, inventory, applied);
+    if machines.servers().next().is_none() {
+        return;
+    }
+    likely_hosts::report(reader, inventory, folder);
+    beside::add_firewalls(&mut machines, &results, script);
+    machines.unlisted.extend(results.iter().flat_map(|played| &played.hosts).map(|host| host.folder.clone()));
+    applied.machines.append(machines);
+
+    let variant = Variant::new(VariantKind::Inventory, folder, inventory.place.file, distinct(inputs));
+    applied.variants.insert(folder.to_owned(), variant);
+}
+
+/// Follows them with each inventory that belongs to them.
+fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Applied {
     let mut found = inventories::find(reader, candidates);
     let mut applied = Applied { unused: found.iter().map(|one| one.sign).collect(), ..Applied::default() };
     let names = reader.names;

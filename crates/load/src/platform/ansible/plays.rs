@@ -143,14 +143,18 @@ impl Run<'_, '_, '_> {
 
     fn hosts_of(&self, play: &Value) -> Chosen {
         let Some(written) = play.get("hosts") else { return Chosen::default() };
-        if let Some(likely) = &self.world.inventory.likely
+        let inventory = &self.world.inventory;
+        let any = || Chosen { possible: (0..inventory.hosts.len()).collect(), ..Chosen::default() };
+        if inventory.unlisted.is_some() && !address::is_loopback(written.source()) {
+            let group = inventory.group(written.source());
+            return group
+                .map_or_else(any, |group| Chosen { certain: group.hosts.clone(), ..Chosen::default() });
+        }
+        if let Some(likely) = &inventory.likely
             && likely.pattern == written.source()
         {
             return Chosen { certain: likely.hosts.clone(), possible: Vec::new(), is_complete: true };
         }
-
-        let any =
-            || Chosen { possible: (0..self.world.inventory.hosts.len()).collect(), ..Chosen::default() };
         self.matching(written).unwrap_or_else(any)
     }
 

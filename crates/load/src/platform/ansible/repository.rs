@@ -88,6 +88,8 @@ pub(super) struct Repository<'r, 'a> {
     pub(super) fact_modules: HashSet<String>,
     /// The variables that scripts pass to Ansible.
     pub(super) extra_variables: HashSet<String>,
+    /// The playbooks for roles that come without one, by name.
+    pub(super) made_up: HashMap<String, Value>,
 }
 
 impl<'r, 'a> Repository<'r, 'a> {
@@ -109,6 +111,7 @@ impl<'r, 'a> Repository<'r, 'a> {
             fact_modules: fact_modules(reader, &paths),
             reader,
             used: Vec::new(),
+            made_up: HashMap::default(),
             steps: Cell::new(0),
             paths,
             roles,
@@ -133,6 +136,9 @@ impl<'r, 'a> Repository<'r, 'a> {
 
     /// The contents of a YAML file.
     pub(super) fn value(&mut self, name: &str) -> Value {
+        if let Some(playbook) = self.made_up.get(name) {
+            return playbook.clone();
+        }
         let Ok(file) = self.reader.open(name) else { return Value::Unknown };
         self.count(STEPS_OF_FILE);
         self.used.push(file);

@@ -167,11 +167,22 @@ pub(super) fn groups(inventory: &Inventory) -> Value {
     if inventory.is_open {
         return Value::Unknown;
     }
+    if let Some(unlisted) = &inventory.unlisted {
+        let names = inventory.groups.iter().map(|group| group.name.as_str());
+        let names = distinct(names.chain(unlisted.groups.iter().map(String::as_str)));
+        let place = inventory.place;
+        return Value::map(names.into_iter().map(|name| (Value::string(name, place), unknown_hosts(place))));
+    }
     let name = |host: &usize| Some(inventory.hosts.get(*host)?.name.clone().into());
     let groups = inventory.groups.iter();
     Value::map(
         groups.map(|group| (group.name.clone().into(), Value::list(group.hosts.iter().filter_map(name)))),
     )
+}
+
+/// As many as the usual quorum has. A loop over them shows what it writes around each name.
+fn unknown_hosts(place: Span) -> Value {
+    Value::list([place; 3].map(|place| Traced::hole(place).into()))
 }
 
 impl Scope for Variables<'_> {
@@ -299,6 +310,19 @@ impl Variables<'_> {
 
     /// The variables that nobody can set.
     fn special(&self, number: usize, host: &Traced, name: &str) -> Option<Value> {
+        if let Some(unlisted) = &self.world.inventory.unlisted {
+            match name {
+                "groups" => {}
+                "inventory_hostname"
+                | "inventory_hostname_short"
+                | "ansible_host"
+                | "group_names"
+                | "hostvars" => return Some(Value::Unknown),
+                _ if self.play.special.contains_key(name) => return Some(unknown_hosts(host.place())),
+                _ if unlisted.id_variables.contains(name) => return Some(Value::Unknown),
+                _ => {}
+            }
+        }
         Some(match name {
             "inventory_hostname" => host.clone().into(),
             "inventory_hostname_short" if address::is_ip(host.as_str()) => Value::Unknown,

@@ -1,0 +1,2 @@
+- hosts: queue
+  roles: [queue]

@@ -1,0 +1,2 @@
+number: 1
+quorum_port: 9093

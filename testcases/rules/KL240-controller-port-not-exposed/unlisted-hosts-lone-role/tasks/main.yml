@@ -1,0 +1,3 @@
+- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}
+- service: {name: firewalld, state: started}
+- ansible.posix.firewalld: {port: 9092/tcp, state: enabled, permanent: true, immediate: true}

@@ -1,0 +1,1 @@
+- template: {src: compose.yml.j2, dest: /opt/queue/compose.yml}
