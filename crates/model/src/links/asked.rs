@@ -61,7 +61,8 @@ pub fn all(node: &Node) -> Option<Vec<Asked<'_>>> {
     (found.len() == written).then_some(found)
 }
 
-pub(super) fn readable(node: &Node) -> Vec<Asked<'_>> {
+/// The entries of that list that can be read.
+pub fn readable(node: &Node) -> Vec<Asked<'_>> {
     let mut found = Vec::new();
     if let Some((setting, voters)) = node.voters()
         && has_static_voters(node) != Some(false)

@@ -5,6 +5,7 @@ pub(crate) mod bitnami;
 pub(crate) mod blocked_by_network_policy;
 pub(crate) mod changes;
 mod charts;
+mod controller_service;
 mod disks;
 mod invalid_manifest;
 mod missing_key;
@@ -40,7 +41,8 @@ pub(crate) const CHECKS: &[Check] = &[
     node(volumes::check, &[KL017, KL303, KL629]),
     node(disks::check, &[KL306, KL308]),
     run(service_port::check, &[KL226]),
-    node(service_port::of_node, &[KL226, KL227, KL240, KL246]),
+    node(service_port::of_node, &[KL226, KL227, KL246]),
+    node(controller_service::check, &[KL240]),
     run(service_without_pods::check, &[KL250]),
     cluster_or_clients(pod_names::check, &[KL119, KL226, KL227, KL801]),
     cluster(blocked_by_network_policy::check, &[KL251]),

@@ -1,4 +1,4 @@
-//! KL226, KL240, KL246 in Kubernetes: a Service with an address of its own forwards only the ports that it lists, and no pod has that address.
+//! KL226, KL246 in Kubernetes: a Service with an address of its own forwards only the ports that it lists, and no pod has that address.
 
 use std::ops::RangeInclusive;
 
@@ -94,35 +94,6 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     for advertised in node.advertised_listeners() {
         out.extend(not_in_service(cx, &advertised, &ways_to(advertised.listener.host.as_str())));
     }
-    if node.is_controller()
-        && let Some((_, voters)) = node.voters()
-    {
-        for voter in voters.iter() {
-            out.extend(controller_port_not_exposed(node, &voter, &ways_to(voter.address.host.as_str())));
-        }
-    }
-}
-
-/// The voter has the name of a Service, but none of its ports, which are `ways`.
-fn controller_port_not_exposed(node: &Node, voter: &Voter<'_>, ways: &[Way<'_>]) -> Option<Finding> {
-    let (service, _) = ways.first()?;
-    let port = voter.port()?;
-    if !service.has_all_ports || ways.iter().any(|(_, way)| way.port == port) {
-        return None;
-    }
-
-    let name = &service.name;
-    let message = format!(
-        "{} looks for its controller at {name}:{port}, but the Service {name} has no port {port}",
-        node.title()
-    );
-    let finding = Finding::at(Code::KL240, voter.entry, message)
-        .severity(Severity::Warning)
-        .label("nothing answers here")
-        .related_text(name, "forwards only the ports that it lists")
-        .help("The broker never reaches the controller, and stops.")
-        .advise(format!("Add port {port} to the Service, and set publishNotReadyAddresses: true there."));
-    Some(finding.key("controller.quorum.voters"))
 }
 
 /// The listener advertises the name of a Service, with a port that the Service does not have. `ways` are the ports that it has.
