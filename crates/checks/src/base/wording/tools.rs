@@ -5,7 +5,6 @@
 use super::form::Form;
 use crate::base::finding::task::{Shell, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};
-use crate::base::platform::bitnami_release::release_of;
 use crate::base::prelude::*;
 use model::Operator;
 use model::inferred::Inferred;
@@ -114,9 +113,6 @@ fn cleared(model: &Model, node: &Node) -> Vec<&'static str> {
 
     let mut names = Vec::from(VARIABLES);
     names.retain(|name| opener(name, value(name)).is_some());
-    if has_jmx_from_values(model, node) && !names.contains(&"JMX_PORT") {
-        names.push("JMX_PORT");
-    }
 
     // The limit may have no room for a second heap of that size. Strimzi makes the variable of `jvmOptions`.
     let shares_heap = match Form::in_revision(model, node) {
@@ -127,13 +123,6 @@ fn cleared(model: &Model, node: &Node) -> Vec<&'static str> {
         names.push(HEAP);
     }
     names
-}
-
-/// Bitnami's chart sets `JMX_PORT` for its exporter.
-fn has_jmx_from_values(model: &Model, node: &Node) -> bool {
-    let enabled =
-        release_of(model, node).and_then(|release| release.get("metrics.jmx.enabled")?.value.as_ref());
-    enabled.is_some_and(|enabled| enabled.as_str() == "true")
 }
 
 /// What a listener asks of a tool, the least first.

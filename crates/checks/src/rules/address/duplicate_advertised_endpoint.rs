@@ -1,6 +1,7 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
 use crate::base::prelude::*;
+use crate::base::wording::supply;
 use model::connections::audience::Audience;
 use model::container_files::keeps_settings;
 use model::project_of;
@@ -18,11 +19,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for advertised in
             node.advertised_listeners().into_iter().filter(|t| t.setting.origin != Origin::Image)
         {
-            let (Some(host), Some(port)) = (advertised.listener.host(), advertised.listener.port()) else {
+            let (Some(host), Some(port)) =
+                (host_of(cx, node, &advertised.listener), advertised.listener.port())
+            else {
                 continue;
             };
-            if !host.is_empty() && !address::is_wildcard(host) && port != 0 {
-                let endpoint = (advertised.listener.name, host.to_lowercase(), port);
+            if !host.is_empty() && !address::is_wildcard(&host) && port != 0 {
+                let endpoint = (advertised.listener.name, host, port);
                 endpoints.add(endpoint, Advertiser { node, advertised });
             }
         }
@@ -41,6 +44,22 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for shared in groups.into_values() {
         out.extend(finding(cx, &shared));
     }
+}
+
+/// A text that is the same for the same host. A variable of Compose has one value in its whole project.
+fn host_of(cx: &Context<'_>, node: &Node, listener: &Listener<'_>) -> Option<String> {
+    if let Some(host) = listener.host() {
+        return Some(host.to_lowercase());
+    }
+    let host = listener.host.to_text();
+    let mut text = format!("{} in {}", host.as_str(), node.process?.deployment);
+    for hole in supply::holes(&host) {
+        if !supply::has_unset_variable(cx, node, hole) {
+            return None;
+        }
+        text += &cx.sources.text(hole).replace(['{', '}'], "");
+    }
+    Some(text)
 }
 
 /// The groups in which there may be rivals. If all listen on one port, only a project can share `localhost`.
@@ -101,7 +120,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     let rivals = between.or(shared.first())?;
     // One of them has the right address. Point at the first of the others.
     let listener = &rivals.first()?.advertised.listener;
-    let (host, port) = (listener.host()?, listener.port()?);
+    let (host, port) = (listener.host.as_str(), listener.port()?);
     let right = rivals.iter().find(|a| leads_to(cx, a, host, port)).or(rivals.first())?;
     let wrong = rivals.iter().find(|a| a.node != right.node)?;
     let titles: Vec<String> = rivals.iter().map(|a| a.node.title()).collect();
@@ -109,10 +128,18 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     if rivals.iter().all(|rival| cx.model.are_siblings(rival.node, right.node)) {
         return Some(of_copies(cx, wrong, rivals.len(), between.is_some()));
     }
-    let message = format!("{} advertise the same address: {entry}", join_names(&titles));
+    // If the variable stays empty, each broker advertises its own name.
+    let is_known = listener.host().is_some();
+    let message = match is_known {
+        true => format!("{} advertise the same address: {entry}", join_names(&titles)),
+        false => format!(
+            "{} advertise the same address: one variable as the host, and port {port}",
+            join_names(&titles)
+        ),
+    };
     let mut finding = Finding::at(Code::KL225, entry, message)
         .label(format!("also the address of {}", right.node.title()))
-        .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
+        .severity(if between.is_some() && is_known { Severity::Error } else { Severity::Warning })
         .help(format!(
             "{} reach only one of these brokers, so requests for the others fail.",
             if between.is_some() { "Clients and the other brokers" } else { "Clients" }

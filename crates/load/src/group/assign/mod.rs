@@ -286,7 +286,8 @@ fn hand_out(
 }
 
 /// Do a client's servers lead to one of these brokers: by a name that it claims, or by `localhost` or an IP address that no node has, with
-/// a port that the only broker publishes? A container that a script starts may also look for a broker on itself. Many clusters have a
+/// a port that the only broker publishes? For `localhost` outside containers, any broker may publish it.
+/// A container that a script starts may also look for a broker on itself. Many clusters have a
 /// container called `kafka`, so from another project the port has to fit, too.
 fn means<'t>(
     model: &Model,
@@ -311,6 +312,9 @@ fn means<'t>(
                 process.is_some() && opens(only, port)
             }
             [only] if is_machine => is_free && model.is_machine_port(only, port),
+            _ if process.is_none() && address::is_loopback(&host) => {
+                brokers.iter().any(|node| matches!(model.through(node, port), Through::To(..)))
+            }
             _ if process.is_none() && brokers.iter().any(|node| is_behind_service(model, node, &host)) => {
                 true
             }

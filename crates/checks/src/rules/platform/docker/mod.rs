@@ -1,5 +1,6 @@
 //! Options, names and networks of Docker.
 
+mod address_outside_subnet;
 mod desktop_only_host;
 mod name_on_default_network;
 mod option_behind_image;
@@ -14,5 +15,6 @@ pub(crate) const CHECKS: &[Check] = &[
     cluster_or_clients(desktop_only_host::check, &[KL248]),
     node(name_on_default_network::check, &[KL249]),
     cluster(name_on_default_network::of_clients, &[KL249]),
+    node(address_outside_subnet::check, &[KL010]),
     node(replicated_service::check, &[KL608]),
 ];

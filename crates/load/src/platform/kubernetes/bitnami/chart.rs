@@ -232,6 +232,12 @@ impl Chart<'_> {
             let users = values.passwords("sasl.client.passwords").and(values.listed("sasl.client.users"));
             variables.extend(users.map(|users| self.variable("KAFKA_CLIENT_USERS", users)));
         }
+        if values.is_on("metrics.jmx.enabled") {
+            let port = values
+                .filled("metrics.jmx.kafkaJmxPort")
+                .unwrap_or_else(|| values.made("5555", "metrics.jmx.enabled"));
+            variables.push(self.variable("JMX_PORT", port));
+        }
         // Those of versions 22 and 23 are in the file.
         let is_in_file = |entry: &Value| {
             !values.has_roles()
@@ -270,13 +276,22 @@ impl Chart<'_> {
             ),
             ("ports", self.list(ports)),
             ("readinessProbe", self.readiness_probe(role)),
+            ("livenessProbe", self.custom_probe(role, "customLivenessProbe")),
+            ("startupProbe", self.custom_probe(role, "customStartupProbe")),
             ("resources.limits.memory", self.memory(role)),
             ("volumeMounts", self.list(mounts.into_iter().chain(self.extra(role, "extraVolumeMounts")))),
         ];
         map(place, container)
     }
 
-    /// It only matters before version 24, where a pod that waits for others has no name until the probe succeeds.
+    /// A probe with the user's own command, unless Helm fills in a part of it.
+    fn custom_probe(&self, role: Role, key: &str) -> Value {
+        let probe = self.values.written(&role.key(key));
+        let is_known = probe.has("exec.command") && probe.texts_with("{{").next().is_none();
+        if is_known { probe.clone() } else { Value::Missing }
+    }
+
+    /// The chart's own only matters before version 24, where a pod that waits for others has no name until the probe succeeds.
     fn readiness_probe(&self, role: Role) -> Value {
         let values = self.values;
         let is_default = values.written("readinessProbe.enabled").as_str() != "false"
@@ -284,7 +299,7 @@ impl Chart<'_> {
         let place = values.place("replicaCount");
         match role == Role::Any && values.pods(role) > 1 && is_default {
             true => map(place, [("tcpSocket.port", scalar(made("client", place)))]),
-            false => Value::Missing,
+            false => self.custom_probe(role, "customReadinessProbe"),
         }
     }
 

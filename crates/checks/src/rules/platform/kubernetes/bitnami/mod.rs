@@ -5,6 +5,7 @@ mod ignored_value;
 mod lost_value;
 mod overruled_value;
 mod refused_values;
+mod replaced_config;
 mod unread;
 pub(crate) mod words;
 
@@ -14,5 +15,6 @@ pub(crate) const CHECKS: &[Check] = &[
     run(ignored_value::check, &[KL670]),
     run(overruled_value::check, &[KL670]),
     run(refused_values::check, &[KL671]),
+    review(replaced_config::explain),
     run(unread::check, &[KL903]),
 ];
