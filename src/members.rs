@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use crate::names::Names;
 use engine::cluster::{ClusterRef, Table};
-use engine::diagnostic::Diagnostic;
+use engine::diagnostic::{Diagnostic, RefusedBy};
 use engine::report::Report;
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 
 /// Who belongs to which cluster.
 pub(crate) struct Members<'r> {
@@ -15,6 +15,7 @@ pub(crate) struct Members<'r> {
     pub(crate) names: HashMap<&'r str, ClusterRef>,
     /// Files; `None` for one that several clusters share.
     files: HashMap<&'r str, Option<ClusterRef>>,
+    files_of_nodes: HashSet<&'r str>,
     short_names: Table<ClusterRef, OnceCell<Names<'r>>>,
     long_names: Names<'r>,
 }
@@ -24,10 +25,14 @@ impl<'r> Members<'r> {
         let mut members = Members {
             names: HashMap::default(),
             files: HashMap::default(),
+            files_of_nodes: HashSet::default(),
             short_names: report.clusters.iter().map(|_| OnceCell::new()).collect(),
             long_names: Names::default(),
         };
         for (at, cluster) in report.clusters.entries() {
+            members
+                .files_of_nodes
+                .extend(cluster.nodes.iter().flat_map(|node| &node.files).map(String::as_str));
             let nodes = cluster.nodes.iter().map(|n| (&n.name, &n.files));
             for (name, files) in nodes.chain(cluster.clients.iter().map(|c| (&c.name, &c.files))) {
                 members.names.insert(name, at);
@@ -61,7 +66,10 @@ impl<'r> Members<'r> {
 
     pub(crate) fn cluster(&self, d: &Diagnostic, report: &Report) -> Option<ClusterRef> {
         let by_name = || d.nodes.first().and_then(|name| self.names.get(name.as_str())).copied();
-        let by_file = || self.files.get(report.sources.name(d.primary.span.file)).copied().flatten();
+        let file = report.sources.name(d.primary.span.file);
+        // That Compose rejects the project of a client says nothing about the cluster.
+        let is_apart = d.refused_by == Some(RefusedBy::Compose) && !self.files_of_nodes.contains(file);
+        let by_file = || self.files.get(file).copied().flatten().filter(|_| !is_apart);
         d.cluster.or_else(by_name).or_else(by_file)
     }
 }

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use crate::node::Node;
+use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{address, voter};
 use reading::sort::Order as _;
 use reading::text::Text;
@@ -88,4 +89,14 @@ pub fn is_meant_as_controller(node: &Node) -> bool {
 /// The same, or its roles are unknown.
 pub fn may_be_controller(node: &Node) -> bool {
     node.roles().is_none() || is_meant_as_controller(node)
+}
+
+/// Does it connect to the controllers? A ZooKeeper-mode broker does while it migrates.
+pub fn needs_controllers(node: &Node) -> bool {
+    if node.is_kraft() {
+        return true;
+    }
+    let flag = node.settings.get("zookeeper.metadata.migration.enable").and_then(|flag| flag.value.known());
+    flag.is_some_and(|flag| flag.trim().eq_ignore_ascii_case("true"))
+        && node.versions.meets(VersionSet::between((3, 4, 0), (4, 0, 0)))
 }

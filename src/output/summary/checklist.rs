@@ -22,6 +22,8 @@ const MOST_GAPS: usize = 2;
 /// Up to this length, a verdict takes in its only row.
 const LONGEST_VERDICT: usize = 90;
 
+const AFTER_FIX: &str = "can only be checked once the other problems are fixed";
+
 struct Writer<'w, 'r> {
     standing: &'w Standing<'w>,
     forecast: Option<&'w Forecast>,
@@ -133,6 +135,7 @@ impl Writer<'_, '_> {
     fn broken_checks(&mut self) -> Vec<Row> {
         let broken = self.standing.checks().filter(|answer| answer.status == Status::Broken);
         let mut rows = Vec::from_iter(broken.map(|answer| self.check(answer)));
+        rows.retain(|row| row.grade < Grade::Unknown);
         rows.dedup_by(|row, above| row.text == above.text);
         rows
     }
@@ -141,6 +144,10 @@ impl Writer<'_, '_> {
         let reason = self.short(marked_reason(answer));
         let (text, rules) = match answer.status {
             Status::Holds => (reason + &self.hint_about(answer.check).unwrap_or_default(), Vec::new()),
+            Status::Broken if self.standing.follows_from_other_check(answer) => {
+                self.rules.extend(&answer.rules);
+                (AFTER_FIX.to_owned(), Vec::new())
+            }
             Status::Broken => {
                 self.rules.extend(&answer.rules);
                 let finding = self.standing.finding_of(&answer.rules);
@@ -175,7 +182,7 @@ impl Writer<'_, '_> {
 
     fn not_checked(&mut self, answer: &Answer, reason: &str) -> String {
         let Some(gap) = self.gap_behind(answer) else {
-            return "can only be checked once the other problems are fixed".to_owned();
+            return AFTER_FIX.to_owned();
         };
         let see = self.notes.refer_to(&[gap]);
         let adds_nothing = self

@@ -55,6 +55,7 @@ impl<'s> Standing<'s> {
         match answer.status {
             Status::Holds => Grade::Good,
             Status::Unknown => Grade::Unknown,
+            Status::Broken if self.follows_from_other_check(answer) => Grade::Unknown,
             Status::Broken if self.obstacles().iter().any(stops) => Grade::Error,
             Status::Broken => {
                 self.finding_of(&answer.rules).map_or(Grade::Warning, |found| Grade::of(found.severity))
@@ -86,6 +87,20 @@ impl<'s> Standing<'s> {
 
     pub(super) fn obstacles(&self) -> &'s [Obstacle] {
         self.cluster.formation.as_ref().map_or(&[], |formation| &formation.obstacles)
+    }
+
+    /// Does it only fail because of a slip that another row reports? Node ids depend on no other setting.
+    pub(super) fn follows_from_other_check(&self, answer: &Answer) -> bool {
+        let is_own = |finding: &Diagnostic| answer.rules.contains(&finding.code);
+        let has_row =
+            |code| self.checks().any(|other| other.status == Status::Broken && other.rules.contains(&code));
+
+        let leaders = self.problems().map(|fault| fault.first);
+        let mut causes = leaders.filter(|leader| layout::with_notes(leader).any(is_own)).peekable();
+        answer.status == Status::Broken
+            && answer.check != FoundingCheck::NodeIds
+            && causes.peek().is_some()
+            && causes.all(|cause| !is_own(cause) && has_row(cause.code))
     }
 
     /// The worst finding of one of these rules, which may be the note of another. `None` if the user hides them.

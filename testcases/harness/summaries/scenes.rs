@@ -49,6 +49,27 @@ pub(super) const SUMMARIES: &[Scene] = &[
         ]
     }),
     ("a fix also changes a hint", fix_with_hint),
+    ("one slip fails one row", || edited(servers(), &[(2, "names=CONTROLLER", "names=PLAINTEXT")])),
+    ("the rest stays usable", || edited(servers(), &[(3, "name=PLAINTEXT", "name=CONTROLLER")])),
+    ("two listeners on the controller port", || edited(servers(), &[(1, ":9092", ":9093")])),
+    ("JMX on the controller port", || {
+        edited(hosts(3), &[(2, "FACTOR: 3", "FACTOR: 3\n      JMX_PORT: 9093")])
+    }),
+    ("another id on the disk", || {
+        let meta =
+            file("vm2/etc/kafka/data/meta.properties", &format!("version=1\nnode.id=3\ncluster.id={ID}\n"));
+        [servers(), vec![meta]].concat()
+    }),
+    ("one of three bootstrap servers", || {
+        let servers = "bootstrap.servers=10.0.0.1:9093,10.0.0.2:9093,10.0.0.3:9093";
+        vec![file("server.properties", &server(2).replace(&format!("voters={VOTERS}"), servers))]
+    }),
+    ("a unit on each disk", units),
+    ("a migration", migration),
+    ("a broken project of a client", || {
+        let client = "services:\n  web:\n    image: acme/web:2\n    restarts: always\n    environment: {KAFKA_BOOTSTRAP_SERVERS: '10.0.0.1:9092'}\n";
+        [hosts(3), vec![file("web/compose.yml", client)]].concat()
+    }),
     ("close sizes", || [hosts(3), vec![producer(1_048_600)]].concat()),
 ];
 
@@ -116,6 +137,49 @@ fn single() -> String {
 
 fn hosts(count: usize) -> Files {
     (1..=count).map(|id| (format!("vm{id}/compose.yml"), compose(id))).collect()
+}
+
+fn server(id: usize) -> String {
+    format!(
+        "node.id={id}
+process.roles=broker,controller
+controller.quorum.voters={VOTERS}
+controller.listener.names=CONTROLLER
+inter.broker.listener.name=PLAINTEXT
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+listeners=PLAINTEXT://10.0.0.{id}:9092,CONTROLLER://:9093
+log.dirs=/srv/kafka
+"
+    )
+}
+
+fn servers() -> Files {
+    (1..=3).map(|id| (format!("vm{id}/etc/kafka/server.properties"), server(id))).collect()
+}
+
+fn units() -> Files {
+    let unit = format!(
+        "[Service]
+ExecStartPre=/opt/kafka/bin/kafka-storage.sh format -g -t {ID} -c /etc/kafka/server.properties
+ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
+"
+    );
+    let units = (1..=3).map(|id| file(&format!("vm{id}/etc/systemd/system/kafka.service"), &unit));
+    [servers(), edited(units.collect(), &[(2, "qYt2", "8vXq")])].concat()
+}
+
+fn migration() -> Files {
+    let migrating =
+        |id| server(id) + "zookeeper.connect=10.0.0.9:2181\nzookeeper.metadata.migration.enable=true\n";
+    let controller =
+        |id| migrating(id).replace("=broker,", "=").replace(&format!("PLAINTEXT://10.0.0.{id}:9092,"), "");
+    let broker = |id| {
+        let without_roles = migrating(id).replace("process.roles=broker,controller\n", "");
+        without_roles.replace("node.id", "broker.id").replace(",CONTROLLER://:9093", "")
+    };
+    (1..=6)
+        .map(|id| (format!("vm{id}/server.properties"), if id <= 3 { controller(id) } else { broker(id) }))
+        .collect()
 }
 
 fn producer(bytes: u32) -> (String, String) {

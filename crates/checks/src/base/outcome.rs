@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 pub(crate) use crate::base::report::FoundingCheck;
 use crate::base::wording::supply;
 use model::links::asked;
-use model::quorum::is_meant_as_controller;
+use model::quorum::{is_meant_as_controller, needs_controllers};
 
 /// One of the six checks that every cluster gets an answer to.
 pub(crate) struct Founding {
@@ -109,6 +109,11 @@ pub(crate) struct Subject<'m> {
 impl<'m> Subject<'m> {
     pub(crate) fn kraft_nodes(&self) -> impl Iterator<Item = &'m Node> {
         self.members.iter().copied().filter(|node| node.is_kraft())
+    }
+
+    /// The same, and the brokers that migrate from ZooKeeper.
+    pub(crate) fn quorum_users(&self) -> impl Iterator<Item = &'m Node> {
+        self.members.iter().copied().filter(|node| needs_controllers(node))
     }
 
     pub(crate) fn uses_zookeeper(&self) -> bool {

@@ -24,7 +24,9 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
         // For each place, the clusters there, each with its first node there.
         let mut places: BTreeMap<String, BTreeMap<usize, &Node>> = BTreeMap::new();
         for (at, cluster) in clusters.iter().enumerate() {
-            for node in nodes(model, cluster).filter(|node| node.is_kraft() && node.id().is_some()) {
+            for node in
+                nodes(model, cluster).filter(|node| quorum::needs_controllers(node) && node.id().is_some())
+            {
                 if let Some(place) = place(node) {
                     places.entry(place).or_default().entry(at).or_insert(node);
                 }

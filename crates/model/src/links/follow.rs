@@ -57,7 +57,7 @@ fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>
     let mut links = Vec::new();
     let mut searches = Searches::default();
 
-    for &from in members.nodes.iter().filter(|node| node.is_kraft()) {
+    for &from in members.nodes.iter().filter(|node| quorum::needs_controllers(node)) {
         let list = entries(from);
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
@@ -77,7 +77,7 @@ fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
         return Vec::new();
     }
 
-    let peers = Peers::new(members.model, members.cluster, Node::is_kraft);
+    let peers = Peers::new(members.model, members.cluster, quorum::needs_controllers);
     unlisted
         .into_iter()
         .filter_map(|to| Some(from_peer(members, &peers, to, controller_address(to)?)))

@@ -362,7 +362,8 @@ impl Loading<'_, '_> {
                 // `extends: other.yml` with `service: kafka` below it: the fault is in `extends`, which is reported.
                 let is_lost = matches!(key, "service" | "file")
                     && tree.get(value, "extends").is_some_and(|e| super::extends::names_file(tree, e.value));
-                if main && !tree.is_merge_key(entry.key) && !is_lost {
+                let is_outdented = super::extends::outdented_key(tree, value) == Some(entry.key);
+                if main && !tree.is_merge_key(entry.key) && !is_lost && !is_outdented {
                     let message = Field::not_valid(key);
                     self.problems.refuse(values.span(entry.key), Some(name), message);
                 }

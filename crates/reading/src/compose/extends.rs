@@ -39,6 +39,21 @@ pub(super) fn names_file(tree: &yaml::Tree, extends: NodeId) -> bool {
     tree.str(extends).is_some_and(is_path)
 }
 
+/// The key `service` of this service, if its `extends` lacks one.
+pub(super) fn outdented_key(tree: &yaml::Tree, service: NodeId) -> Option<NodeId> {
+    let (extends, stray) = (tree.get(service, "extends")?.value, tree.get(service, "service")?);
+    (tree.is_mapping(extends) && tree.get(extends, "service").is_none()).then_some(stray.key)
+}
+
+/// The same for the service that has this value for `extends`.
+fn outdented_beside(tree: &yaml::Tree, extends: NodeId) -> Option<NodeId> {
+    let sections = tree.documents().iter().filter_map(|root| tree.get(*root, "services"));
+    let mut services = sections.flat_map(|section| tree.entries(section.value)).map(|entry| entry.value);
+    let own =
+        services.find(|service| tree.get(*service, "extends").is_some_and(|entry| entry.value == extends))?;
+    outdented_key(tree, own)
+}
+
 fn by_name(resets: &[Reset]) -> ByName<'_> {
     let mut all = ByName::default();
     for reset in resets {
@@ -118,7 +133,13 @@ impl Loading<'_, '_> {
             (values.string(at.node), None)
         };
         let Some(service) = service else {
-            self.problems.refuse(span, None, "`extends` does not name a service");
+            let (span, message) = match outdented_beside(values.tree(), at.node) {
+                Some(key) => {
+                    (values.span(key), "`service` belongs inside `extends`, so indent it like `file`")
+                }
+                None => (span, "`extends` does not name a service"),
+            };
+            self.problems.refuse(span, None, message);
             return None;
         };
         if depth >= DEPTH {

@@ -22,5 +22,5 @@ pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str)
     if let Some(advertised) = advertised {
         finding = finding.related_value(advertised.entry, "what clients connect to");
     }
-    finding.key("listeners")
+    finding.key("listeners").takes_port(node, listener.port())
 }

@@ -364,6 +364,13 @@ impl Finding {
         Finding { own_breaks: Some(checks), ..self }
     }
 
+    /// The node cannot open this port. If it is that of its controller, the check of that port is broken.
+    pub(crate) fn takes_port(self, node: &Node, port: Option<u16>) -> Finding {
+        let listeners = node.controller_listeners().filter(|_| node.is_controller() && port.is_some());
+        let is_of_quorum = listeners.iter().flatten().any(|listener| listener.port() == port);
+        if is_of_quorum { self.breaks(&[FoundingCheck::ControllerPort]) } else { self }
+    }
+
     pub(crate) fn broken_checks(&self) -> &'static [FoundingCheck] {
         self.own_breaks.unwrap_or(self.code.meta().breaks)
     }

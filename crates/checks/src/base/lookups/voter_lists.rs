@@ -36,7 +36,7 @@ impl<'m> Listed<'m> {
 
 /// Those of the nodes that have a static voter list.
 pub(crate) fn listed<'m>(nodes: impl Iterator<Item = &'m Node>) -> Vec<Listed<'m>> {
-    let listed = nodes.filter(|node| node.is_kraft()).filter_map(|node| {
+    let listed = nodes.filter(|node| quorum::needs_controllers(node)).filter_map(|node| {
         let (setting, voters) = node.voters()?;
         (!voters.is_empty()).then_some(Listed { node, setting, voters })
     });

@@ -257,7 +257,7 @@ fn clash(
         .key(if second.published { "ports" } else { "listeners" });
     for claim in [first, second] {
         if let Some(node) = claim.who.node {
-            finding = finding.node(node);
+            finding = finding.node(node).takes_port(node, (!claim.published).then_some(port));
         }
     }
     for (_, claim) in hits.iter().filter(|(_, c)| c.value.span() != second.value.span()) {

@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .label("taken by a listener")
             .related_value(listener.entry, "the listener")
             .help(format!("Only one of them can open the port, so Kafka stops with \"Address already in use\". Choose a free port for {what}."))
-            .key(key)
+            .takes_port(node, Some(port)).key(key)
             .key(setting.key());
         out.push(finding);
         return;

@@ -11,7 +11,7 @@ use model::Meta;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for (i, meta) in node.metas.iter().enumerate() {
-        one(node, meta, out);
+        one(cx, meta, out);
         for other in node.metas.iter().take(i) {
             two(node, other, meta, out);
         }
@@ -38,7 +38,16 @@ fn push(out: &mut Sink, node: &Node, refusing: VersionSet, finding: Finding) {
     out.extend(refusal(node, refusing, RefusedBy::Broker, finding));
 }
 
-fn one(node: &Node, meta: &Meta, out: &mut Sink) {
+/// In a pasted text, the folder has no name.
+fn directory(cx: &Context<'_>, meta: &Meta) -> String {
+    match path::parent(cx.sources.name(meta.file)) {
+        folder if folder.is_empty() || cx.is_picked(meta.file) => "this directory".to_owned(),
+        folder => format!("the directory {folder}"),
+    }
+}
+
+fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
+    let node = cx.node;
     if !node.is_kraft() {
         return;
     }
@@ -77,7 +86,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 Code::KL134,
                 stored.slice().trim(),
                 format!(
-                    "this directory was formatted for node {}, but {node} is node {}",
+                    "{} was formatted for node {}, but {node} is node {}",
+                    directory(cx, meta),
                     a.trim(),
                     b.trim()
                 ),
@@ -86,7 +96,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
             .related_value(setting.value.slice().trim(), "the configured id")
             .help(why)
             .advise(advice)
-            .key("node.id"),
+            .key("node.id")
+            .breaks(&[FoundingCheck::NodeIds]),
         );
         return;
     }
@@ -125,7 +136,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 Code::KL134,
                 stored.slice().trim(),
                 format!(
-                    "this directory was formatted for cluster {}, but {node} is set to use {}",
+                    "{} was formatted for cluster {}, but {node} is set to use {}",
+                    directory(cx, meta),
                     a.trim(),
                     wanted.unwrap_or("")
                 ),

@@ -344,7 +344,7 @@ fn ports(era: &Era<'_, '_>, listeners: &Listeners<'_>, say: &mut impl FnMut(Find
             _ => false,
         };
         if !both || era.since < (3, 6, 0) {
-            say(say::same_port(port, listener, first));
+            say(say::same_port(port, listener, first).takes_port(era.written.node, listener.port()));
             return;
         }
     }

@@ -10,7 +10,7 @@ use super::wiring::{State, Wire};
 use crate::base::lookups::founders;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use model::quorum::{has_static_voters, may_be_controller};
+use model::quorum::{has_static_voters, may_be_controller, needs_controllers};
 
 pub(super) struct Trial<'m> {
     pub(super) leader: Option<&'m Node>,
@@ -386,7 +386,7 @@ impl<'e, 'm> Election<'e, 'm> {
 
 fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
     let mut lists = HashMap::default();
-    for node in roster.nodes.iter().filter(|node| node.is_kraft()) {
+    for node in roster.nodes.iter().filter(|node| needs_controllers(node)) {
         let wires = match node.voter_ids() {
             Some(_) => roster.wiring.listed_on(node),
             None => roster.wiring.initial_on(node),

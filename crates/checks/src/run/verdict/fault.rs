@@ -141,6 +141,18 @@ impl<'m> Fault<'m> {
         !matches!(self.impact, Impact::Unusable(_) | Impact::NoImage)
     }
 
+    /// Does it make the cluster unusable even without the nodes that stay `out`?
+    pub(super) fn spoils_rest(&self, out: &[&Node]) -> bool {
+        if !matches!(self.impact, Impact::Unusable(_)) {
+            return false;
+        }
+        let is_between_brokers =
+            matches!(self.finding.damage(), Damage::Like(Harm::NoReplication | Harm::UnreachableBroker));
+        let needed = self.finding.nodes.len().min(if is_between_brokers { 2 } else { 1 });
+        let left = self.finding.nodes.iter().filter(|at| out.iter().all(|node| node.at != **at));
+        left.take(needed).count() == needed
+    }
+
     /// The reason in a verdict. The finding's own message may hold a secret.
     pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
         let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());

@@ -196,7 +196,7 @@ fn whoever_leads(
 
     let mut why = format!("{} {failure}", either_twin(faults, out).unwrap_or_else(|| join_nodes(out)));
     if out.len() < roster.nodes.len()
-        && let Some(in_use) = faults.iter().find(|fault| matches!(fault.impact, Impact::Unusable(_)))
+        && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out))
     {
         let will = if in_use.is_certain { "will" } else { "may" };
         why += &format!("; the rest {will} not be usable, because {}", in_use.describe(roster));

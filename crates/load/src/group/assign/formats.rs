@@ -147,6 +147,16 @@ impl<'m, 'p> Formats<'m, 'p> {
             return vec![Target::Node(*only)];
         }
 
+        // The folder of a host may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
+        if container.is_none()
+            && let Some(config) = format.config.as_ref().and_then(|config| config.known()?.strip_prefix('/'))
+            && let Some(nodes) =
+                path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))
+            && let [only] = nodes.as_slice()
+        {
+            return vec![Target::Node(*only)];
+        }
+
         let mut targets: Vec<ClusterRef> =
             named.iter().filter_map(|n| self.cluster_of.get(*n).copied().flatten()).collect();
         targets.dedup();

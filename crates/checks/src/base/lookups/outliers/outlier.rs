@@ -79,7 +79,7 @@ impl<'c, 'm> Peers<'c, 'm> {
     ) -> Peers<'c, 'm> {
         let nodes = cx
             .nodes(cluster)
-            .filter(|node| node.is_kraft() && !is_left_to_operator(node, "node.id"))
+            .filter(|node| model::quorum::needs_controllers(node) && !is_left_to_operator(node, "node.id"))
             .collect();
         Peers { cx, cluster, earlier_ids, nodes }
     }

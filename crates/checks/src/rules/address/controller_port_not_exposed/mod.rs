@@ -44,7 +44,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return does_not_apply("the operator opens it");
     }
 
-    for node in cx.kraft_nodes() {
+    for node in cx.quorum_users() {
         let written = cx.quorum(node)?;
         if cx.links.listed_on(node).len() != list::filled(written.value.slice()).count() {
             return Err(cx.missing(node, written.key()));
@@ -53,6 +53,10 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let blocked = cx.links.to_controllers.iter().filter(|link| link.barrier().is_some());
     for link in cx.links.listed.iter().chain(blocked) {
         has_open_port(cx, link)?;
+    }
+    // A template stands for all controllers, but a node with an id only for itself.
+    if cx.links.listed.iter().any(|link| !link.is_identified && link.to.and_then(Node::id).is_some()) {
+        cx.all_nodes()?;
     }
 
     let ports = distinct(cx.links.listed.iter().filter_map(|link| link.asked.port()));

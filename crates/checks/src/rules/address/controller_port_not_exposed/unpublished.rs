@@ -27,13 +27,13 @@ struct Controller<'m> {
 pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let (node, host_port) = (link.to?, link.asked.port()?);
     let listener = node.controller_listeners().and_then(|listeners| listeners.first().copied());
-    let container_port = match listener {
-        Some(listener) => listener.port()?,
-        // Without an image, the service only adds to one in another file, which may publish the port.
-        None if cx.image_of(node).is_none() => return None,
-        None => host_port,
-    };
+    let container_port = listener.map_or(Some(host_port), |listener| listener.port())?;
     let (process, host) = (cx.process_of(node)?, link.asked.address.host);
+    // Without an image, the service may only add to one in another file, which has the ports.
+    let may_have_base = listener.is_none() && cx.image_of(node).is_none();
+    if may_have_base && process.instance.ports.is_empty() {
+        return None;
+    }
     let is_one_project = in_one_project(cx, cx.cluster);
     let has_one_host = cx.links.listed_on(node).len() > 1
         && cx.links.listed_on(node).iter().all(|other| other.asked.host() == Some(host.as_str()));
@@ -91,6 +91,11 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
         finding = finding.severity(Severity::Warning).advise(format!(
             "This assumes that {name} is not {container_port}, because clients use that port."
         ));
+    }
+    if may_have_base {
+        finding = finding
+            .severity(Severity::Warning)
+            .advise("This assumes that no other compose file adds the port.");
     }
     let reach = if mapping.is_some_and(is_local) { " for other hosts" } else { "" };
     Some(finding.node(node).keys(KEYS).summary(format!("{node} does not publish port {host_port}{reach}")))

@@ -13,6 +13,7 @@ use model::is_finished;
 use reading::compose::{Problem, WindowsPath, is_beyond_limit};
 use reading::source::ReadError;
 
+const NO_IMAGE: &str = "`image` is missing, and the defaults depend on it";
 const OWN_FILE: &str = "To check it, name the file, or a finished copy of it, on the command line.";
 const LINKED_FILE: &str = "To check it, also give kraftlint the folder that the link leads to.";
 
@@ -66,7 +67,8 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }
-            let message = may_have_more(&mention(cx.model.workload_name(node)), &gap.why);
+            let why = if gap.span == node.anchor && lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
+            let message = may_have_more(&mention(cx.model.workload_name(node)), why);
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
         }
     }
@@ -75,6 +77,12 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
     for ((why, ..), nodes) in implied {
         out.extend(of_nodes(cx, &nodes, |names| may_have_more(&names, why)));
     }
+}
+
+/// A pasted text may just not show it.
+fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
+    !cx.is_picked(node.anchor.file)
+        && cx.process_of(node).is_some_and(|process| process.image.is_none() && process.build.is_none())
 }
 
 fn may_have_more(names: &str, why: &str) -> String {

@@ -18,7 +18,7 @@ const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of the controller 
     whose names are in controller.listener.names.";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for node in cx.members().filter(|n| n.is_kraft()) {
+    for node in cx.members().filter(|n| model::quorum::needs_controllers(n)) {
         match has_static_voters(node) {
             Some(false) => out.extend(finding(cx, node)),
             Some(true) => out.extend(left_from_sample(cx, node)),

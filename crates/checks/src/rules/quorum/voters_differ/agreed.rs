@@ -14,7 +14,7 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     }
 
     let is_static = cx.quorum(first)?.key() == VOTERS;
-    for node in cx.kraft_nodes() {
+    for node in cx.quorum_users() {
         let list = cx.quorum(node)?;
         cx.value(node, list.key())?;
         if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {

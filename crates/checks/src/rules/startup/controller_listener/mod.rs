@@ -40,7 +40,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     let (mut shown, mut assumed) = (0, 0);
     let (mut found, mut gap) = (Vec::new(), None);
-    for node in cx.kraft_nodes() {
+    for node in cx.quorum_users() {
         match compare(cx, node) {
             Ok(Compared::Differ) => shown += 1,
             Ok(Compared::DifferByDefault) => assumed += 1,
@@ -72,7 +72,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
 /// Both names, if all brokers have the same ones. Anything but a plain name may be a secret.
 fn shared_names(cx: &Subject<'_>) -> Option<String> {
-    let mut brokers = cx.kraft_nodes().filter(|node| node.is_broker());
+    let mut brokers = cx.quorum_users().filter(|node| node.is_broker() || !node.is_kraft());
     let first = brokers.next()?;
     let (of_quorum, between) = (first.lookup(NAMES).known()?, first.inter_broker()?);
 
@@ -169,6 +169,10 @@ fn shared_listener(
 ) -> Option<Finding> {
     // Kafka does not recognise a controller listener in lower case, which is KL214.
     if name.as_str() != inter_broker.name() {
+        return None;
+    }
+    // In ZooKeeper mode, it depends on what the broker advertises, which `endpoints` checks.
+    if !node.is_kraft() {
         return None;
     }
     if partly_known::is_broker(node) {
