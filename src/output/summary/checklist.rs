@@ -236,7 +236,7 @@ impl Writer<'_, '_> {
         let has_shown_cause = self.standing.problems().any(|fault| stops_node(fault.first));
         for obstacle in self.standing.obstacles() {
             let code = obstacle.code;
-            if !self.rules.insert(code) {
+            if !self.rules.insert(code) || self.standing.is_only_a_note(code) {
                 continue;
             }
             if let Some(finding) = self.standing.finding_of(&[code]) {

@@ -103,6 +103,12 @@ impl<'s> Standing<'s> {
             && causes.all(|cause| !is_own(cause) && has_row(cause.code))
     }
 
+    /// Do all findings of this rule follow from a slip that another rule reports?
+    pub(super) fn is_only_a_note(&self, rule: Code) -> bool {
+        self.problems().all(|fault| fault.first.code != rule)
+            && self.problems().flat_map(|fault| layout::with_notes(fault.first)).any(|one| one.code == rule)
+    }
+
     /// The worst finding of one of these rules, which may be the note of another. `None` if the user hides them.
     pub(super) fn finding_of(&self, rules: &[Code]) -> Option<&'s Diagnostic> {
         let mut all = self.faults.iter().flat_map(|fault| layout::with_notes(fault.first));

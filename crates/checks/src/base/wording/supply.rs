@@ -168,14 +168,21 @@ fn lacks_only_variables(cx: &Context<'_>, node: &Node, value: &Text) -> bool {
 }
 
 pub(crate) fn has_unset_variable(cx: &Context<'_>, node: &Node, place: Span) -> bool {
-    unset_variables(cx, node)
-        .any(|own| own.file == place.file && own.start < place.end && place.start < own.end)
+    unset_variable_at(cx, node, place).is_some()
 }
 
-fn unset_variables<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = Span> + use<'m> {
+/// The name of the variable of Compose that lacks a value there.
+pub(crate) fn unset_variable_at<'m>(cx: &Context<'m>, node: &Node, place: Span) -> Option<&'m str> {
+    let overlaps = |own: Span| own.file == place.file && own.start < place.end && place.start < own.end;
+    unset_variables(cx, node).find_map(|(own, name)| overlaps(own).then_some(name))
+}
+
+fn unset_variables<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = (Span, &'m str)> + use<'m> {
     let problems = cx.model.deployment_of(node.process).map_or(&[][..], |deployment| &deployment.problems);
     problems.iter().filter_map(|problem| match problem {
-        Problem::Unset { span, .. } | Problem::Required { span, .. } => Some(*span),
+        Problem::Unset { span, name, .. } | Problem::Required { span, name, .. } => {
+            Some((*span, name.as_str()))
+        }
         _ => None,
     })
 }

@@ -54,10 +54,7 @@ fn host_of(cx: &Context<'_>, node: &Node, listener: &Listener<'_>) -> Option<Str
     let host = listener.host.to_text();
     let mut text = format!("{} in {}", host.as_str(), node.process?.deployment);
     for hole in supply::holes(&host) {
-        if !supply::has_unset_variable(cx, node, hole) {
-            return None;
-        }
-        text += &cx.sources.text(hole).replace(['{', '}'], "");
+        text.extend([" ", supply::unset_variable_at(cx, node, hole)?]);
     }
     Some(text)
 }
