@@ -6,6 +6,7 @@ use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::quorum::{self, may_be_controller};
 use model::stage::Stage;
+use model::spread::is_on_unlisted_hosts;
 
 pub(super) struct Roster<'m> {
     pub(super) cx: &'m Context<'m>,
@@ -66,6 +67,7 @@ impl<'m> Roster<'m> {
 
     pub(super) fn is_single_node(&self) -> bool {
         self.count(self.nodes.iter().copied()) == 1
+            && !self.nodes.iter().any(|node| is_on_unlisted_hosts(self.cx.model, node))
     }
 
     /// The files of its stage. Of several hosts, it takes one that has a file of its own.
