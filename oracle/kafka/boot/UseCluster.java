@@ -227,7 +227,8 @@ public final class UseCluster {
             all.put("linger.ms", 0);
         }
         boolean transaction = all.containsKey("transactional.id");
-        byte[] value = new byte[100];
+        // Not a setting of Kafka. The bytes are zeros, which compress well.
+        byte[] value = new byte[Integer.parseInt(settings.getProperty("record.bytes", "100"))];
         KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
         try {
             if (transaction) {

@@ -1,11 +1,47 @@
 """Sizes and times that are accepted, but with which nodes or clients do not work."""
 
-from case import Case
+from case import Case, properties
 from shapes import one, pair, three, two_brokers
 
 A, B = "kafka-a/server.properties", "kafka-b/server.properties"
+PRODUCER = "app/producer.properties"
+
+
+def large_record(size: int, limit: int, compression: str) -> dict[str, str]:
+    """A producer with this limit sends one record. The broker accepts messages of 1 MiB, and requests of 2 MB."""
+    settings = {"max.request.size": limit, "compression.type": compression, "record.bytes": size}
+    producer = properties({"bootstrap.servers": "kafka-a:9092", **settings})
+    return one({"socket.request.max.bytes": 2_000_000}) | {PRODUCER: producer}
+
 
 CASES = [
+    Case(
+        "record-above-broker",
+        "a record above message.max.bytes",
+        large_record(1_500_000, 1_900_000, "none"),
+        f"KL401 {PRODUCER}",
+        releases=("4.3.1",),
+    ),
+    Case(
+        "record-above-socket",
+        "a record above socket.request.max.bytes",
+        large_record(3_000_000, 4_000_000, "none"),
+        f"KL403 {PRODUCER}",
+        releases=("4.3.1",),
+    ),
+    Case(
+        "record-above-socket-compressed",
+        "a record that only fits both limits of the broker once it is compressed",
+        large_record(3_000_000, 4_000_000, "gzip"),
+        releases=("4.3.1",),
+    ),
+    Case(
+        "record-above-producer-compressed",
+        "a record that only fits max.request.size once it is compressed",
+        large_record(3_000_000, 1_000_000, "gzip"),
+        releases=("4.3.1",),
+        unseen="it depends on what clients send",
+    ),
     Case(
         "heartbeat-slow-session-long",
         "a slow heartbeat, for which the controller waits",
