@@ -59,6 +59,7 @@ pub mod scripted;
 mod scripts;
 mod siblings;
 pub mod size_limits;
+pub mod misplaced_limit;
 pub mod slip;
 pub mod spread;
 mod stack;

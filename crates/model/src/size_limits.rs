@@ -3,14 +3,20 @@
 use crate::table::ClusterRef;
 use crate::unread::LooseLimit;
 use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use reading::source::{FileId, Span};
 use reading::text::Text;
 
 /// All of them.
 #[derive(Debug, Default)]
 pub struct SizeLimits {
-    /// The producers that probably write to each cluster. Each has a guess at its value.
+    /// The producers that may write to each cluster.
     pub producers: HashMap<ClusterRef, Vec<LikelyProducer>>,
+    /// For a cluster whose brokers have the limit of a producer: code that starts a producer without one.
+    pub with_default: HashMap<ClusterRef, DefaultProducer>,
+    /// The limits that code or another tool may give to the topics of each cluster.
+    pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
+    /// The topics to which each source file with a limit sends.
+    pub sent_to: HashMap<FileId, Vec<Text>>,
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
     /// The values of clients that are not plain numbers, but whose number is among these limits.
@@ -32,6 +38,60 @@ pub struct LikelyProducer {
     pub compresses: bool,
     /// The topics that it names.
     pub topics: Vec<Text>,
+    /// How likely it writes to this cluster.
+    pub reach: Reach,
+}
+
+/// How likely a producer writes to a cluster.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Reach {
+    /// Its address leads there, or nothing else is near.
+    Likely,
+    /// It is the client of another cluster, which has the same address.
+    SameAddress,
+    /// It writes to this cluster, or to one of those. For them, it is [`Unsure::SeveralClusters`].
+    OrOneOf(Vec<ClusterRef>),
+    /// A higher limit is not a finding.
+    Unsure(Unsure),
+}
+
+/// Why a producer may never write to a cluster.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Unsure {
+    /// It may as well write to another one.
+    SeveralClusters,
+    /// It names an address that no broker has.
+    OtherAddress,
+    /// It is for another stage or profile.
+    OtherStage,
+    /// One of the two is in another module, a test or an example.
+    OtherPart,
+    /// The limit is in a sample, or something overrides it.
+    NotInUse,
+    /// The path of its code suggests a test or an example.
+    TestCode,
+}
+
+/// A producer in code that sets no limit.
+#[derive(Debug, Clone)]
+pub struct DefaultProducer {
+    /// Its file.
+    pub name: String,
+    /// Where it is created.
+    pub place: Span,
+    /// What its library calls the limit.
+    pub key: &'static str,
+    /// It takes no settings from elsewhere.
+    pub is_whole: bool,
+}
+
+/// A topic that gets a limit of its own, if that code or tool runs.
+#[derive(Debug, Clone)]
+pub struct LikelyTopic {
+    /// `None` if it may be any topic.
+    pub name: Option<String>,
+    /// Its limit.
+    pub limit: LooseLimit,
 }
 
 /// The extremes of the limits that may or may not apply to a cluster. An unknown one may be any extreme.
@@ -43,8 +103,6 @@ pub struct NearbyLimits {
     pub has_producer: bool,
     /// The lowest that may be a topic's or a broker's.
     pub least_accepted: Option<LooseLimit>,
-    /// The highest that is a topic's or a broker's.
-    pub most_accepted: Option<LooseLimit>,
     /// The first that a producer's library does not have.
     pub foreign: Option<ForeignKey>,
 }
@@ -63,11 +121,8 @@ pub struct ForeignKey {
 impl NearbyLimits {
     /// Keeps the extremes of both.
     pub fn merge(&mut self, other: NearbyLimits) {
-        let highest = |both: [Option<LooseLimit>; 2]| {
-            both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX))
-        };
-        self.most_sent = highest([other.most_sent, self.most_sent]);
-        self.most_accepted = highest([other.most_accepted, self.most_accepted]);
+        let both = [other.most_sent, self.most_sent];
+        self.most_sent = both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
         self.has_producer |= other.has_producer;
         self.foreign = self.foreign.or(other.foreign);
 

@@ -52,6 +52,9 @@ pub(super) fn of(
         true => writer.in_full(),
         false => writer.in_brief(&mut verdict),
     };
+    if depth == Depth::Glance && is_alone && cluster.nodes.len() == 1 {
+        rows.splice(..0, writer.compared_sizes());
+    }
     rows.append(&mut verdict.rows);
 
     // What is broken today survives no failure.
@@ -128,6 +131,12 @@ impl Writer<'_, '_> {
         let checks =
             self.standing.checks().filter(|answer| has_all || answer.status != Status::NotApplicable);
         checks.map(|answer| self.check(answer)).collect()
+    }
+
+    /// Even a single node is compared with its producers.
+    fn compared_sizes(&mut self) -> Option<Row> {
+        let answer = self.standing.checks().find(|answer| answer.check == FoundingCheck::MessageSizes)?;
+        (answer.status == Status::Holds).then(|| self.check(answer))
     }
 
     fn broken_checks(&mut self) -> Vec<Row> {

@@ -38,6 +38,8 @@ pub(super) struct Clues {
     pub(super) consumes: bool,
     /// It has the settings of a broker, or changes them.
     pub(super) configures_server: bool,
+    /// It changes settings while Kafka runs.
+    pub(super) alters_configs: bool,
 }
 
 impl Clues {
@@ -56,6 +58,7 @@ impl Clues {
         let mut clues = Clues { profile: client.profile.clone(), ..Clues::default() };
         clues.topics.clone_from(&client.output.topics);
         if !client.asks_default {
+            clues.names_brokers = !client.bootstrap.is_empty();
             client.bootstrap.iter().for_each(|(_, servers)| clues.add_brokers(servers.slice(), true));
         }
 
@@ -73,6 +76,7 @@ impl Clues {
         self.names_brokers |= has(&["bootstrap", "brokers", "brokerlist"]);
         self.produces |= has(&["produce", "acks", "lingerms"]) || statement.as_str().contains(" -P");
         self.consumes |= has(&["consume", "groupid"]) || statement.as_str().contains(" -C");
+        self.alters_configs |= has(&["alterconfig", "addconfig"]);
         self.configures_server |=
             has(&OF_SERVERS) || has(&["alterconfig"]) || names_server(statement.as_str());
         self.compresses |=
@@ -96,11 +100,25 @@ impl Clues {
         let with_defaults = Text::decoded(text.as_str().replace(":-", ": "), text.span());
         for found in addresses(with_defaults.slice()) {
             let Some((host, port)) = host_and_port(found.as_str()) else { continue };
-            if is_for_brokers || (9092..=9098).contains(&(port % 10_000)) {
+            let is_broker = is_for_brokers || (9092..=9098).contains(&(port % 10_000));
+            if is_broker && !is_in_sentence(text.as_str(), found.as_str()) {
                 self.brokers.insert((host.to_ascii_lowercase(), port));
             }
         }
     }
+}
+
+/// An address in a message or a help text is only an example. One in a command is not.
+fn is_in_sentence(statement: &str, address: &str) -> bool {
+    const FEWEST_WORDS: usize = 3;
+    let Some((before, _)) = statement.split_once(address) else { return false };
+    let Some(quote) = ['"', '\'', '`'].into_iter().find(|quote| before.matches(*quote).count() % 2 == 1) else {
+        return false;
+    };
+
+    let text = before.rsplit(quote).next().unwrap_or_default();
+    let words = text.split([' ', ',']).filter(|word| !word.is_empty() && word.chars().all(char::is_alphabetic));
+    words.count() >= FEWEST_WORDS && !text.contains(" -")
 }
 
 /// Does it name the image of a broker, its file, or the tool that changes its settings?

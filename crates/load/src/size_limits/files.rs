@@ -15,7 +15,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {
 
     let files = reader.files;
     for name in files.listed(&by_name::is_program) {
-        if reader.sources.find(&name).is_some() || !is_of_program(reader, model, &name) {
+        if reader.sources.find(&name).is_some() || is_of_others(reader, model, &name) {
             continue;
         }
         if code_search::with_sign(reader, &name).is_some_and(|text| has_limit(text.bytes()))
@@ -35,6 +35,16 @@ pub(super) fn may_compute_values(file: &str) -> bool {
         || by_name::is_for_provisioning(file)
         || by_name::may_be_shell(file)
         || file.ends_with(".conf")
+}
+
+pub(super) fn is_of_others(reader: &Reader<'_>, model: &Model, file: &str) -> bool {
+    by_name::is_copied_or_built(file, reader.names.top(model, file))
+}
+
+/// Is it the code of a test or an example, by its path?
+pub(super) fn is_test_code(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
+    let name = reader.sources.name(file);
+    by_name::is_program(name) && !is_of_program(reader, model, name)
 }
 
 /// False for tests, examples and the libraries of others.

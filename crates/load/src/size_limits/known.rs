@@ -3,16 +3,17 @@
 use std::rc::Rc;
 
 use super::clues::Clues;
-use super::mention::{Mention, Size};
+use super::mention::{KEY, Mention, Size};
+use super::outline::Outline;
 use super::owner::Owner;
-use crate::shared::limit_names::{self, Name, has_limit};
+use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
+use knowledge::neighbour::connect;
+use model::misplaced_limit::producer_variable;
+use reading::words::starts_with_any;
 use model::finished::Finished;
 use model::inferred::Inferred;
 use model::{ClusterRef, Clusters, is_finished};
-
-pub(super) const KEY: &str = "max.request.size";
 
 type Line = (FileId, usize);
 
@@ -34,8 +35,13 @@ pub(super) struct Known<'m> {
     followed: HashSet<String>,
     /// The limits of clients that are not plain numbers.
     formulas: HashMap<Line, Vec<&'m Text>>,
-    /// The variables of containers that have a limit in their name or value.
-    variables: HashMap<Line, (ProcessRef, &'m Variable)>,
+    /// The variables of containers that have a limit in their name or value: one for each deployment.
+    variables: HashMap<Line, Vec<(ProcessRef, &'m Variable)>>,
+    /// The keys and variables that nothing reads.
+    ignored: HashMap<Line, Vec<Span>>,
+    /// The files of all deployments, and their folders.
+    deployed: HashSet<FileId>,
+    deployed_folders: HashSet<&'m str>,
     /// The limits on the command lines of tools, with the variables of their script filled in.
     options: HashMap<Line, &'m Text>,
     /// The key of a broker in the file of a Java client, which ignores it.
@@ -51,6 +57,7 @@ impl<'m> Known<'m> {
         named: &[(FileId, Vec<Name>)],
     ) -> Known<'m> {
         let of_neighbours = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
+        let deployed = model.files_of_deployments();
         let mut known = Known {
             model,
             sources,
@@ -62,6 +69,9 @@ impl<'m> Known<'m> {
             followed: HashSet::default(),
             formulas: HashMap::default(),
             variables: HashMap::default(),
+            ignored: HashMap::default(),
+deployed_folders: deployed.iter().map(|file| path::parent(sources.name(*file))).collect(),
+deployed,
             options: HashMap::default(),
             misplaced: HashSet::default(),
             files_of_clients: of_neighbours
@@ -70,6 +80,9 @@ impl<'m> Known<'m> {
         };
         known.add_clients();
         known.add_variables();
+        for key in ignored_keys(model) {
+            known.ignored.entry(line(sources, key.span())).or_default().push(key.span());
+        }
         for (key, value) in model.tools.iter().flat_map(|tool| &tool.call.properties) {
             if has_limit(key.as_str().as_bytes()) {
                 known.options.insert(line(sources, key.span()), value);
@@ -111,8 +124,10 @@ impl<'m> Known<'m> {
         for (at, process) in self.model.processes() {
             for variable in &process.environment {
                 let mut texts = variable.value.iter().chain([&variable.name]);
-                if let Some(text) = texts.rfind(|text| has_limit(text.as_str().as_bytes())) {
-                    self.variables.entry(line(self.sources, text.span())).or_insert((at, variable));
+                let Some(text) = texts.rfind(|text| has_limit(text.as_str().as_bytes())) else { continue };
+                let users = self.variables.entry(line(self.sources, text.span())).or_default();
+                if users.last().is_none_or(|(last, _)| last.deployment != at.deployment) {
+                    users.push((at, variable));
                 }
             }
         }
@@ -124,7 +139,9 @@ impl<'m> Known<'m> {
         // Of the places that define one variable, the others are overridden or for another stage.
         let is_replaced =
             by_name::has_variables(self.sources.name(file)) && self.followed.contains(&name.written);
-        is_replaced || self.lines.contains(&line(self.sources, place)) || self.is_saved(place, name)
+        let line = line(self.sources, place);
+        let is_ignored = self.ignored.get(&line).into_iter().flatten().any(|key| key.contains(place));
+        is_replaced || is_ignored || self.lines.contains(&line) || self.is_saved(place, name)
     }
 
     /// Is it the limit of a server, where the saved files of the nodes show what became of it?
@@ -141,9 +158,19 @@ impl<'m> Known<'m> {
         self.files_of_clients.contains(&file)
     }
 
-    /// The container that gets this limit in a variable.
-    pub(super) fn process(&self, mention: &Mention) -> Option<ProcessRef> {
-        self.variables.get(&line(self.sources, mention.place)).map(|(at, _)| *at)
+    /// Is it in a service of a compose file that the projects beside it do not use?
+    pub(super) fn is_left_out(&self, mention: &Mention, outline: &Outline<'_>) -> bool {
+        let file = mention.place.file;
+        let path = self.sources.name(file);
+        let headings = Vec::from_iter(outline.headings(mention.name.range.start).map(str::trim));
+        let is_in_service = headings.last() == Some(&"services:")
+            && headings.iter().any(|own| starts_with_any(own, &["environment:", "command:", "entrypoint:"]));
+
+        is_in_service
+            && !by_name::is_template(path)
+            && !self.deployed.contains(&file)
+            && self.deployed_folders.contains(path::parent(path))
+            && !self.variables.contains_key(&line(self.sources, mention.place))
     }
 
     /// The values of clients that this mention stands for.
@@ -153,56 +180,79 @@ impl<'m> Known<'m> {
         lines.into_iter().filter_map(|line| self.formulas.get(&line)).flatten().map(|value| value.span())
     }
 
-    /// The model knows better than the text what a container or a tool gets.
-    pub(super) fn complete(&self, mention: &mut Mention) {
+    /// The model knows better than the text what a container or a tool gets. Each deployment may have another value.
+    pub(super) fn complete(&self, mut mention: Mention) -> Vec<Mention> {
         let line = line(self.sources, mention.place);
         if self.misplaced.contains(&line) {
             mention.owner = Owner::Unclear;
         }
+        set_value(&mut mention, self.options.get(&line).copied());
 
-        let variable = self.variables.get(&line);
-        let value = variable.and_then(|(_, own)| own.value.as_ref()).or(self.options.get(&line).copied());
-        if let Some(size) = value.and_then(|value| Size::of(&mention.name, value)) {
-            (mention.size, mention.default_of, mention.refers_to) = (Some(size), None, None);
-        }
+        let Some(users) = self.variables.get(&line) else { return vec![mention] };
+        users.iter().map(|(at, variable)| self.in_container(mention.clone(), *at, variable)).collect()
+    }
 
-        let Some(process) = variable.and_then(|(at, _)| self.model.process(*at)) else { return };
-        let clues = Clues::of_process(process);
+    fn in_container(&self, mut mention: Mention, at: ProcessRef, variable: &Variable) -> Mention {
+        set_value(&mut mention, variable.value.as_ref());
+        let clues = self.model.process(at).map(Clues::of_process).unwrap_or_default();
         if clues.configures_server && !clues.names_brokers && mention.owner == Owner::Producer {
             mention.owner = Owner::Unclear;
         }
         mention.clues.insert(0, Rc::new(clues));
+        Mention { process: Some(at), ..mention }
     }
 
-    /// The limits of the clients that belong to no cluster.
-    pub(super) fn strays(&self) -> Vec<(Mention, &Member<'m>)> {
+    /// The limits among the settings of clients.
+    pub(super) fn settings(&self) -> Vec<(Mention, &Member<'m>)> {
         let mut found = Vec::new();
-        for member in self.members.iter().filter(|member| member.cluster.is_none()) {
+        for member in &self.members {
             for setting in model::producer_settings(member.client).filter_map(|settings| settings.get(KEY)) {
-                found.extend(of_setting(setting).map(|mention| (mention, member)));
+                found.extend(of_setting(setting, member.client).map(|mention| (mention, member)));
             }
         }
         found
     }
 }
 
-fn of_setting(setting: &Setting) -> Option<Mention> {
-    let name = Name {
-        written: setting.name.to_string(),
-        has_prefix: setting.name.as_str() != KEY,
-        ..limit_names::all(KEY.as_bytes()).pop()?
-    };
+fn set_value(mention: &mut Mention, value: Option<&Text>) {
+    if let Some(size) = value.and_then(|value| Size::of(&mention.name, value)) {
+        (mention.size, mention.default_of, mention.refers_to) = (Some(size), None, None);
+    }
+}
+
+fn of_setting(setting: &Setting, client: &Client) -> Option<Mention> {
+    let key = setting.name.as_str();
+    let mention = Mention::of_producer(key, setting.value.span())?;
     Some(Mention {
-        place: setting.value.span(),
-        owner: Owner::Producer,
-        size: Size::of(&name, &setting.value),
-        default_of: None,
-        refers_to: None,
-        whole_key: bare(&name.written),
-        profile: name.written.strip_prefix('%').and_then(|key| key.split('.').next()).map(str::to_owned),
-        clues: Vec::new(),
-        name,
+        size: Size::of(&mention.name, &setting.value),
+        profile: key.strip_prefix('%').and_then(|key| key.split('.').next()).map(str::to_owned),
+        process: client.process,
+        ..mention
     })
+}
+
+/// Limits that never reach the producer that they are meant for. KL401 and KL876 report most of them.
+fn ignored_keys(model: &Model) -> Vec<&Text> {
+    const IN_CONNECTOR: [&str; 7] = [
+        "max.request.size",
+        "message.max.bytes",
+        "producer.max.request.size",
+        "producer.message.max.bytes",
+        "producer.max.message.bytes",
+        "producer.override.message.max.bytes",
+        "producer.override.max.message.bytes",
+    ];
+    let mut keys = Vec::from_iter(model.nodes.iter().filter_map(|node| Some(&producer_variable(model, node)?.name)));
+
+    for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
+        let own = [KEY, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));
+        keys.extend(own.into_iter().flatten().map(|setting| &setting.name));
+    }
+    for connector in model.connectors.iter().filter(|own| !connect::has_own_clients(own.class.as_str())) {
+        let own = connector.settings.members.iter().map(|(key, _)| key);
+        keys.extend(own.filter(|key| IN_CONNECTOR.contains(&key.as_str())));
+    }
+    keys
 }
 
 fn line(sources: &Sources, place: Span) -> Line {

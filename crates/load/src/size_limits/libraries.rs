@@ -189,6 +189,12 @@ impl Finder<'_> {
     }
 }
 
+/// What the library of this code calls its limit, if it has one.
+pub(super) fn key_in(code: &str) -> Option<&'static str> {
+    let key = shown_by(code).first()?.key;
+    (!key.is_empty()).then_some(key)
+}
+
 fn ends_with_key(written: &str, library: &Library) -> bool {
     !library.key.is_empty() && written.ends_with(library.key)
 }
@@ -196,8 +202,8 @@ fn ends_with_key(written: &str, library: &Library) -> bool {
 /// A script or YAML may be for several programs, so only the statement and its headings count.
 fn around(name: &Name, outline: &Outline<'_>) -> Libraries {
     let at = name.range.start;
-    let texts = [name.written.as_str(), outline.before(at)].into_iter().chain(outline.headings(at));
-    texts.flat_map(shown_by).collect()
+    let own = [name.written.as_str(), outline.before(at)].into_iter().flat_map(shown_by);
+    own.chain(outline.headings(at).flat_map(shown_by)).collect()
 }
 
 fn shown_by(text: &str) -> Libraries {

@@ -7,6 +7,7 @@ use super::known::Known;
 use super::mention::{Mention, Size};
 use super::outline::Outline;
 use super::owner::{self, Owner};
+use super::topics;
 use super::value::{self, Value};
 use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
@@ -20,7 +21,7 @@ pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, 
     let mut found = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
         let (path, names) = (reader.sources.name(file), limit_names::all(reader.sources.file(file).bytes()));
-        if !names.is_empty() && (!by_name::is_program(path) || files::is_of_program(reader, model, path)) {
+        if !names.is_empty() && (!by_name::is_program(path) || !files::is_of_others(reader, model, path)) {
             found.push((file, names));
         }
     }
@@ -60,8 +61,9 @@ pub(super) fn in_file(
         {
             mention.size = None;
         }
-        known.complete(&mut mention);
-        found.push(mention);
+        if !known.is_left_out(&mention, &outline) {
+            found.extend(known.complete(mention));
+        }
     }
     found
 }
@@ -79,7 +81,7 @@ pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -
     }
 
     let (mut size, mut default_of, mut refers_to) = (None, None, None);
-    match value::after(code.as_str(), &name, by_name::is_program(path)) {
+    match value_of(&name, owner, code, outline, path) {
         Value::Number(number) => {
             let bytes = number.amount.saturating_mul(name.unit?);
             size = Some(Size { bytes, written: code.slice().range(number.range).to_text() });
@@ -95,17 +97,32 @@ pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -
         Value::Absent => refers_to = Some(name.clone()),
     }
 
+    let place = Span::new(code.file(), name.range.clone());
+    let creates_topic = owner == Owner::Cluster && by_name::is_source(path);
     Some(Mention {
-        place: Span::new(code.file(), name.range.clone()),
         whole_key: outline.path(at) + &bare(&name.written),
         profile: profile(&name, outline),
         clues: vec![outline.clues(at), outline.common_clues()],
-        name,
-        owner,
+        topic: if creates_topic { topics::created_at(code, at, outline.constants()) } else { None },
         size,
         default_of,
         refers_to,
+        ..Mention::new(name, place, owner)
     })
+}
+
+fn value_of(name: &Name, owner: Owner, code: &Text, outline: &Outline<'_>, path: &str) -> Value {
+    let value = value::after(code.as_str(), name, by_name::is_program(path));
+    let may_be_constant = match &value {
+        Value::Unknown => true,
+        // Otherwise, the constant is a mention of its own.
+        Value::Named(other) => owner == Owner::Cluster || other.unit.is_none(),
+        Value::Number(_) | Value::Absent => false,
+    };
+    if !may_be_constant || !by_name::is_source(path) {
+        return value;
+    }
+    value::with_constants(code.as_str(), name, outline.constants()).map_or(value, Value::Number)
 }
 
 /// `getMaxRequestSize()` sets nothing. Where its result goes to a producer, the name of that setting counts.

@@ -1,9 +1,11 @@
 //! The rough shape of a file in any format: which blocks a statement is in, and which program it is for.
 
+use std::cell::OnceCell;
 use std::ops::Range;
 use std::rc::Rc;
 
 use super::clues::Clues;
+use super::constants::Constants;
 use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
@@ -30,6 +32,7 @@ pub(super) struct Outline<'t> {
     keys: HashSet<(Option<usize>, String)>,
     /// The parents of the statements that configure a web server.
     web_blocks: HashSet<Option<usize>>,
+    constants: OnceCell<Constants<'t>>,
 }
 
 impl<'t> Outline<'t> {
@@ -71,6 +74,10 @@ impl<'t> Outline<'t> {
         }
         outline.parts = parts.into_iter().map(Rc::new).collect();
         outline
+    }
+
+    pub(super) fn constants(&self) -> &Constants<'t> {
+        self.constants.get_or_init(|| Constants::of(self.code))
     }
 
     fn statement(&self, at: usize) -> Option<&Statement> {

@@ -46,6 +46,10 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
         return Owner::Cluster;
     }
 
+    if is_among_keys_of_broker(name, outline) {
+        return if name.is_shared() { Owner::Cluster } else { Owner::Other };
+    }
+
     let mut levels = vec![words(&name.written), words(&without_other_entries(before))];
     levels.extend(outline.headings(at).map(|heading| words(&without_other_entries(heading))));
     if !is_source && levels.len() == HEADING {
@@ -158,6 +162,16 @@ fn is_spelled_as_in_kafka(name: &Name) -> bool {
         "max_send_limit_bytes",
     ];
     ends_with_any(&name.written, &KEYS)
+}
+
+/// In a block with the settings of a broker, the key of a producer has no effect.
+fn is_among_keys_of_broker(name: &Name, outline: &Outline<'_>) -> bool {
+    let at = name.range.start;
+    matches!(name.written.as_str(), "max.request.size" | "message.max.bytes")
+        && outline.headings(at).next().is_some()
+        && outline.has_sibling(at, &["replicafetchmaxbytes", "socketrequestmaxbytes"])
+        && !outline.has_sibling(at, &["bootstrapservers", "acks"])
+        && !outline.headings(at).any(|heading| last_of(PRODUCER, &words(heading)).is_some())
 }
 
 fn is_of_topic(name: &Name) -> bool {

@@ -5,11 +5,12 @@ use std::rc::Rc;
 use super::clues::Clues;
 use super::files;
 use super::known::{Known, Member};
-use super::mention::Mention;
+use super::mention::{KEY, Mention};
 use super::outline::Outline;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
-use model::ClusterRef;
+use model::size_limits::Unsure;
+use model::{ClusterRef, DeploymentRef};
 use reading::comments;
 
 /// Where programs keep the address of their brokers, if it is not beside the limit.
@@ -31,30 +32,34 @@ const SETTINGS: [&str; 12] = [
 pub(super) struct Program {
     pub(super) name: String,
     pub(super) file: FileId,
-    /// The cluster of its client, if that is known.
-    pub(super) cluster: Option<ClusterRef>,
+    /// The clusters of the clients that have this limit.
+    pub(super) homes: Vec<ClusterRef>,
+    /// The deployments that start it with this limit.
+    pub(super) deployments: Vec<DeploymentRef>,
+    /// Only they give it this limit. Otherwise it is in the program's own files, and counts wherever that runs.
+    pub(super) is_bound: bool,
     pub(super) profile: Option<String>,
-    /// Nothing suggests that the limit is a sample, for a test, or overridden.
-    pub(super) is_in_use: bool,
+    /// The profiles that have another limit.
+    pub(super) replaced_in: Vec<String>,
+    /// What suggests that the limit is never used.
+    pub(super) unused: Option<Unsure>,
+    pub(super) compresses: bool,
     pub(super) topics: Vec<Text>,
     /// The nearest come first.
     pub(super) clues: Vec<Rc<Clues>>,
 }
 
-impl Program {
-    pub(super) fn compresses(&self) -> bool {
-        self.clues.iter().any(|clues| clues.compresses)
-    }
-}
-
 pub(super) struct Programs<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
-    known: &'m Known<'m>,
     by_process: HashMap<ProcessRef, &'m Member<'m>>,
     by_file: HashMap<FileId, &'m Member<'m>>,
     /// The containers by the folder from which they are built.
-    by_folder: HashMap<&'m str, &'m Member<'m>>,
+    by_folder: HashMap<&'m str, Vec<ProcessRef>>,
+    /// The deployments that each file is a part of.
+    deployments: HashMap<FileId, Vec<DeploymentRef>>,
+    /// The clients in files, by folder. A profile adds to the settings beside it.
+    beside: HashMap<&'m str, Vec<&'m Member<'m>>>,
     /// The addresses that tools use with a file of this name.
     of_tools: HashMap<&'m str, Rc<Clues>>,
     /// The clues in the [`SETTINGS`] of each folder, as far as someone has asked.
@@ -68,15 +73,24 @@ impl<'m> Programs<'m> {
         let mut all = Programs {
             reader,
             model,
-            known,
             by_process: HashMap::default(),
             by_file: HashMap::default(),
             by_folder: HashMap::default(),
+deployments: HashMap::default(),
+beside: HashMap::default(),
             of_tools: of_tools(model),
             of_folders: HashMap::default(),
             variables: HashSet::default(),
         };
         known.members.iter().for_each(|member| all.add(member));
+        for (at, process) in model.processes().filter(|(at, _)| model.node_of(*at).is_none()) {
+            if let Some(folder) = process.build.as_ref().and_then(|build| build.folder.as_deref()) {
+                all.by_folder.entry(folder).or_default().push(at);
+            }
+        }
+        for (at, deployment) in model.deployments.entries() {
+            deployment.files.iter().for_each(|file| all.deployments.entry(*file).or_default().push(at));
+        }
         all
     }
 
@@ -84,15 +98,13 @@ impl<'m> Programs<'m> {
         let Some(at) = member.client.process else {
             if !self.model.is_script(member.client) {
                 self.by_file.entry(member.client.anchor.file).or_insert(member);
+self.beside.entry(&member.client.folder).or_default().push(member);
             }
             return;
         };
         self.by_process.insert(at, member);
 
         let Some(process) = self.model.process(at) else { return };
-        if let Some(folder) = process.build.as_ref().and_then(|build| build.folder.as_deref()) {
-            self.by_folder.entry(folder).or_insert(member);
-        }
         let setup = self.setup(process.file);
         self.variables.extend(process.environment.iter().map(|own| (setup, bare(own.name.as_str()))));
     }
@@ -107,12 +119,10 @@ impl<'m> Programs<'m> {
         let file = reader.sources.origin(mention.place).file;
         let path = reader.sources.name(file);
 
-        let process = member.map_or_else(|| self.known.process(mention), |member| member.client.process);
-        let own = member.or_else(|| match process {
+        let own = member.or_else(|| match mention.process {
             Some(at) => self.by_process.get(&at).copied(),
             None => self.by_file.get(&mention.place.file).copied(),
         });
-        let mut cluster = own.and_then(|own| own.cluster);
         let mut clues = mention.clues.clone();
         clues.extend(own.map(|own| Rc::clone(&own.clues)));
 
@@ -120,27 +130,88 @@ impl<'m> Programs<'m> {
             Some(own) if by_name::profile(path).is_some() => own.client.profile.clone(),
             _ => clues.first()?.profile.clone().or(by_name::profile(path).map(str::to_owned)),
         });
-
-        if process.is_none() {
-            let built = path::folders_above(path).find_map(|folder| self.by_folder.get(folder));
-            cluster = cluster.or(built.and_then(|built| built.cluster));
-            clues.extend(built.map(|built| Rc::clone(&built.clues)));
-            clues.extend(self.of_tools.get(path::file_name(path)).cloned());
-            clues.extend(self.in_settings_above(file));
-        }
-
-        let name = match (own, process.and_then(|at| model.process(at))) {
+        let name = match (own, mention.process.and_then(|at| model.process(at))) {
             (Some(own), _) => own.client.name.clone(),
             (None, Some(process)) => process.name.to_string(),
             (None, None) => reader.names.below_root(path).to_owned(),
         };
-        let is_in_use = process.is_some() || self.is_in_use(mention, file);
         // Code may name its topics in any way.
         let topics = match clues.first() {
             Some(own) if !by_name::is_program(path) => own.topics.clone(),
             _ => Vec::new(),
         };
-        Program { name, file, cluster, profile, is_in_use, topics, clues }
+
+        let mut program = Program {
+            name,
+            file,
+            homes: Vec::from_iter(own.and_then(|own| own.cluster)),
+            deployments: Vec::from_iter(mention.process.map(|at| at.deployment)),
+            is_bound: mention.process.is_some(),
+            profile,
+            replaced_in: Vec::new(),
+            unused: None,
+            compresses: mention.compresses,
+            topics,
+            clues,
+        };
+        if mention.process.is_none() {
+            self.add_surroundings(&mut program, mention);
+        }
+        program.compresses |= program.clues.iter().any(|clues| clues.compresses);
+        program
+    }
+
+    /// What other files say about a limit that is not in a variable of a container.
+    fn add_surroundings(&mut self, program: &mut Program, mention: &Mention) {
+        let path = self.reader.sources.name(program.file);
+        let is_of_spring = path::file_name(path).starts_with("application") && !by_name::is_program(path);
+        let beside = self.beside.get(path::parent(path)).filter(|_| is_of_spring).cloned().unwrap_or_default();
+        if program.profile.is_none() {
+            program.replaced_in = beside.iter().filter_map(|other| replacing_profile(other.client, mention)).collect();
+        }
+
+        match self.deployments.get(&program.file) {
+            Some(all) => (program.deployments, program.is_bound) = (all.clone(), true),
+            None => self.add_containers(program, path),
+        }
+        program.clues.extend(self.of_tools.get(path::file_name(path)).cloned());
+        if program.profile.is_some() {
+            let common = beside.iter().filter(|other| other.client.profile.is_none());
+            program.clues.extend(common.map(|other| Rc::clone(&other.clues)));
+        }
+        program.clues.extend(self.in_settings_above(program.file));
+
+        if files::is_test_code(self.reader, self.model, program.file) {
+            program.unused = Some(Unsure::TestCode);
+        } else if !self.is_in_use(mention, program.file) {
+            program.unused = Some(Unsure::NotInUse);
+        }
+    }
+
+    /// Those that are built from its folder, and run with a profile in which the limit counts.
+    fn add_containers(&self, program: &mut Program, path: &str) {
+        let built = path::folders_above(path).find_map(|folder| self.by_folder.get(folder));
+        let mut containers = built.cloned().unwrap_or_default();
+        let active = |at: &ProcessRef| self.model.process(*at).map(active_profiles).unwrap_or_default();
+        let has_profile = |at: &ProcessRef, profile: &String| active(at).contains(&profile.as_str());
+
+        containers.retain(|at| !program.replaced_in.iter().any(|other| has_profile(at, other)));
+        match &program.profile {
+            Some(own) if containers.iter().any(|at| !active(at).is_empty()) => {
+                containers.retain(|at| has_profile(at, own));
+                program.is_bound = !containers.is_empty();
+            }
+            _ => containers.retain(|at| self.by_process.contains_key(at)),
+        }
+        // One container stands for all of its deployment.
+        containers.dedup_by_key(|at| at.deployment);
+
+        let members = Vec::from_iter(containers.iter().filter_map(|at| self.by_process.get(at)));
+        if program.homes.is_empty() {
+            program.homes = distinct(members.iter().filter_map(|member| member.cluster));
+        }
+        program.clues.extend(members.iter().map(|member| Rc::clone(&member.clues)));
+        program.deployments = containers.iter().map(|at| at.deployment).collect();
     }
 
     fn is_in_use(&self, mention: &Mention, file: FileId) -> bool {
@@ -168,6 +239,18 @@ impl<'m> Programs<'m> {
         }
         Vec::new()
     }
+}
+
+fn active_profiles(process: &Process) -> Vec<&str> {
+    let list = process.variable("SPRING_PROFILES_ACTIVE").and_then(|variable| variable.value.as_ref());
+    list.into_iter().flat_map(|list| list.as_str().split(',')).map(str::trim).collect()
+}
+
+/// The profile of a client that has another limit than this one.
+fn replacing_profile(client: &Client, mention: &Mention) -> Option<String> {
+    let own = model::producer_settings(client).find_map(|settings| settings.get(KEY))?;
+    let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
+    client.profile.clone().filter(|_| !own.value.span().contains(place))
 }
 
 /// No finding points into these files, so they do not become sources: their text has a place in `file`.

@@ -1,8 +1,7 @@
 //! One limit often has several places: a variable, its default, and the code that hands it to the producer.
 //! They are matched by name within a setup, so that the limit counts once, where its number is.
 
-use super::known::KEY;
-use super::mention::{Mention, Size};
+use super::mention::{KEY, Mention, Size};
 use super::owner::Owner;
 use crate::shared::limit_names::{Name, REQUEST};
 use crate::shared::prelude::*;
@@ -15,8 +14,8 @@ pub(super) struct References<'m> {
     variables: HashMap<(&'m str, String), Text>,
     /// The names that have a number, by setup.
     defined: HashSet<(&'m str, String)>,
-    /// The names whose values producers take.
-    used: HashSet<(&'m str, String)>,
+    /// The names whose values producers take, and whether all of these compress.
+    used: HashMap<(&'m str, String), bool>,
 }
 
 impl<'m> References<'m> {
@@ -26,7 +25,7 @@ impl<'m> References<'m> {
             sources,
             variables: HashMap::default(),
             defined: HashSet::default(),
-            used: HashSet::default(),
+            used: HashMap::default(),
         };
         mentions.iter().for_each(|mention| all.add(mention));
 
@@ -56,7 +55,8 @@ impl<'m> References<'m> {
         if mention.owner == Owner::Producer
             && let Some(other) = mention.refers_to.as_ref().filter(|other| other.range != mention.name.range)
         {
-            self.used.insert((setup, other.identifier().to_owned()));
+            let compresses = mention.clues.iter().any(|clues| clues.compresses);
+*self.used.entry((setup, other.identifier().to_owned())).or_insert(true) &= compresses;
         }
 
         let Some(size) = &mention.size else { return };
@@ -88,10 +88,11 @@ impl<'m> References<'m> {
     /// Gives a mention what the others say about it.
     pub(super) fn complete(&self, mention: &mut Mention) {
         let setup = self.setup(mention.place.file);
-        if mention.owner == Owner::Unclear
-            && self.used.contains(&(setup, mention.name.identifier().to_owned()))
-        {
-            mention.owner = Owner::Producer;
+        if let Some(compresses) = self.used.get(&(setup, mention.name.identifier().to_owned())) {
+            mention.compresses = *compresses;
+            if mention.owner == Owner::Unclear {
+                mention.owner = Owner::Producer;
+            }
         }
         if let Some(value) =
             mention.default_of.as_ref().and_then(|name| self.variables.get(&(setup, bare(name))))

@@ -1,9 +1,11 @@
 //! Finds the limits, and gives each to the clusters that it may concern.
 
+use super::defaults;
 use super::files;
+use super::topics;
 use super::known::{Known, Member};
 use super::libraries;
-use super::mention::{Mention, Size};
+use super::mention::{KEY, Mention, Size};
 use super::mentions;
 use super::owner::Owner;
 use super::programs::{Program, Programs};
@@ -14,8 +16,8 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{self, About, Doubt};
 use model::inferred::Inferred;
-use model::size_limits::{ForeignKey, LikelyProducer, NearbyLimits, SizeLimits};
-use model::{Clusters, LooseLimit};
+use model::size_limits::{DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, NearbyLimits, Reach, SizeLimits, Unsure};
+use model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]
 struct Found {
@@ -30,7 +32,8 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
         return;
     }
     files::open(reader, model);
-    let found = find(reader, model, clusters);
+    let with_producer = defaults::open(reader, model);
+    let found = find(reader, model, clusters, &with_producer);
 
     model.loose_limits = found.sent;
     let inferred = Inferred::of_mut(model);
@@ -40,45 +43,38 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     }
 }
 
-fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters) -> Found {
+fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, with_producer: &[FileId]) -> Found {
     let named = mentions::names_by_file(reader, model);
-    if named.is_empty() {
+    let has_setting = || model.clients.iter().flat_map(model::producer_settings).any(|own| own.get(KEY).is_some());
+    if named.is_empty() && !has_setting() {
         return Found::default();
     }
 
     let known = Known::new(&reader.sources, model, clusters, &named);
+    let settings = known.settings();
+    let sources = named.iter().map(|(file, _)| *file).filter(|file| by_name::is_source(reader.sources.name(*file)));
+    let sent_to = sources.map(|file| (file, topics::sent_to(&reader.code(file)))).collect();
+
+    let (in_tests, named): (Vec<_>, Vec<_>) = named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
     let foreign = libraries::foreign_keys(reader, model, &named);
     let search = Search::new(reader, model);
-    let mut all = Vec::from_iter(
-        named.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)),
-    );
-    let strays = known.strays();
-    if all.is_empty() && strays.is_empty() && foreign.is_empty() {
+    let [all, in_tests] = [named, in_tests].map(|files| {
+        Vec::from_iter(files.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)))
+    });
+    if all.is_empty() && in_tests.is_empty() && settings.is_empty() && foreign.is_empty() && with_producer.is_empty() {
         return Found::default();
     }
 
-    let references = References::new(&reader.sources, model, &all);
-    all.iter_mut().for_each(|mention| references.complete(mention));
-    // Of several names for one number, the one that says most comes first.
-    all.order_by_key(|mention| (mention.owner != Owner::Producer, known.process(mention).is_none()));
-
     let mut sorter = Sorter::new(reader, model, clusters, &known);
-    for mention in &all {
-        let is_defined_elsewhere = references.is_defined_elsewhere(mention);
-        if is_defined_elsewhere || mention.size.is_some() {
-            sorter.found.limits.worked_out.extend(known.formulas(mention));
-        }
-        if !is_defined_elsewhere {
-            sorter.add(mention, None);
-        }
-    }
-    for (mention, member) in strays {
-        if !sorter.found.limits.worked_out.contains(&mention.place) {
-            sorter.add(&mention, Some(member));
-        }
-    }
+    sorter.found.limits.sent_to = sent_to;
+    sorter.add_mentions(all);
+    sorter.add_settings(settings);
+    sorter.add_tests(in_tests);
     for (mention, key) in foreign {
         sorter.add_foreign(&mention, key);
+    }
+    for (mention, producer) in with_producer.iter().filter_map(|file| defaults::in_file(reader, *file)) {
+        sorter.add_default(&mention, &producer);
     }
     sorter.finish()
 }
@@ -89,8 +85,10 @@ struct Sorter<'m> {
     known: &'m Known<'m>,
     programs: Programs<'m>,
     targets: Targets<'m>,
-    /// The numbers that a likely producer has.
-    taken: HashSet<Span>,
+    /// The numbers of producers, with the clusters that they are likely to reach.
+    taken: HashMap<Span, HashSet<ClusterRef>>,
+    /// Those that are settings of a cluster's own clients. No guess may weaken them.
+    proven: HashSet<Span>,
     /// The other limits with their files, by setup.
     open: Groups<&'m str, (&'m str, NearbyLimits)>,
     found: Found,
@@ -109,72 +107,169 @@ impl<'m> Sorter<'m> {
             known,
             programs: Programs::new(reader, model, known),
             targets: Targets::new(reader, model, clusters),
-            taken: HashSet::default(),
+            taken: HashMap::default(),
+proven: HashSet::default(),
             open: Groups::default(),
             found: Found::default(),
         }
     }
 
-    fn add(&mut self, mention: &Mention, member: Option<&'m Member<'m>>) {
-        let size = mention.size.as_ref();
-        if size.is_some_and(|size| self.taken.contains(&self.sources.origin(size.written.span()))) {
+    fn add_mentions(&mut self, mut all: Vec<Mention>) {
+        let references = References::new(self.sources, self.model, &all);
+        all.iter_mut().for_each(|mention| references.complete(mention));
+        // Of several names for one number, the one that says most comes first.
+        all.order_by_key(|mention| (mention.owner != Owner::Producer, mention.process.is_none()));
+
+        for mention in &all {
+            if mention.overrides_brokers() {
+                self.add_topic(mention);
+            }
+            let is_defined_elsewhere = references.is_defined_elsewhere(mention);
+            if is_defined_elsewhere || mention.size.is_some() {
+                self.found.limits.worked_out.extend(self.known.formulas(mention));
+            }
+
+            let is_taken = self.number(mention).is_some_and(|number| self.taken.contains_key(&number));
+            match mention.owner {
+                _ if is_defined_elsewhere => {}
+                Owner::Producer if mention.process.is_some() || !is_taken => self.add_producer(mention, None),
+                _ if is_taken => {}
+                _ => self.add_unclear(mention),
+            }
+        }
+    }
+
+    /// The checks compare a client with its own cluster. It may reach others, too.
+    fn add_settings(&mut self, mut all: Vec<(Mention, &'m Member<'m>)>) {
+        for (mention, member) in &all {
+            if let (Some(number), Some(home)) = (self.number(mention), member.cluster) {
+                self.taken.entry(number).or_default().insert(home);
+                self.proven.insert(number);
+            }
+        }
+
+        all.retain(|(mention, member)| member.cluster.is_none() || (mention.process.is_none() && mention.size.is_some()));
+        for (mention, member) in all {
+            if !self.found.limits.worked_out.contains(&mention.place) {
+                self.add_producer(&mention, Some(member));
+            }
+        }
+    }
+
+    /// Of tests and examples, only the plain numbers of producers count.
+    fn add_tests(&mut self, mut all: Vec<Mention>) {
+        let references = References::new(self.sources, self.model, &all);
+        all.iter_mut().for_each(|mention| references.complete(mention));
+        for mention in &all {
+            if mention.overrides_brokers() {
+                self.add_topic(mention);
+            } else if mention.owner == Owner::Producer && mention.size.is_some() {
+                self.add_producer(mention, None);
+            }
+        }
+    }
+
+    fn number(&self, mention: &Mention) -> Option<Span> {
+        Some(self.sources.origin(mention.size.as_ref()?.written.span()))
+    }
+
+    fn add_producer(&mut self, mention: &Mention, member: Option<&'m Member<'m>>) {
+        let program = self.programs.of(mention, member);
+        let targets = self.targets.of(&program);
+        if self.number(mention).is_some_and(|number| self.proven.contains(&number)) {
+            return self.add_same_address(mention, &program, targets.unwrap_or_default());
+        }
+        if targets.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
-        if mention.owner != Owner::Producer {
-            return self.leave_open(mention);
-        }
 
-        let program = self.programs.of(mention, member);
-        let (cluster, doubt) = match self.targets.of(&program) {
-            Target::Named(cluster) => (cluster, takes_effect(mention)),
-            // Neither its cluster nor the size of its batches is known.
-            Target::Beside(_) if program.compresses() => return self.leave_open(mention),
-            Target::Beside(cluster) => (cluster, beside::doubt(self.sources.name(program.file))),
-            Target::Open => return self.leave_open(mention),
-            Target::Elsewhere => return,
-        };
-        let Some(size) = size else { return self.leave_open(mention) };
-
-        self.taken.insert(self.sources.origin(size.written.span()));
         self.found.sent.push(loose(mention));
-        self.found.doubts.push((doubt, size.written.span()));
-        self.found.limits.producers.entry(cluster).or_default().push(producer(program, mention, size));
+        let (Some(size), Some(targets)) = (&mention.size, &targets) else {
+            let nearby = NearbyLimits { most_sent: Some(loose(mention)), has_producer: true, ..NearbyLimits::default() };
+            return self.leave_open(mention, targets.map(|all| all.iter().map(|one| one.cluster).collect()), nearby);
+        };
+
+        if let Some(target) = targets.iter().find(|target| !matches!(target.reach, Reach::Unsure(_))) {
+            let doubt = if target.is_named { takes_effect(mention) } else { beside::doubt(self.sources.name(program.file)) };
+            self.found.doubts.push((doubt, size.written.span()));
+        }
+        for target in targets {
+            self.give(target.cluster, producer(&program, mention, size, target.reach.clone()));
+        }
+    }
+
+    fn add_same_address(&mut self, mention: &Mention, program: &Program, targets: Vec<Target>) {
+        let Some(size) = &mention.size else { return };
+        for target in targets.into_iter().filter(|target| target.reach == Reach::Likely) {
+            self.give(target.cluster, producer(program, mention, size, Reach::SameAddress));
+        }
+    }
+
+    /// Each number counts once for each cluster.
+    fn give(&mut self, cluster: ClusterRef, producer: LikelyProducer) {
+        let number = self.sources.origin(producer.value.span());
+        if self.taken.get(&number).is_some_and(|clusters| clusters.contains(&cluster)) {
+            return;
+        }
+        if !matches!(producer.reach, Reach::Unsure(_)) {
+            self.taken.entry(number).or_default().insert(cluster);
+        }
+        self.found.limits.producers.entry(cluster).or_default().push(producer);
+    }
+
+    /// The clusters that nothing speaks against.
+    fn reached(&mut self, mention: &Mention) -> Vec<ClusterRef> {
+        let mut targets = self.targets.of(&self.programs.of(mention, None)).unwrap_or_default();
+        targets.retain(|target| !matches!(target.reach, Reach::Unsure(why) if why != Unsure::SeveralClusters));
+        targets.iter().map(|target| target.cluster).collect()
+    }
+
+    fn add_topic(&mut self, mention: &Mention) {
+        for cluster in self.reached(mention) {
+            let topic = LikelyTopic { name: mention.topic.clone(), limit: loose(mention) };
+            self.found.limits.topics.entry(cluster).or_default().push(topic);
+        }
+    }
+
+    fn add_default(&mut self, mention: &Mention, producer: &DefaultProducer) {
+        for cluster in self.reached(mention) {
+            let first = self.found.limits.with_default.entry(cluster).or_insert_with(|| producer.clone());
+            first.is_whole &= producer.is_whole;
+        }
     }
 
     fn add_foreign(&mut self, mention: &Mention, key: ForeignKey) {
         let program = self.programs.of(mention, None);
-        let nearby = NearbyLimits { foreign: Some(key), ..NearbyLimits::default() };
-        match self.targets.of(&program) {
-            Target::Named(cluster) | Target::Beside(cluster) => {
-                self.found.limits.nearby.entry(cluster).or_default().merge(nearby);
-            }
-            Target::Open if program.is_in_use => {
-                let file = self.sources.name(mention.place.file);
-                self.open.add(self.model.setup(file), (file, nearby));
-            }
-            Target::Open | Target::Elsewhere => {}
+        if program.unused.is_none() {
+            let clusters = self.targets.of(&program).map(|all| all.iter().map(|one| one.cluster).collect());
+            self.leave_open(mention, clusters, NearbyLimits { foreign: Some(key), ..NearbyLimits::default() });
         }
     }
 
-    fn leave_open(&mut self, mention: &Mention) {
+    /// A limit of a topic, of a broker, or one whose owner is not known.
+    fn add_unclear(&mut self, mention: &Mention) {
         let limit = Some(loose(mention));
-        let mut nearby =
-            NearbyLimits { has_producer: mention.owner == Owner::Producer, ..NearbyLimits::default() };
-        if mention.owner == Owner::Cluster {
-            (nearby.least_accepted, nearby.most_accepted) = (limit, limit);
-        } else {
+        let mut nearby = NearbyLimits::default();
+        if mention.owner == Owner::Unclear {
             nearby.most_sent = limit;
             self.found.sent.extend(limit);
         }
-        if mention.owner == Owner::Unclear
-            && mention.name.is_shared()
-            && !self.known.is_of_client(mention.place.file)
-        {
+        if mention.owner == Owner::Cluster || (mention.name.is_shared() && !self.known.is_of_client(mention.place.file)) {
             nearby.least_accepted = limit;
         }
 
+        let program = self.programs.of(mention, None);
+        let own = Some(self.targets.started_with(&program)).filter(|own| program.is_bound && !own.is_empty());
+        self.leave_open(mention, own, nearby);
+    }
+
+    /// Without `clusters`, it counts for all that are near.
+    fn leave_open(&mut self, mention: &Mention, clusters: Option<Vec<ClusterRef>>, nearby: NearbyLimits) {
         let file = self.sources.name(mention.place.file);
-        self.open.add(self.model.setup(file), (file, nearby));
+        let Some(clusters) = clusters else { return self.open.add(self.model.setup(file), (file, nearby)) };
+        for cluster in clusters {
+            self.found.limits.nearby.entry(cluster).or_default().merge(nearby);
+        }
     }
 
     fn finish(mut self) -> Found {
@@ -200,13 +295,14 @@ fn takes_effect(mention: &Mention) -> Doubt {
     Doubt::assumed(About::Together, format!("This assumes that a Kafka producer gets this value of {key}."))
 }
 
-fn producer(program: Program, mention: &Mention, size: &Size) -> LikelyProducer {
+fn producer(program: &Program, mention: &Mention, size: &Size, reach: Reach) -> LikelyProducer {
     LikelyProducer {
         key: mention.name.identifier().to_owned(),
         value: size.written.clone(),
         bytes: size.bytes,
-        compresses: program.compresses(),
-        topics: program.topics,
-        name: program.name,
+        compresses: program.compresses,
+        topics: program.topics.clone(),
+        name: program.name.clone(),
+reach,
     }
 }

@@ -1,22 +1,24 @@
-//! The cluster that a program writes to: the only one beside it, unless an address or a profile speaks against that.
+//! The clusters that a program may write to: those near it, unless its address, its stage or its folder speaks against them.
+
+use std::rc::Rc;
 
 use super::programs::Program;
 use crate::group::assign::declared::Declared;
-use crate::group::assign::is_behind_service;
 use crate::group::assign::unproven::Unproven;
+use crate::group::assign::{advertises_localhost, has_own_machine, is_behind_service};
 use crate::shared::prelude::*;
 use knowledge::kafka::hosted;
-use model::{ClusterRef, Clusters, Table, cluster_of};
+use model::size_limits::{Reach, Unsure};
+use model::{ClusterRef, Clusters, Platform, Table, cluster_of};
 
-pub(super) enum Target {
+/// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.
+const MOST_CLUSTERS: usize = 32;
+
+pub(super) struct Target {
+    pub(super) cluster: ClusterRef,
+    pub(super) reach: Reach,
     /// Its address or the user says so.
-    Named(ClusterRef),
-    /// Nothing speaks against it.
-    Beside(ClusterRef),
-    /// Any cluster nearby, or none of them.
-    Open,
-    /// A cluster that is not in these files.
-    Elsewhere,
+    pub(super) is_named: bool,
 }
 
 /// What an address says about a cluster.
@@ -24,10 +26,21 @@ pub(super) enum Target {
 enum Lead {
     Against,
     Possible,
+    /// The cluster has that port on `localhost`.
+    Answers,
     Names,
 }
 
+/// What the files say about a program and one cluster, whatever other clusters there are.
+#[derive(Clone, Copy, PartialEq)]
+enum Tie {
+    Close,
+    Possible,
+    Apart(Unsure),
+}
+
 type Address = (String, u16);
+type Leads = Rc<[(ClusterRef, Lead)]>;
 
 pub(super) struct Targets<'m> {
     model: &'m Model,
@@ -37,7 +50,7 @@ pub(super) struct Targets<'m> {
     declared: Declared<'m>,
     unproven: Unproven<'m>,
     /// The answers so far, because many programs have the same setup and address.
-    candidates: HashMap<(&'m str, Option<Address>), Option<ClusterRef>>,
+    around: HashMap<(&'m str, Vec<Address>), Option<Leads>>,
     leads: HashMap<(ClusterRef, Address), Lead>,
 }
 
@@ -50,66 +63,81 @@ impl<'m> Targets<'m> {
             cluster_of: cluster_of(clusters, model),
             declared: Declared::new(reader, model, clusters),
             unproven: Unproven::new(model, &reader.sources, reader.files),
-            candidates: HashMap::default(),
+            around: HashMap::default(),
             leads: HashMap::default(),
         }
     }
 
-    pub(super) fn of(&mut self, program: &Program) -> Target {
-        let nearest = program.clues.iter().find(|clues| !clues.brokers.is_empty());
-        let brokers = Vec::from_iter(nearest.into_iter().flat_map(|clues| &clues.brokers));
-        let is_hosted = |(host, port): &&Address| hosted::is_only_hosted(&format!("{host}:{port}"));
+    /// Empty if its cluster is not in these files, and `None` if it may be any of very many.
+    pub(super) fn of(&mut self, program: &Program) -> Option<Vec<Target>> {
+        let brokers = addresses(program);
+        let is_hosted = |(host, port): &Address| hosted::is_only_hosted(&format!("{host}:{port}"));
         if !brokers.is_empty() && brokers.iter().all(is_hosted) {
-            return Target::Elsewhere;
-        }
-        if !program.is_in_use {
-            return Target::Open;
+            return Some(Vec::new());
         }
         if self.declared.covers(program.file) {
-            let cluster = program.cluster.or(self.declared.cluster(program.file));
-            return cluster.map_or(Target::Elsewhere, Target::Named);
+            let cluster = program.homes.first().copied().or(self.declared.cluster(program.file));
+            let reach = program.unused.map_or(Reach::Likely, Reach::Unsure);
+            return Some(Vec::from_iter(cluster.map(|cluster| Target { cluster, reach, is_named: true })));
         }
 
-        let file = self.sources.name(program.file);
-        let Some(cluster) = program.cluster.or_else(|| self.candidate(file, brokers.iter().min().copied()))
-        else {
-            return Target::Open;
-        };
-        let lead = brokers.iter().map(|broker| self.lead(cluster, broker)).min().unwrap_or(Lead::Possible);
-        // A profile may replace an address that it only inherits.
-        let has_stage = program.profile.is_some() || by_name::stage(path::file_name(file)).is_some();
-        let is_final = !has_stage || program.clues.first().is_some_and(|own| !own.brokers.is_empty());
-        match lead {
-            Lead::Against => Target::Open,
-            Lead::Names if program.cluster.is_some() && is_final => Target::Named(cluster),
-            _ if self.is_apart(program, cluster) => Target::Open,
-            Lead::Names => Target::Named(cluster),
-            Lead::Possible => Target::Beside(cluster),
-        }
+        let candidates = self.candidates(program, &brokers)?;
+        let ties = Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
+        Some(choose(&ties))
     }
 
     /// The clusters that a file may be about.
     pub(super) fn near(&self, file: &str) -> Vec<ClusterRef> {
-        distinct(self.model.nodes_near(file).filter_map(|node| *self.cluster_of.get(node.at)?))
+        self.clusters_of(self.model.nodes_near(file))
     }
 
-    /// The only cluster beside a file, or else the only one that its address names.
-    fn candidate(&mut self, file: &'m str, address: Option<&Address>) -> Option<ClusterRef> {
-        let key = (self.model.setup(file), address.cloned());
-        if let Some(known) = self.candidates.get(&key) {
-            return *known;
+    /// The clusters in the deployments that start a program.
+    pub(super) fn started_with(&self, program: &Program) -> Vec<ClusterRef> {
+        self.clusters_of(program.deployments.iter().flat_map(|at| self.model.nodes_of(*at)))
+    }
+
+    fn clusters_of(&self, nodes: impl Iterator<Item = &'m Node>) -> Vec<ClusterRef> {
+        distinct(nodes.filter_map(|node| *self.cluster_of.get(node.at)?))
+    }
+
+    fn candidates(&mut self, program: &Program, brokers: &[Address]) -> Option<Vec<(ClusterRef, Lead)>> {
+        let own = if program.homes.is_empty() { self.started_with(program) } else { program.homes.clone() };
+        let mut all = Vec::from_iter(own.iter().map(|at| (*at, self.lead(*at, brokers))));
+        if program.is_bound && !own.is_empty() {
+            return Some(all);
         }
 
-        // The tests of a repository say nothing about the application.
-        let mut near = self.near(file);
-        near.retain(|cluster| self.nodes(*cluster).any(|node| !self.model.is_in_workflow(node)));
-        if let (Some(address), [_, _, ..]) = (address, near.as_slice()) {
-            near.retain(|cluster| self.lead(*cluster, address) == Lead::Names);
+        let Some(around) = self.around(program.file, brokers) else { return (!own.is_empty()).then_some(all) };
+        // A service only meets the brokers of its own projects. Its code may also run outside Compose.
+        let is_service = !own.is_empty() && !program.deployments.is_empty();
+        let is_other_project = |at: ClusterRef| is_service && self.is_of_compose(at);
+        all.extend(around.iter().filter(|(at, _)| !own.contains(at) && !is_other_project(*at)));
+
+        all.retain(|(at, _)| own.contains(at) || !program.replaced_in.iter().any(|other| self.has_name(*at, other)));
+        if let Some(stage) = program.profile.clone().or(by_name::stage(path::file_name(self.sources.name(program.file))))
+            && all.iter().any(|(at, lead)| *lead != Lead::Against && self.has_name(*at, &stage))
+        {
+            all.retain(|(at, _)| self.has_name(*at, &stage));
+        }
+        Some(all)
+    }
+
+    /// The clusters near a file, in the order of their names.
+    fn around(&mut self, file: FileId, brokers: &[Address]) -> Option<Leads> {
+        let file = self.sources.name(file);
+        let key = (self.model.setup(file), brokers.to_vec());
+        if let Some(known) = self.around.get(&key) {
+            return known.clone();
         }
 
-        let only = if let [only] = near.as_slice() { Some(*only) } else { None };
-        self.candidates.insert(key, only);
-        only
+        let mut all = Vec::from_iter(self.near(file).into_iter().map(|at| (at, self.lead(at, brokers))));
+        all.order_by_key(|(at, _)| self.nodes(*at).map(|node| node.name.as_str()).min());
+        if all.len() > MOST_CLUSTERS {
+            all.retain(|(_, lead)| *lead == Lead::Names);
+        }
+        let found = (1..=MOST_CLUSTERS).contains(&all.len()).then(|| Leads::from(all));
+        self.around.insert(key, found.clone());
+        found
     }
 
     fn nodes(&self, cluster: ClusterRef) -> impl Iterator<Item = &'m Node> + use<'m> {
@@ -117,42 +145,156 @@ impl<'m> Targets<'m> {
         self.clusters.get(cluster).into_iter().flat_map(|own| &own.nodes).filter_map(|at| model.node(*at))
     }
 
-    fn lead(&mut self, cluster: ClusterRef, address: &Address) -> Lead {
-        let leads = self.nodes(cluster).map(|node| lead(self.model, node, address));
-        *self.leads.entry((cluster, address.clone())).or_insert_with(|| leads.max().unwrap_or(Lead::Against))
+    fn project(&self, cluster: ClusterRef) -> Option<&'m Deployment> {
+        let deployment = self.model.deployment_of(self.nodes(cluster).next()?.process?)?;
+        matches!(deployment.platform, Platform::Compose).then_some(deployment)
+    }
+
+    fn is_of_compose(&self, cluster: ClusterRef) -> bool {
+        self.project(cluster).is_some()
+    }
+
+    /// The file of its first node, and then those of its project.
+    fn files(&self, cluster: ClusterRef) -> impl Iterator<Item = &'m str> {
+        let own = self.nodes(cluster).next().map(|node| node.anchor.file);
+        let of_project = self.project(cluster).into_iter().flat_map(|project| &project.files).copied();
+        own.into_iter().chain(of_project).map(|file| self.sources.name(self.sources.template_of(file)))
+    }
+
+    /// Is one of its files named after this stage or profile, as `compose.prod.yml` is?
+    fn has_name(&self, cluster: ClusterRef, name: &str) -> bool {
+        self.files(cluster).flat_map(|file| path::file_name(file).split(['.', '-', '_'])).any(|word| word == name)
+            && !matches!(name, "docker" | "compose" | "kafka")
+    }
+
+    fn lead(&mut self, cluster: ClusterRef, brokers: &[Address]) -> Lead {
+        let of_one = |address: &Address| {
+            let leads = self.nodes(cluster).map(|node| lead(self.model, node, address));
+            *self.leads.entry((cluster, address.clone())).or_insert_with(|| leads.max().unwrap_or(Lead::Against))
+        };
+        brokers.iter().map(of_one).min().unwrap_or(Lead::Possible)
+    }
+
+    fn tie(&mut self, program: &Program, at: ClusterRef, lead: Lead) -> Tie {
+        match program.unused {
+            // The name of a broker says more than that of a folder.
+            Some(Unsure::TestCode) if lead == Lead::Names => return Tie::Possible,
+            Some(reason) => return Tie::Apart(reason),
+            None if lead == Lead::Against => return Tie::Apart(Unsure::OtherAddress),
+            None => {}
+        }
+
+        let is_home = program.homes.contains(&at);
+        let is_started = program.is_bound && (is_home || self.started_with(program).contains(&at));
+        // A stage may replace an address that it only inherits.
+        let has_stage = program.profile.is_some() || by_name::stage(path::file_name(self.sources.name(program.file))).is_some();
+        let is_final = !has_stage || program.clues.first().is_some_and(|own| !own.brokers.is_empty());
+        let is_proven = is_started || (is_home && lead == Lead::Names && is_final);
+        if !is_proven && let Some(reason) = self.separation(program, at, lead) {
+            return Tie::Apart(reason);
+        }
+
+        // On `localhost`, each profile may have a broker of its own.
+        let has_address = lead == Lead::Names || (lead == Lead::Answers && program.profile.is_none());
+        let is_only_one = is_started && self.started_with(program).len() == program.deployments.len();
+        if is_home || is_only_one || (has_address && self.is_of_same_program(program, at)) { Tie::Close } else { Tie::Possible }
+    }
+
+    /// Is the cluster in the program's folder or above, apart from folders such as `deploy` and `scripts`?
+    fn is_of_same_program(&self, program: &Program, at: ClusterRef) -> bool {
+        let Some(mut folder) = self.files(at).next().map(path::parent) else { return false };
+        if by_name::is_for_scripts(folder) {
+            folder = path::parent(folder);
+        }
+        let home = by_name::home(folder);
+        path::common(home, path::parent(self.sources.name(program.file))).len() == home.len()
     }
 
     /// Is the program for another stage, profile or module than the cluster?
-    fn is_apart(&mut self, program: &Program, at: ClusterRef) -> bool {
-        let (Some(cluster), Some(node)) = (self.clusters.get(at), self.nodes(at).next()) else { return true };
-        let [own, other] =
-            [program.file, self.sources.template_of(node.anchor.file)].map(|file| self.sources.name(file));
+    fn separation(&mut self, program: &Program, at: ClusterRef, lead: Lead) -> Option<Unsure> {
+        let (cluster, own, other) = (self.clusters.get(at)?, self.sources.name(program.file), self.files(at).next()?);
         if own == other {
-            return false;
+            return None;
         }
 
         let common = path::common(path::parent(own), path::parent(other)).len();
-        let [own_stage, other_stage] =
-            [own, other].map(|file| by_name::stage(file.get(common..).unwrap_or(file)));
+        let stage = |file: &str| by_name::stage(file.get(common..).unwrap_or(file));
+        let own_stage = stage(own).or(program.profile.clone().filter(|name| by_name::is_stage(name)));
+        let other_stage = self.files(at).find_map(stage);
         if own_stage.is_some() && other_stage.is_some() && own_stage != other_stage {
-            return true;
+            return Some(Unsure::OtherStage);
         }
 
-        let profile = program.profile.as_deref().or(own_stage.as_deref());
-        self.unproven.is_one(cluster, path::parent(own), profile, std::iter::empty())
+        let profile = match program.profile.as_deref() {
+            Some(name) if keeps_address(name, lead) => None,
+            profile => profile.or(own_stage.as_deref()),
+        };
+        if profile.is_some_and(|name| self.has_name(at, name)) && path::parent(other).len() == common {
+            return None;
+        }
+
+        // The tests of a repository say nothing about the application.
+        let has_test_overlay = self.files(at).skip(2).any(|file| by_name::is_test(path::file_name(file)));
+        if has_test_overlay || self.nodes(at).all(|node| self.model.is_in_workflow(node)) {
+            return Some(Unsure::OtherPart);
+        }
+        let is_apart = self.unproven.is_one(cluster, path::parent(own), profile, std::iter::empty());
+        is_apart.then_some(if profile.is_some() { Unsure::OtherStage } else { Unsure::OtherPart })
     }
 }
 
+/// Compares the clusters with each other. The closest ones count.
+fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<Target> {
+    let has_close = ties.iter().any(|(.., tie)| *tie == Tie::Close);
+    let mut possible = Vec::from_iter(ties.iter().filter(|(.., tie)| *tie == Tie::Possible));
+    possible.order_by_key(|(_, lead, _)| std::cmp::Reverse(*lead));
+    let possible = Vec::from_iter(possible.into_iter().map(|(at, ..)| *at));
+    let is_placed = has_close || !possible.is_empty();
+
+    let mut targets = Vec::new();
+    for &(cluster, lead, tie) in ties {
+        let reach = match (tie, possible.as_slice()) {
+            (Tie::Close, _) => Reach::Likely,
+            (Tie::Possible, [_]) if !has_close => Reach::Likely,
+            (Tie::Possible, [first, others @ ..]) if !has_close && *first == cluster => Reach::OrOneOf(others.to_vec()),
+            (Tie::Possible, _) => Reach::Unsure(Unsure::SeveralClusters),
+            (Tie::Apart(Unsure::OtherAddress | Unsure::OtherStage), _) if is_placed => continue,
+            (Tie::Apart(reason), _) => Reach::Unsure(reason),
+        };
+        targets.push(Target { cluster, reach, is_named: lead == Lead::Names });
+    }
+    targets
+}
+
+/// Those that are nearest to its limit. A profile with an unknown address of its own inherits none.
+fn addresses(program: &Program) -> Vec<Address> {
+    let has_profile = program.profile.is_some();
+    let nearest = program.clues.iter().find(|clues| !clues.brokers.is_empty() || (has_profile && clues.names_brokers));
+    distinct(nearest.into_iter().flat_map(|clues| &clues.brokers).cloned())
+}
+
+/// Does the address mean the same with this profile? In `staging`, `localhost` is another machine.
+fn keeps_address(profile: &str, lead: Lead) -> bool {
+    let names_place = |word: &str| by_name::is_stage(word) || by_name::is_outside_compose(word) || by_name::is_for_tests(word);
+    let is_plain = !profile.starts_with('!');
+    is_plain && (lead == Lead::Names || (lead == Lead::Answers && !profile.split(['-', '_', ',', ' ']).any(names_place)))
+}
+
 fn lead(model: &Model, node: &Node, (host, port): &Address) -> Lead {
-    if address::is_loopback(host) || address::is_docker_host(host) {
-        // `kubectl port-forward` may use any port, and `docker exec` uses those inside the container.
-        let listens =
-            node.broker_listeners().is_none_or(|all| all.iter().any(|own| own.port() == Some(*port)));
-        let may_answer = listens || model.is_pod(node) || model.is_machine_port(node, *port);
-        return if may_answer { Lead::Possible } else { Lead::Against };
+    if !address::is_loopback(host) && !address::is_docker_host(host) {
+        let is_named = model.claimed(host).binary_search(&node.at).is_ok() || is_behind_service(model, node, host);
+        return if is_named { Lead::Names } else { Lead::Against };
     }
 
-    let is_named =
-        model.claimed(host).binary_search(&node.at).is_ok() || is_behind_service(model, node, host);
-    if is_named { Lead::Names } else { Lead::Against }
+    // `kubectl port-forward` may use any port.
+    if model.is_pod(node) {
+        return Lead::Possible;
+    }
+    if model.is_machine_port(node, *port) {
+        let is_here = advertises_localhost(node, *port) || !has_own_machine(node);
+        return if is_here { Lead::Answers } else { Lead::Possible };
+    }
+    // `docker exec` uses the ports inside the container.
+    let listens = node.broker_listeners().is_none_or(|all| all.iter().any(|own| own.port() == Some(*port)));
+    if listens { Lead::Possible } else { Lead::Against }
 }

@@ -2,11 +2,15 @@
 
 use std::ops::Range;
 
+use super::constants::Constants;
 use crate::shared::limit_names::{self, Name, is_in_name};
 use reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// A longer value is unknown. This also bounds the depth of its brackets.
 const LONGEST: usize = 240;
+
+/// A constant may be made of others, as in `LARGEST = 8 * MB`, but only so many levels deep.
+const MOST_LEVELS: usize = 3;
 
 const QUOTES: [char; 4] = ['"', '\'', '`', '\\'];
 
@@ -38,10 +42,8 @@ pub(super) struct Number {
 
 /// `code` has no comments. `is_source`: it is in a programming language.
 pub(super) fn after(code: &str, name: &Name, is_source: bool) -> Value {
-    let last = code.len().min(name.range.end + LONGEST);
-    let end = (0..=last).rfind(|at| code.is_char_boundary(*at)).unwrap_or_default();
     let before = code.get(..name.range.start).unwrap_or_default();
-    let rest = code.get(name.range.end..end).unwrap_or_default();
+    let (rest, end) = window(code, name.range.end);
 
     let assigned = assigned(before, name, rest, is_source);
     if let Some(mut number) = assigned.and_then(|value| Parser::new(value, end).whole()) {
@@ -60,6 +62,20 @@ pub(super) fn after(code: &str, name: &Name, is_source: bool) -> Value {
         Some(other) if !expression.contains(['*', '+', '/', '<', '?']) => Value::Named(other),
         _ => Value::Unknown,
     }
+}
+
+/// The number after a name in source code, with the constants of its file filled in.
+pub(super) fn with_constants(code: &str, name: &Name, constants: &Constants<'_>) -> Option<Number> {
+    let (rest, end) = window(code, name.range.end);
+    let value = assigned(code.get(..name.range.start)?, name, rest, true)?;
+    Parser { file: Some(File { code, constants, levels: MOST_LEVELS }), ..Parser::new(value, end) }.whole()
+}
+
+/// As much text from this byte as a value may have, and where that ends.
+fn window(code: &str, start: usize) -> (&str, usize) {
+    let last = code.len().min(start + LONGEST);
+    let end = (0..=last).rfind(|at| code.is_char_boundary(*at)).unwrap_or_default();
+    (code.get(start..end).unwrap_or_default(), end)
 }
 
 /// Does `${` or a call such as `getenv("` come before the name?
@@ -145,11 +161,22 @@ struct Parser<'t> {
     /// From the first digit to the last.
     digits: Option<Range<usize>>,
     variable: Option<&'t str>,
+    file: Option<File<'t>>,
+    /// The first constant in it, which stands for a value without digits.
+    constant: Option<Number>,
+}
+
+/// Where constants are looked up.
+#[derive(Clone, Copy)]
+struct File<'t> {
+    code: &'t str,
+    constants: &'t Constants<'t>,
+    levels: usize,
 }
 
 impl<'t> Parser<'t> {
     fn new(rest: &'t str, end: usize) -> Parser<'t> {
-        Parser { rest, end, digits: None, variable: None }
+        Parser { rest, end, digits: None, variable: None, file: None, constant: None }
     }
 
     fn whole(mut self) -> Option<Number> {
@@ -160,7 +187,16 @@ impl<'t> Parser<'t> {
         if goes_on {
             return None;
         }
-        Some(Number { amount, range: self.digits?, variable: self.variable.map(str::to_owned) })
+        let variable = self.variable.map(str::to_owned);
+        match (self.digits, self.constant) {
+            (Some(range), None) => Some(Number { amount, range, variable }),
+            // With arithmetic around it, a default does not show what the variable's value becomes.
+            (_, Some(inner)) if inner.variable.is_some() && inner.amount != amount => None,
+            (digits, inner) => {
+                let inner = inner?;
+                Some(Number { amount, range: digits.unwrap_or(inner.range), variable: variable.or(inner.variable) })
+            }
+        }
     }
 
     fn eat(&mut self, sign: &str) -> bool {
@@ -248,7 +284,10 @@ impl<'t> Parser<'t> {
     fn call(&mut self) -> Option<i64> {
         let function = self.take(is_in_name);
         if !self.eat("(") {
-            return None;
+            return self.constant(function);
+        }
+        if let Some(name) = function.strip_suffix(".toString") && self.eat(")") {
+            return self.constant(name);
         }
         if is_lookup(function) {
             self.take(|c| QUOTES.contains(&c));
@@ -263,7 +302,20 @@ impl<'t> Parser<'t> {
             self.eat("=");
             return self.shift();
         }
-        if CONVERSIONS.contains(&function.rsplit('.').next()?) { self.until(")") } else { None }
+        // `DataSize.parse("8MB")`
+        let reads_size = self.rest.starts_with('"') && contains_any(function, &["Bytes", "Size.parse", "parse_size"]);
+        if reads_size || CONVERSIONS.contains(&function.rsplit('.').next()?) { self.until(")") } else { None }
+    }
+
+    fn constant(&mut self, name: &str) -> Option<i64> {
+        let file = self.file?;
+        let (value, end) = window(file.code, file.constants.start_of(name)?);
+        let inner = File { levels: file.levels.checked_sub(1)?, ..file };
+        let number = Parser { file: Some(inner), ..Parser::new(value, end) }.whole()?;
+
+        let amount = number.amount;
+        self.constant.get_or_insert(number);
+        Some(amount)
     }
 
     fn literal(&mut self) -> Option<i64> {

@@ -77,14 +77,15 @@ pub fn folders_between<'f>(folder: &str, file: &'f str) -> &'f str {
 
 /// Does the file belong to the program in `folder`, and not to its tests or libraries? The folders above may have any name.
 pub fn is_own(file: &str, folder: &str) -> bool {
+    let is_for_trying = |name| TESTS.contains(&name) || matches!(name, "examples" | "docs");
+    !is_copied_or_built(file, folder) && !folders_between(folder, file).split('/').any(is_for_trying)
+}
+
+/// Is the file in a library that the program in `folder` only uses, or in the output of its build?
+pub fn is_copied_or_built(file: &str, folder: &str) -> bool {
     const COPIED: [&str; 6] = ["vendor", "_vendor", "vendored", "third_party", "third-party", "thirdparty"];
     const MADE: [&str; 7] = ["node_modules", "venv", ".venv", "site-packages", "deps", "dist", "target"];
-    !folders_between(folder, file).split('/').any(|name| {
-        TESTS.contains(&name)
-            || COPIED.contains(&name)
-            || MADE.contains(&name)
-            || matches!(name, "examples" | "docs")
-    })
+    folders_between(folder, file).split('/').any(|name| COPIED.contains(&name) || MADE.contains(&name))
 }
 
 /// Does a build copy the settings of its program to a folder of this name?

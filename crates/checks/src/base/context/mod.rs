@@ -58,6 +58,10 @@ impl<'m> Context<'m> {
         cx
     }
 
+    pub(crate) fn cluster_at(&self, at: ClusterRef) -> Option<&'m Cluster> {
+ self.all_clusters.get(at)
+}
+
     /// The settings that count for a node.
     pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
         nested::at(self.settings, homes::of_node(self.sources, node))

@@ -56,29 +56,6 @@ pub(crate) fn written<'m>(client: &Side<'m>, key: &str) -> Option<(i64, &'m Sett
     Some((number(setting.value.known()?)?, setting))
 }
 
-/// One line that sets `max.request.size`. Several producers may share it through a block or a file.
-pub(crate) struct ProducerLimit<'m> {
-    pub(crate) names: Vec<&'m str>,
-    pub(crate) bytes: i64,
-    pub(crate) setting: &'m Setting,
-}
-
-pub(crate) fn producer_limits<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<ProducerLimit<'m>> {
-    let mut limits: Vec<ProducerLimit<'_>> = Vec::new();
-    let mut positions: HashMap<Span, usize> = HashMap::default();
-
-    for producer in clients(cx, cluster, ClientKind::Producer) {
-        let Some((bytes, setting)) = written(&producer, MAX_REQUEST_SIZE) else { continue };
-
-        let position = *positions.entry(setting.value.span()).or_insert(limits.len());
-        match limits.get_mut(position) {
-            Some(shared) => shared.names.push(producer.name),
-            None => limits.push(ProducerLimit { names: vec![producer.name], bytes, setting }),
-        }
-    }
-    limits
-}
-
 /// May anything give the client another limit than the default?
 pub(crate) fn may_set_limit(cx: &Context<'_>, client: &Client) -> bool {
     let mut keys = client.all_settings().flat_map(KafkaSettings::iter).map(Setting::key);

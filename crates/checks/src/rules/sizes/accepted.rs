@@ -150,6 +150,30 @@ impl<'m> Accepted<'m> {
         self.topics.get(name).or(self.topics.get(ANY_TOPIC)).copied().flatten().or(self.inherited)
     }
 
+    /// `topic scans accepts` or `the brokers accept`
+    pub(super) fn who_accepts(&self, cap: Cap<'_>) -> String {
+        let is_common = self.brokers.len() > 1 && self.brokers.iter().all(|(_, own)| own.bytes == cap.bytes);
+        match cap.holder {
+            Holder::Topic(name) if !name.has_hole() => format!("topic {name} accepts"),
+            Holder::Topic(_) | Holder::TopicFile => "the topic accepts".to_owned(),
+            Holder::File(node) | Holder::OneBroker(node) if !is_common => format!("{node} accepts"),
+            _ => "the brokers accept".to_owned(),
+        }
+    }
+
+    /// Who accepts how much. The limit of a topic comes with that of the brokers.
+    pub(super) fn describe(&self, cap: Cap<'_>) -> String {
+        format!("{} {}{}", self.who_accepts(cap), size(cap.bytes), self.for_other_topics(cap))
+    }
+
+    /// What goes after the limit of a topic. Empty for that of a broker.
+    pub(super) fn for_other_topics(&self, cap: Cap<'_>) -> String {
+        match self.inherited.filter(|inherited| cap.is_of_topic() && inherited.bytes != UNKNOWN) {
+            Some(own) => format!(", and {} {} for topics without their own limit", self.who_accepts(own), size(own.bytes)),
+            None => String::new(),
+        }
+    }
+
     /// The most that one of these topics accepts, because the large messages may go to just that one. Without
     /// names, it may be any topic.
     pub(super) fn most(&self, names: &[&str]) -> Option<Cap<'m>> {

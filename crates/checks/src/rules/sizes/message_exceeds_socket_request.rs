@@ -1,6 +1,6 @@
 //! KL403: message limits above the limit of a request or of a log segment.
 
-use crate::base::lookups::client_limits::{ProducerLimit, producer_limits};
+use super::comparison::Comparison;
 use crate::base::lookups::size_limits::{Limit, TopicLimit, brokers, limit, number, smallest, topic_limits};
 use crate::base::prelude::*;
 
@@ -52,16 +52,22 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(if is_own { f.severity(Severity::Error) } else { f });
         }
     }
-    for ProducerLimit { names, bytes, setting } in producer_limits(cx, cluster) {
-        if let Some((node, cap)) = socket.filter(|(_, cap)| bytes > cap.bytes) {
-            // librdkafka has its own name for it.
-            let key = Some(setting.name.as_str())
-                .filter(|name| *name == "message.max.bytes")
-                .unwrap_or("max.request.size");
-            let name = format!("{key} of {}", join_names(&names));
-            out.push(finding(node, setting.value.slice().trim(), key, &name, bytes, cap, SOCKET));
-        }
-    }
+}
+
+/// The check of the message sizes has compared the producers.
+pub(super) fn of_producer(compared: &Comparison<'_>) -> Option<Finding> {
+    let (producer, (node, cap)) = (compared.producer, compared.socket?);
+    // librdkafka has its own name for it.
+    let key = if producer.key == "message.max.bytes" { producer.key } else { "max.request.size" };
+    let message = format!(
+        "{}, but {} on {node} is only {}{}",
+        producer.may_send(),
+        SOCKET.key,
+        size(cap.bytes),
+        compared.condition(cap.bytes)
+    );
+    let finding = with_message(node, producer.value?, key, message, cap, SOCKET);
+    Some(if compared.may_shrink_to(cap.bytes) { finding.severity(Severity::Info) } else { finding })
 }
 
 struct Cap {
@@ -89,11 +95,13 @@ fn finding(
     cap: Limit<'_>,
     what: &Cap,
 ) -> Finding {
-    let finding = Finding::at(
-        Code::KL403,
-        at,
-        format!("{name} is {}, but {} on {node} is only {}", size(bytes), what.key, size(cap.bytes)),
-    )
+    let message = format!("{name} is {}, but {} on {node} is only {}", size(bytes), what.key, size(cap.bytes));
+    with_message(node, at, key, message, cap, what)
+}
+
+fn with_message(node: &Node, at: Slice<'_>, key: &str, message: String, cap: Limit<'_>, what: &Cap) -> Finding {
+    let finding = Finding::at(Code::KL403, at, &message)
+    .summary(message)
     .label(format!("{} allows {}", what.key, cap.bytes))
     .help(what.help)
     .node(node)

@@ -2,6 +2,8 @@
 
 mod accepted;
 mod batch_exceeds_request;
+mod comparison;
+mod producers;
 mod fetch_below_message_size;
 mod fragile_timeouts;
 mod limit_below_client_default;
@@ -12,7 +14,7 @@ mod oversized_request_limit;
 use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
-    founding(&message_size_mismatch::CHECK, &[KL401]),
+    founding(&message_size_mismatch::CHECK, &[KL401, KL403]),
     review(message_size_mismatch::hide_misplaced_limits),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),

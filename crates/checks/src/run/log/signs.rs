@@ -128,7 +128,7 @@ pub(super) const SIGNS: &[Sign] = &[
     Sign {
         name: "image-not-pulled",
         kind: Kind::Symptom,
-        lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull"],
+        lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull", "failed to resolve reference"],
         meaning: "The image does not exist, or its registry does not answer or needs a login.",
     },
     Sign {
@@ -139,6 +139,12 @@ pub(super) const SIGNS: &[Sign] = &[
             "At least one KafkaNodePool with the broker role and at least one replica is required",
         ],
         meaning: "",
+    },
+    Sign {
+        name: "class-not-found",
+        kind: Kind::Cause,
+        lines: &["Invalid value … for configuration …: Class … could not be found"],
+        meaning: "The name of the class is wrong, or its jar is not on the class path.",
     },
     Sign {
         name: "no-main-class",
@@ -161,6 +167,34 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "",
     },
     Sign { name: "record-too-large", kind: Kind::Cause, lines: &["RecordTooLargeException"], meaning: "" },
+    Sign {
+        name: "record-too-large",
+        kind: Kind::Cause,
+        // librdkafka (`rdkafka.c`) and kafka-python (`producer/kafka.py`) have one error for both limits.
+        lines: &["Broker: Message size too large", "MSG_SIZE_TOO_LARGE", "MessageSizeTooLargeError"],
+        meaning: "The message is above the limit of the topic or the broker, or above that of the producer itself.",
+    },
+    Sign {
+        name: "record-too-large",
+        kind: Kind::Cause,
+        // Sarama (`errors.go`) and KafkaJS (`protocol/error.js`).
+        lines: &[
+            "Message was too large, server rejected it to avoid allocation error",
+            "The request included a message larger than the max message size the server will accept",
+            "MESSAGE_TOO_LARGE",
+        ],
+        meaning: "The message is above the limit of the topic or the broker.",
+    },
+    Sign {
+        name: "above-producer-limit",
+        kind: Kind::Cause,
+        // kafka-python, and Sarama (`async_producer.go`).
+        lines: &[
+            "MessageSizeTooLargeError: The message is 5 bytes when serialized which is larger than the maximum request size",
+            "Attempt to produce message larger than configured Producer.MaxMessageBytes",
+        ],
+        meaning: "The message is above the producer's own limit, so no broker has seen it.",
+    },
     Sign { name: "connection-error", kind: Kind::Symptom, lines: &["KafkaConnectionError"], meaning: "" },
     Sign {
         name: "variable-not-ensured",

@@ -603,13 +603,13 @@ impl<'m> Near<'m> {
     }
 }
 
-fn advertises_localhost(node: &Node, port: u16) -> bool {
+pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
     let mut advertised = node.advertised_listeners().into_iter().map(|one| one.listener);
     advertised.any(|one| one.port() == Some(port) && one.host().is_some_and(address::is_loopback))
 }
 
 /// Do its files put it on some host, and not just in a container with a name?
-fn has_own_machine(node: &Node) -> bool {
+pub(crate) fn has_own_machine(node: &Node) -> bool {
     let is_of_machine = |host: &str| node.process.is_none() || !address::is_plain(host);
     let has_remote_voters = model::quorum::addresses(node)
         .into_iter()

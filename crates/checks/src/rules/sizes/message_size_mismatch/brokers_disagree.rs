@@ -4,7 +4,9 @@ use super::raise;
 use crate::base::advice::assignments::Assignments;
 use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{self, Cap, UNKNOWN};
+use crate::rules::sizes::accepted::{self, Cap, Holder, UNKNOWN};
+use crate::rules::sizes::comparison::{Comparison, Fit};
+use crate::base::finding::Blame;
 
 const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \
                    changes over time.";
@@ -19,6 +21,20 @@ pub(super) fn check(cx: &OneCluster<'_>, limits: &[BrokerLimit<'_>]) -> Vec<Find
     running.retain(|(_, cap)| cap.bytes != UNKNOWN);
     let in_files = in_files.map(|finding| unless_overridden(finding, &running));
     in_files.into_iter().chain(in_state(cx, &running)).collect()
+}
+
+/// Would the producer fit if all brokers had the highest of their limits?
+pub(super) fn is_cause(limits: &[BrokerLimit<'_>], compared: &Comparison<'_>) -> bool {
+    let Fit::Nowhere { cap, .. } = compared.fit else { return false };
+    matches!(cap.holder, Holder::File(_)) && limits.iter().any(|limit| limit.bytes >= compared.producer.bytes)
+}
+
+/// Makes the finding about a producer a note on that about the forgotten broker.
+pub(super) fn blame(cause: &mut Finding, rejection: &mut Finding) {
+    let blame = Blame { causes: vec![cause.primary.span], nodes: Vec::new(), labels: Vec::new() };
+    rejection.advice.clone_from(&cause.advice);
+    rejection.blame = Some(Box::new(blame.clone()));
+    cause.blame = Some(Box::new(Blame { nodes: Vec::from_iter(cause.nodes.first().copied()), ..blame }));
 }
 
 /// Dynamic values that even out the files only last as long as the cluster.
@@ -46,7 +62,7 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
     };
 
     let message = message((low_node, low.bytes), (high_node, high.bytes));
-    let finding = Finding::new(Code::KL401, saved.place(), message)
+    let finding = Finding::new(Code::KL401, saved.place(), &message).summary(message)
         .severity(Severity::Warning)
         .label("a dynamic value, which wins over the files")
         .help(WHY)
@@ -98,11 +114,11 @@ fn finding(lowest: &BrokerLimit<'_>, highest: &BrokerLimit<'_>) -> Finding {
 
     let finding = match setting {
         Some(setting) => {
-            Finding::at(Code::KL401, setting.place(), message).label(format!("the smallest, on {node}"))
+            Finding::at(Code::KL401, setting.place(), &message).label(format!("the smallest, on {node}"))
         }
-        None => Finding::new(Code::KL401, node.anchor, message)
+        None => Finding::new(Code::KL401, node.anchor, &message)
             .label(format!("{node} does not set {MESSAGE_MAX_BYTES}: {bytes} by default")),
     };
 
-    finding.node(node).key(MESSAGE_MAX_BYTES).help(WHY)
+    finding.summary(message).node(node).key(MESSAGE_MAX_BYTES).help(WHY)
 }

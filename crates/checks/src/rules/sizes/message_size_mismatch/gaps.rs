@@ -1,7 +1,7 @@
 //! What keeps the check from holding, although no two limits are known to contradict each other.
 
-use super::comparison::{Fit, Limits};
-use super::producers::{Producer, Producers, Unknown};
+use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
+use crate::rules::sizes::producers::{Producers, Unknown};
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
 use crate::base::outcome::{Missing, Subject, first_hole};
@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use model::LooseLimit;
 use model::inferred::Inferred;
-use model::size_limits::ForeignKey;
+use model::size_limits::{ForeignKey, Unsure};
 use reading::state::{Number, State};
 
 const WRITE_NUMBER: &str = "Write a plain number there, or give its variable a value.";
@@ -17,7 +17,7 @@ const WRITE_OR_COMPARE: &str =
     "Find the value that is really used, and check that no producer sends more than is accepted.";
 const COMPARE: &str = "Make sure that it fits the limits of the producers.";
 const OWN_TOPICS: &str = "Make sure that its own topics accept its messages.";
-const FOR_PRODUCER: &str = "If it does, lower its limit or raise that of the brokers and topics.";
+const FOR_PRODUCER: &str = "If it writes to this cluster, lower its limit or raise that of the brokers and topics.";
 const FOR_TOPIC: &str = "If producers write to this topic or broker, raise it or lower their limits.";
 
 /// A limit that never takes effect does not show what a producer sends.
@@ -56,48 +56,78 @@ pub(super) fn of_brokers(cx: &Subject<'_>, brokers: &[&Node], limits: &Limits<'_
     }
 }
 
-pub(super) fn of_fit(producer: &Producer<'_>, fit: &Fit<'_>, limits: &Limits<'_>) -> Result<(), Missing> {
-    let (bytes, place) = (size(producer.bytes), producer.place());
-    let sends = format!("{} may send {bytes}", join_nodes(producer.names.iter().copied().map(mention)));
-    let (what, place) = match fit {
-        Fit::Everywhere => return Ok(()),
-        Fit::Partly => (format!("{sends}, but some topics only accept {}", size(limits.lowest)), place),
-        Fit::IfRaised(limit) => (format!("{sends}, which only fits if this limit applies"), *limit),
-        // Without compression, this is a fault.
-        Fit::Nowhere { cap, .. } => {
-            (format!("{sends}, which only fits if it compresses to {}", size(cap.bytes)), place)
-        }
-        Fit::OnlyInState { .. } => {
-            let what = format!("only the saved state shows that the cluster accepts {bytes}");
-            return Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."));
-        }
-    };
-    Err(Missing::to_supply(what, place, OWN_TOPICS))
+/// Passes if the producer fits, or may well fit with compression.
+pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> Result<(), Missing> {
+    let bottleneck = compared.bottleneck();
+    if bottleneck.is_none() && matches!(compared.fit, Fit::Everywhere) {
+        return Ok(());
+    }
+
+    let (what, place) = (both_limits(compared, limits), compared.producer.place());
+    if let Some(reason) = compared.unsure {
+        let missing = if reason == Unsure::TestCode { Missing::beyond_files } else { Missing::to_supply };
+        return Err(missing(format!("{what}; {}", why_unsure(reason)), place, FOR_PRODUCER));
+    }
+    match compared.fit {
+        Fit::Partly => Err(Missing::to_supply(what, place, OWN_TOPICS)),
+        Fit::IfRaised { topic, .. } => Err(Missing::to_supply(what, topic.limit.place, OWN_TOPICS)),
+        Fit::OnlyInState { .. } => Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files.")),
+        _ if bottleneck.is_some_and(|limit| compared.may_shrink_to(limit)) => Ok(()),
+        _ => Err(Missing::beyond_files(what, place, "Lower its limit, or raise that of the brokers.")),
+    }
 }
 
-/// They may write to another cluster, so they only matter if they would not fit. Returns the most that they send.
+/// What a producer may send, and what stands in its way.
+pub(super) fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> String {
+    let (producer, all) = (compared.producer, limits.running());
+    let mut parts = vec![producer.may_send()];
+    match compared.fit {
+        Fit::Everywhere => {}
+        Fit::Nowhere { cap, .. } => parts.push(all.describe(cap)),
+        Fit::Partly => {
+            let most = all.most(&producer.topic_names()).filter(|cap| cap.is_of_topic() && cap.bytes != UNKNOWN);
+            let least = limits.strictest.filter(|cap| most.is_none_or(|most| cap.is_of_topic() && cap.bytes < most.bytes));
+            parts.extend(match (most, least) {
+                (Some(most), Some(least)) => Some(format!("{} {}, {}", all.who_accepts(most), size(most.bytes), all.describe(least))),
+                _ => most.or(least).map(|cap| all.describe(cap)),
+            });
+        }
+        Fit::IfRaised { topic, cap } => {
+            let name = topic.name.as_ref().map_or("a topic".to_owned(), |name| format!("topic {name}"));
+            let limit = topic.limit.bytes.map_or("an unknown limit".to_owned(), size);
+            parts.push(format!("{}, but {name} may get {limit}", all.describe(cap)));
+        }
+        Fit::OnlyInState { .. } => {
+            return format!("only the saved state shows that the cluster accepts {}", size(producer.bytes));
+        }
+    }
+
+    let bottleneck = compared.bottleneck();
+    let socket = compared.socket.filter(|(_, limit)| Some(limit.bytes) == bottleneck);
+    parts.extend(socket.map(|(_, limit)| format!("{SOCKET_LIMIT} is {}", size(limit.bytes))));
+    parts.join("; ") + &bottleneck.map(|limit| compared.condition(limit)).unwrap_or_default()
+}
+
+fn why_unsure(reason: Unsure) -> &'static str {
+    match reason {
+        Unsure::SeveralClusters => "the producer may write to another cluster in these files",
+        Unsure::OtherAddress => "the producer names an address that these files do not give to this cluster",
+        Unsure::OtherStage => "the producer's limit is for another stage or profile",
+        Unsure::OtherPart => "the cluster seems to be for tests, an example or another module",
+        Unsure::NotInUse => "the producer's limit seems to be a sample, for tests, or overridden",
+        Unsure::TestCode => "the producer's path suggests a test or an example",
+    }
+}
+
+/// Limits whose value or owner is not known only matter if they may not fit. Returns the highest.
 pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
     let Some(LooseLimit { place, bytes }) = limits.nearby.most_sent else { return Ok(0) };
-    let accepted = limits.lowest;
     let (what, help) = match bytes {
-        Some(bytes) if bytes <= accepted => return Ok(bytes),
-        Some(bytes) => (
-            format!(
-                "a producer may send {}, but kraftlint cannot tell whether it writes to this cluster, which accepts {}",
-                size(bytes),
-                size(accepted)
-            ),
-            FOR_PRODUCER,
-        ),
-        None => (
-            format!(
-                "a producer's size limit is set here, but its value is not known; the brokers accept {}",
-                size(accepted)
-            ),
-            WRITE_OR_COMPARE,
-        ),
+        Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
+        Some(bytes) => (format!("this limit of {} may be that of a producer", size(bytes)), FOR_PRODUCER),
+        None => ("a producer's size limit is set here, but its value is not known".to_owned(), WRITE_OR_COMPARE),
     };
-    Err(Missing::to_supply(what, place, help))
+    Err(Missing::to_supply(format!("{what}; {}", limits.describe_lowest()), place, help))
 }
 
 /// Limits of topics and brokers that may apply, and may be below what is `sent`.

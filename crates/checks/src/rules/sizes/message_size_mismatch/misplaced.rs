@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::producers::Producer;
+use crate::rules::sizes::producers::Producer;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
@@ -81,7 +81,7 @@ impl<'m> Misplaced<'m> {
     pub(super) fn check(
         &self,
         brokers: &[&Node],
-        producers: &[Producer<'_>],
+        producers: &[&Producer<'_>],
         accepted: &Accepted<'_>,
     ) -> Option<Finding> {
         let (finding, bytes) =
@@ -102,7 +102,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
 
     let ignored = if accepted.setting.key() == MAX_MESSAGE_BYTES { "both keys" } else { MAX_REQUEST_SIZE };
     let message = format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node);
-    let finding = Finding::at(Code::KL401, sent.setting.place(), message)
+    let finding = Finding::at(Code::KL401, sent.setting.place(), &message).summary(message)
         .label("the higher limit")
         .related_value(accepted.setting.place(), "the lower limit")
         .help("Producers keep their own limit, and would exceed the lower one with this value.");
@@ -111,7 +111,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
 
 fn below_producer(
     misplaced: &Misplaced<'_>,
-    producers: &[Producer<'_>],
+    producers: &[&Producer<'_>],
     accepted: &Accepted<'_>,
 ) -> Option<(Finding, i64)> {
     let meant = misplaced.of_topics.iter().min_by_key(|own| own.bytes)?;
@@ -119,12 +119,12 @@ fn below_producer(
         let has_own_topic = accepted.most(&producer.topic_names()).is_some_and(|cap| cap.is_of_topic());
         producer.value.is_some() && producer.bytes > meant.bytes && !producer.compresses && !has_own_topic
     };
-    let producer = producers.iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
+    let producer = producers.iter().copied().filter(exceeds).max_by_key(|producer| producer.bytes)?;
 
     let (names, bytes) = (join_nodes(producer.names.iter().copied().map(mention)), producer.bytes);
     let message =
         format!("{names} may send {}, but {} has {meant}, which a broker ignores", size(bytes), meant.node);
-    let finding = Finding::at(Code::KL401, producer.value?, message)
+    let finding = Finding::at(Code::KL401, producer.value?, &message).summary(message)
         .label("the higher limit")
         .help("If the lower limit took effect, the broker would reject messages between the two.");
     Some((finding.node(meant.node), bytes))

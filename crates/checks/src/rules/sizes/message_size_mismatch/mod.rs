@@ -1,14 +1,12 @@
 //! KL401 and the founding check "message sizes": do the limits of producers, brokers and topics fit?
 //!
-//! A message has to pass two limits. The producer applies its `max.request.size`. Then the leader of the
-//! partition applies the topic's `max.message.bytes`, or else its own `message.max.bytes`. Nothing compares
-//! them in advance, so the first large message fails with a `RecordTooLargeException`.
+//! The producer applies its `max.request.size`. Then the leader of the partition applies the limit of a request
+//! (KL403), and the topic's `max.message.bytes` or else its own `message.max.bytes`. Nothing compares them in
+//! advance, so the first large message fails with a `RecordTooLargeException`.
 
 mod brokers_disagree;
-mod comparison;
 mod gaps;
 mod misplaced;
-mod producers;
 mod producers_keep_default;
 mod raise;
 mod rejections;
@@ -18,9 +16,10 @@ use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
 };
 use crate::base::prelude::*;
-use comparison::{Fit, Limits};
+use super::comparison::{Comparison, Fit, Limits};
+use super::message_exceeds_socket_request;
 use misplaced::Misplaced;
-use producers::Producers;
+use super::producers::Producers;
 use rejections::Rejections;
 
 pub(super) const CHECK: Founding = Founding {
@@ -33,21 +32,15 @@ const NO_LIMIT: &str = "no client limit was found";
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let brokers = possible_brokers(cx, cx.cluster);
-    let of_brokers = broker_limits(&brokers, MESSAGE_MAX_BYTES);
-    let (producers, limits, misplaced) = (Producers::of(cx), Limits::of(cx), Misplaced::on(&brokers));
-    let fits = Vec::from_iter(producers.known.iter().map(|producer| (producer, limits.compare(producer))));
+    let (producers, misplaced) = (Producers::of(cx), Misplaced::on(&brokers));
+    let limits = Limits::of(cx, cx.at, cx.cluster);
+    let mut compared = Vec::from_iter(producers.known.iter().map(|producer| limits.compare(cx, producer)));
+    compared.order_by_key(|one| one.unsure.is_some());
 
-    let mut found = brokers_disagree::check(cx, &of_brokers);
-    if fits.iter().any(|(_, fit)| !matches!(fit, Fit::Everywhere)) {
-        let rejections = Rejections::new(cx, &brokers, &limits, &misplaced);
-        found.extend(fits.iter().filter_map(|(producer, fit)| rejections.finding(producer, fit)));
-    }
-
-    // The limits that take effect come first.
-    let ignored =
-        if has_fault(&found) { None } else { misplaced.check(&brokers, &producers.known, &limits.files) };
-    found.extend(ignored.or_else(|| producers_keep_default::check(cx, &brokers, &of_brokers)));
-
+    let has_limit = limits.nearby.has_producer
+        || !producers.unknown.is_empty()
+        || producers.known.iter().any(|producer| producer.value.is_some());
+    let found = findings(cx, &brokers, &limits, &misplaced, &compared, has_limit);
     let is_broken = has_fault(&found);
     out.extend(found);
     if is_broken {
@@ -59,6 +52,9 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     gaps::of_libraries(&limits)?;
     gaps::of_producers(&producers)?;
+    if !has_limit {
+ producers_keep_default::gap(cx, &brokers)?;
+}
     let sent = producers.known.iter().map(|producer| producer.bytes).max();
     if sent.is_none() && limits.nearby.most_sent.is_none() {
         return without_producers(cx, &brokers, &limits, &misplaced);
@@ -66,20 +62,53 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     gaps::of_brokers(cx, &brokers, &limits)?;
     gaps::of_commands(cx)?;
-    for (producer, fit) in &fits {
-        gaps::of_fit(producer, fit, &limits)?;
+    for one in &compared {
+        gaps::of_comparison(one, &limits)?;
     }
     let most = gaps::of_nearby_producers(&limits)?.max(sent.unwrap_or_default());
-    gaps::of_other_limits(cx, &brokers, &limits, most)?;
+    gaps::of_other_limits(cx, &brokers, &limits, most.min(limits.lowest()))?;
 
     if sent.is_none() && !limits.nearby.has_producer {
         return without_producers(cx, &brokers, &limits, &misplaced);
     }
-    Ok(Outcome::Holds(format!(
-        "producers send at most {}; the cluster accepts {}",
-        size(most),
-        size(limits.lowest)
-    )))
+    // Only producers that compress are still above a limit here.
+    let tightest = compared.iter().filter(|one| one.bottleneck().is_some()).max_by_key(|one| one.producer.bytes);
+    Ok(Outcome::Holds(match tightest {
+        Some(one) => gaps::both_limits(one, &limits),
+        None => format!("producers send at most {}; {}", size(most), limits.describe_lowest()),
+    }))
+}
+
+/// `has_limit`: some producer sets one.
+fn findings(
+    cx: &Subject<'_>,
+    brokers: &[&Node],
+    limits: &Limits<'_>,
+    misplaced: &Misplaced<'_>,
+    compared: &[Comparison<'_>],
+    has_limit: bool,
+) -> Vec<Finding> {
+    let of_brokers = broker_limits(brokers, MESSAGE_MAX_BYTES);
+    let reaching = Vec::from_iter(compared.iter().filter(|one| one.unsure.is_none()));
+
+    let mut found = brokers_disagree::check(cx, &of_brokers);
+    if reaching.iter().any(|one| !matches!(one.fit, Fit::Everywhere)) {
+        let rejections = Rejections::new(cx, brokers, limits, misplaced);
+        for one in &reaching {
+            let Some(mut finding) = rejections.finding(one) else { continue };
+            if brokers_disagree::is_cause(&of_brokers, one) && let Some(cause) = found.first_mut() {
+                brokers_disagree::blame(cause, &mut finding);
+            }
+            found.push(finding);
+        }
+    }
+
+    // The limits that take effect come first.
+    let producers = Vec::from_iter(reaching.iter().map(|one| one.producer));
+    let ignored = if has_fault(&found) { None } else { misplaced.check(brokers, &producers, &limits.files) };
+    found.extend(ignored.or_else(|| producers_keep_default::check(cx, brokers, &of_brokers, has_limit)));
+    found.extend(reaching.into_iter().filter_map(message_exceeds_socket_request::of_producer));
+    found
 }
 
 fn has_fault(found: &[Finding]) -> bool {
@@ -93,7 +122,7 @@ fn without_producers(
     limits: &Limits<'_>,
     misplaced: &Misplaced<'_>,
 ) -> Judgement {
-    let meant = misplaced.request().filter(|meant| meant.bytes <= limits.lowest);
+    let meant = misplaced.request().filter(|meant| meant.bytes <= limits.lowest());
     if meant.is_none() && (cx.is_single_node() || cx.operator_sets(&[MESSAGE_MAX_BYTES])) {
         return does_not_apply(NO_LIMIT);
     }
@@ -101,7 +130,7 @@ fn without_producers(
     let accepted = gaps::of_brokers(cx, brokers, limits)?;
     if let Some(meant) = meant {
         return Ok(Outcome::Holds(format!(
-            "the brokers accept {}, which fits the {meant} in their settings",
+            "the brokers accept {} and ignore their {meant}; {NO_LIMIT}",
             size(accepted)
         )));
     }

@@ -3,9 +3,11 @@
 //! Sources: `max.request.size` in Kafka's `ProducerConfig`, `message.max.bytes` in librdkafka's
 //! `CONFIGURATION.md`.
 
-use super::producers;
+use crate::base::outcome::Missing;
+use model::inferred::Inferred;
+use model::misplaced_limit::producer_variable;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
-use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, number};
+use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, number};
 use crate::base::prelude::*;
 use knowledge::neighbour::connect;
 
@@ -15,7 +17,8 @@ const CONNECTOR_KEY: &str = "producer.override.max.request.size";
 /// Less than this is only room for the overhead of a batch.
 const RAISED: i64 = 2 * 1024 * 1024;
 
-pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimit<'_>]) -> Option<Finding> {
+/// `has_limit`: some producer sets one.
+pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimit<'_>], has_limit: bool) -> Option<Finding> {
     let lowest = limits.iter().min_by_key(|limit| limit.bytes)?;
     if lowest.bytes < RAISED {
         return None;
@@ -25,12 +28,12 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
     let guests = cx.cluster.guests.iter().filter_map(|guest| cx.model.clients.get(guest.client));
     let clients: Vec<&Client> = cx.clients().chain(guests).collect();
 
-    if brokers.iter().any(|broker| has_producer_limit(&broker.settings)) {
-        return raised_in_wrong_place(cx, brokers, &clients);
+    if brokers.iter().any(|broker| has_producer_limit(&broker.settings) || producer_variable(cx.model, broker).is_some()) {
+        return raised_in_wrong_place(cx, brokers, &clients, has_limit);
     }
 
     let producer = clients.iter().find(|client| may_send_large_messages(cx, client))?;
-    if !producers::likely(cx).is_empty() || clients.iter().any(|client| may_set_limit(cx, client)) {
+    if has_limit || clients.iter().any(|client| may_set_limit(cx, client)) {
         return None;
     }
 
@@ -46,6 +49,23 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
     Some(finding.node(node).key(MESSAGE_MAX_BYTES))
 }
 
+/// Someone wants larger messages, but has only told the brokers. For a cluster whose producers set no limit.
+pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing> {
+    let Some(ignored) = brokers.iter().find_map(|node| Ignored::on(cx, node)) else { return Ok(()) };
+    let in_code = Inferred::of(cx.model).size_limits.with_default.get(&cx.at).map(|producer| &producer.name);
+    let mut clients = cx.clients().filter(|client| may_send_large_messages(cx, client));
+    let in_settings = clients.find(|client| model::producer_settings(client).next().is_some());
+    let Some(name) = in_code.or(in_settings.map(|client| &client.name)) else { return Ok(()) };
+
+    let what = format!(
+        "{} ignores its {MAX_REQUEST_SIZE} of {}, and {} seems to keep its default of 1 MiB",
+        ignored.node,
+        size(ignored.bytes),
+        mention(name)
+    );
+    Err(Missing::to_supply(what, ignored.name.span(), "Move this limit from the broker to the producer."))
+}
+
 /// With any prefix, such as `producer.`.
 fn has_producer_limit(settings: &KafkaSettings) -> bool {
     settings.iter().any(|setting| setting.key().ends_with(MAX_REQUEST_SIZE))
@@ -59,8 +79,9 @@ fn may_send_large_messages(cx: &Context<'_>, client: &Client) -> bool {
 }
 
 /// The producers' key is raised on a broker. That shows that large messages are meant to be sent.
-fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Client]) -> Option<Finding> {
-    let (node, setting) = brokers.iter().find_map(|node| Some((node, raised_producer_limit(node)?)))?;
+fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Client], has_limit: bool) -> Option<Finding> {
+    let ignored = brokers.iter().filter_map(|node| Ignored::on(cx, node)).find(|own| own.bytes >= RAISED)?;
+let node = ignored.node;
 
     for settings in clients.iter().flat_map(|client| client.all_settings()) {
         // For librdkafka, the key has the same name as for a broker.
@@ -68,25 +89,41 @@ fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Cli
             return None;
         }
     }
-    let Producer { name, anchor, key } = fully_known_producer(cx, clients)?;
+    let Producer { name, anchor, key } = fully_known_producer(cx, clients).or_else(|| in_code(cx).filter(|_| !has_limit))?;
     let name = mention(name);
 
     let message = format!(
         "{MAX_REQUEST_SIZE} is set on the node {node}, but brokers ignore it, so the client {name} still sends at most 1 MiB"
     );
-    let finding = Finding::at(Code::KL401, setting.name.slice(), message)
+    let finding = Finding::at(Code::KL401, ignored.name.slice(), &message).summary(message)
         .severity(Severity::Warning)
         .label("a producer setting")
         .related(anchor, "keeps the default")
         .help("The producer refuses larger messages itself (RecordTooLargeException).")
         .advise(format!("Remove it here, and set {key} to this value in the client {name}."));
-    Some(finding.node(node).key(setting.key()))
+    Some(finding.node(node).key(ignored.key))
 }
 
-fn raised_producer_limit(node: &Node) -> Option<&Setting> {
-    let setting = node.settings.get(MAX_REQUEST_SIZE).or(node.settings.get(WORKER_KEY))?;
-    let bytes = number(setting.value.known()?)?;
-    (bytes >= RAISED).then_some(setting)
+/// The limit of a producer that was raised on a broker.
+struct Ignored<'m> {
+    node: &'m Node,
+    name: &'m Text,
+    key: &'m str,
+    bytes: i64,
+}
+
+impl<'m> Ignored<'m> {
+    fn on(cx: &Context<'m>, node: &'m Node) -> Option<Ignored<'m>> {
+        let (name, key, value) = match node.settings.get(MAX_REQUEST_SIZE).or(node.settings.get(WORKER_KEY)) {
+            Some(setting) => (&setting.name, setting.key(), &setting.value),
+            None => {
+                let variable = producer_variable(cx.model, node)?;
+                (&variable.name, WORKER_KEY, variable.value.as_ref()?)
+            }
+        };
+        let bytes = number(value.known()?)?;
+        (bytes > DEFAULT_LIMIT).then_some(Ignored { node, name, key, bytes })
+    }
 }
 
 struct Producer<'m> {
@@ -106,6 +143,11 @@ fn fully_known_producer<'m>(cx: &'m OneCluster<'_>, clients: &[&'m Client]) -> O
     let client =
         clients.iter().find(|client| client.kind == ClientKind::Producer && client.incomplete.is_none())?;
     Some(Producer { name: &client.name, anchor: client.anchor, key: MAX_REQUEST_SIZE.to_owned() })
+}
+
+fn in_code<'m>(cx: &OneCluster<'m>) -> Option<Producer<'m>> {
+    let found = Inferred::of(cx.model).size_limits.with_default.get(&cx.at).filter(|found| found.is_whole)?;
+    Some(Producer { name: &found.name, anchor: found.place, key: found.key.to_owned() })
 }
 
 fn is_worker_with_default_limit(cx: &Context<'_>, program: &Neighbour) -> bool {

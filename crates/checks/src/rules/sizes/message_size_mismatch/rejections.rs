@@ -1,13 +1,14 @@
 //! The finding for a producer that may send more than any of its topics accepts.
 
-use super::comparison::{Fit, Limits};
+use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
+use model::size_limits::Reach;
 use super::misplaced::Misplaced;
-use super::producers::{Basis, Producer};
+use crate::rules::sizes::producers::{Basis, Producer};
 use super::raise;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
+use crate::rules::sizes::accepted::{Cap, Holder};
 
 const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
 
@@ -42,10 +43,11 @@ impl<'m> Rejections<'m> {
         Rejections { cx, limits, misplaced, largest_fetch: largest_fetch(cx, brokers), strictest }
     }
 
-    pub(super) fn finding(&self, producer: &Producer<'_>, fit: &Fit<'_>) -> Option<Finding> {
-        let finding = match *fit {
+    pub(super) fn finding(&self, compared: &Comparison<'_>) -> Option<Finding> {
+let producer = compared.producer;
+        let finding = match compared.fit {
             Fit::Nowhere { cap, in_files } => {
-                let finding = self.rejected(producer, cap).severity(self.severity(producer, in_files));
+                let finding = self.rejected(compared, cap).severity(self.severity(compared, cap, in_files));
                 match self.limits.files.most(&producer.topic_names()) {
                     Some(promised) if in_files.is_none() && !cap.is_from_state() => {
                         finding.related(promised.place(), "the saved state does not have this limit")
@@ -68,16 +70,16 @@ impl<'m> Rejections<'m> {
 
     /// The node is a part of the fingerprint, so the state has no say in it.
     fn involves_brokers(&self, producer: &Producer<'_>) -> bool {
-        let cap = self.limits.files.most(&producer.topic_names());
+        let cap = self.limits.files.most(&producer.configured_topics());
         !self.limits.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
     }
 
-    fn severity(&self, producer: &Producer<'_>, in_files: Option<Cap<'_>>) -> Severity {
-        if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
-            Severity::Error
-        } else if producer.compresses {
-            // The broker measures the compressed batch, which may still fit.
+    fn severity(&self, compared: &Comparison<'_>, cap: Cap<'_>, in_files: Option<Cap<'_>>) -> Severity {
+        let producer = compared.producer;
+        if compared.may_shrink_to(cap.bytes) {
             Severity::Info
+        } else if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
+            Severity::Error
         } else {
             Severity::Warning
         }
@@ -94,7 +96,7 @@ impl<'m> Rejections<'m> {
         }
 
         let of_brokers = self.limits.files.inherited.map_or(0, |cap| cap.bytes);
-        if producer.topics.is_empty() && !(cap.bytes..producer.bytes).contains(&of_brokers) {
+        if producer.configured_topics().is_empty() && !(cap.bytes..producer.bytes).contains(&of_brokers) {
             return false;
         }
 
@@ -104,8 +106,8 @@ impl<'m> Rejections<'m> {
         accepted > DEFAULT_LIMIT || self.largest_fetch > accepted
     }
 
-    fn rejected(&self, producer: &Producer<'_>, cap: Cap<'_>) -> Finding {
-        let (all, bytes) = (self.limits.running(), cap.bytes);
+    fn rejected(&self, compared: &Comparison<'_>, cap: Cap<'_>) -> Finding {
+        let (producer, all, bytes) = (compared.producer, self.limits.running(), cap.bytes);
         let lower = match producer.value {
             // It may be written in another unit.
             Some(_) if producer.basis == Basis::Name => {
@@ -115,7 +117,16 @@ impl<'m> Rejections<'m> {
             None => format!("Set the producer's {MAX_REQUEST_SIZE} to {bytes}."),
         };
 
-        let but = format!("{} only {}", who_accepts(all, cap), size(bytes));
+        // One topic's limit does not hide that the others are too small as well.
+        let inherited = all.inherited.filter(|own| cap.is_of_topic() && own.bytes < producer.bytes && producer.topics.len() != 1);
+        let but = format!(
+            "{} only {}{}{}{}",
+            all.who_accepts(cap),
+            size(bytes),
+            compared.condition(bytes),
+            if inherited.is_some() { all.for_other_topics(cap) } else { String::new() },
+            other_clusters(producer.reach),
+        );
         let mut finding = match self.misplaced.meant_for(cap) {
             Some(meant) => {
                 let but = format!("{but}; a broker ignores {meant}");
@@ -130,8 +141,14 @@ impl<'m> Rejections<'m> {
 
         // A higher limit of the brokers does not help if it writes to a topic that has its own.
         let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
-        let finding = cap.show(to_raise.show(finding)).advise(lower);
+        let mut finding = cap.show(to_raise.show(finding)).advise(lower);
+        if let Some(inherited) = inherited {
+            finding = inherited.show(finding);
+        }
         match raise::instead(self.cx, all, to_raise, producer.bytes) {
+            Some(raise) if inherited.is_some() => finding.advise(raise).advise(format!(
+                "For topics without their own limit, you can raise {MESSAGE_MAX_BYTES} on every broker instead."
+            )),
             Some(raise) => finding.advise(raise),
             None => finding,
         }
@@ -147,23 +164,20 @@ fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> F
     )
 }
 
-fn who_accepts(all: &Accepted<'_>, cap: Cap<'_>) -> String {
-    let is_common = all.brokers.len() > 1 && all.brokers.iter().all(|(_, own)| own.bytes == cap.bytes);
-    match cap.holder {
-        Holder::Topic(name) if !name.has_hole() => format!("topic {name} accepts"),
-        Holder::Topic(_) | Holder::TopicFile => "the topic accepts".to_owned(),
-        Holder::File(node) | Holder::OneBroker(node) if !is_common => format!("{node} accepts"),
-        _ => "the brokers accept".to_owned(),
+fn other_clusters(reach: &Reach) -> &'static str {
+    match reach {
+        Reach::SameAddress => "; this is a second cluster at its address",
+        Reach::OrOneOf(_) => "; no other cluster that it may reach accepts enough either",
+        Reach::Likely | Reach::Unsure(_) => "",
     }
 }
 
 fn finding(producer: &Producer<'_>, but: &str) -> Finding {
-    let names = join_nodes(producer.names.iter().copied().map(mention));
-    let message = format!("{names} may send {}, but {but}", size(producer.bytes));
+    let message = format!("{}, but {but}", producer.may_send());
     let finding = match producer.value {
-        Some(value) => Finding::at(Code::KL401, value, message).label("the producer's limit"),
-        None => Finding::new(Code::KL401, producer.place(), message)
+        Some(value) => Finding::at(Code::KL401, value, &message).label("the producer's limit"),
+        None => Finding::new(Code::KL401, producer.place(), &message)
             .label(format!("keeps the default of {MAX_REQUEST_SIZE}")),
     };
-    finding.keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES])
+    finding.summary(message).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES])
 }

@@ -4,7 +4,7 @@ use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE, may
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
 use model::inferred::Inferred;
-use model::size_limits::LikelyProducer;
+use model::size_limits::{LikelyProducer, Reach};
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {
@@ -20,6 +20,9 @@ pub(super) struct Producer<'m> {
     pub(super) compresses: bool,
     /// Empty unless all are known.
     pub(super) topics: Vec<&'m Text>,
+    /// Only the calls in its file name them, so other files may add more.
+    pub(super) has_topics_from_code: bool,
+    pub(super) reach: &'m Reach,
 }
 
 /// How the limit of a producer is known.
@@ -56,8 +59,12 @@ impl<'m> Producers<'m> {
         for client in cx.clients() {
             all.add_client(cx, client, &consoles);
         }
-        for producer in likely(cx) {
-            all.add(Producer::likely(producer));
+        let found = &Inferred::of(cx.model).size_limits;
+        all.known.extend(found.producers.get(&cx.at).into_iter().flatten().map(Producer::likely));
+
+        for producer in all.known.iter_mut().filter(|producer| producer.topics.is_empty()) {
+            let in_code = found.sent_to.get(&producer.place().file).into_iter().flatten();
+            (producer.topics, producer.has_topics_from_code) = (if_all_known(in_code.collect()), true);
         }
         all
     }
@@ -80,6 +87,8 @@ impl<'m> Producers<'m> {
             anchor: client.anchor,
             compresses,
             topics: topics(cx, client, consoles),
+has_topics_from_code: false,
+reach: &Reach::Likely,
         };
 
         let mut parts = model::producer_settings(client);
@@ -109,11 +118,6 @@ impl<'m> Producers<'m> {
     }
 }
 
-/// Those whose limit was only found by its name.
-pub(super) fn likely<'m>(cx: &OneCluster<'m>) -> &'m [LikelyProducer] {
-    Inferred::of(cx.model).size_limits.producers.get(&cx.at).map_or(&[], Vec::as_slice)
-}
-
 impl<'m> Producer<'m> {
     fn likely(found: &'m LikelyProducer) -> Producer<'m> {
         Producer {
@@ -125,11 +129,23 @@ impl<'m> Producer<'m> {
             anchor: found.value.span(),
             compresses: found.compresses,
             topics: if_all_known(Vec::from_iter(&found.topics)),
+has_topics_from_code: false,
+reach: &found.reach,
         }
     }
 
     pub(super) fn place(&self) -> Span {
         self.value.map_or(self.anchor, Slice::span)
+    }
+
+    /// `uploads may send 8 MiB (8388608 bytes)`
+    pub(super) fn may_send(&self) -> String {
+        format!("{} may send {}", join_nodes(self.names.iter().copied().map(mention)), size(self.bytes))
+    }
+
+    /// The topics that its settings name.
+    pub(super) fn configured_topics(&self) -> Vec<&'m str> {
+        if self.has_topics_from_code { Vec::new() } else { self.topic_names() }
     }
 
     pub(super) fn topic_names(&self) -> Vec<&'m str> {

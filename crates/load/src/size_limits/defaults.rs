@@ -1,0 +1,60 @@
+//! Producers in code that set no limit. They only matter if someone has put the limit on a broker instead.
+
+use super::files;
+use super::libraries;
+use super::mention::{KEY, Mention};
+use super::outline::Outline;
+use crate::shared::code_search;
+use crate::shared::limit_names::has_limit;
+use crate::shared::prelude::*;
+use model::misplaced_limit::producer_variable;
+use model::size_limits::DefaultProducer;
+use reading::words::contains_any;
+
+/// Every library creates its producer with a call that ends like one of these.
+const CALLS: [&str; 3] = ["Producer(", "KafkaProducer<", "KafkaProducerFactory<"];
+
+/// Signs of settings that come from elsewhere.
+const MERGING: [&str; 8] = ["**", "...", ".update(", ".load(", "putAll(", "buildProducerProperties", ".read(", "loads("];
+
+/// Opens the source files that may have one.
+pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
+    let has_producer_limit = |node: &Node| {
+        node.settings.iter().any(|setting| setting.key().ends_with(KEY)) || producer_variable(model, node).is_some()
+    };
+    if !model.nodes.iter().any(has_producer_limit) {
+        return Vec::new();
+    }
+
+    let mut opened = Vec::new();
+    for name in reader.files.listed(&by_name::is_source) {
+        if !files::is_of_program(reader, model, &name) {
+            continue;
+        }
+        let Some(content) = code_search::with_sign(reader, &name) else { continue };
+        if contains_any(&String::from_utf8_lossy(content.bytes()), &CALLS) && !reader.files.is_ignored(&name) {
+            opened.extend(reader.open(&name).ok());
+        }
+    }
+    opened
+}
+
+/// The first producer of a file, with a mention that stands for the limit that it lacks.
+pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(Mention, DefaultProducer)> {
+    let code = reader.code(file);
+    let text = code.as_str();
+    if has_limit(text.as_bytes()) {
+        return None;
+    }
+
+    let key = libraries::key_in(text)?;
+    let (at, call) = CALLS.iter().filter_map(|call| Some((text.find(call)?, call))).min()?;
+    let start = text.get(..at)?.trim_end_matches(char::is_alphanumeric).len();
+    let place = Span::new(file, start..at + call.len() - 1);
+
+    let clues = Outline::of(&code).common_clues();
+    let is_whole = clues.names_brokers && !contains_any(text, &MERGING);
+    let name = reader.names.below_root(reader.sources.name(file)).to_owned();
+    let mention = Mention { clues: vec![clues], ..Mention::of_producer(KEY, place)? };
+    Some((mention, DefaultProducer { name, place, key, is_whole }))
+}
