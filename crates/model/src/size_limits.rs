@@ -66,6 +66,8 @@ pub enum Unsure {
     OtherStage,
     /// One of the two is in another module, a test or an example.
     OtherPart,
+    /// Kustomize deploys it, and Compose the cluster.
+    OtherPlatform,
     /// The limit is in a sample, or something overrides it.
     NotInUse,
     /// The path of its code suggests a test or an example.

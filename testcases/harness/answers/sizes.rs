@@ -1,8 +1,8 @@
 //! The ways to write the limit of a producer, and what only looks like one. `sizes.txt` has the cases.
 //!
 //! A case starts with `## KIND: NAME`, and adds its files to a cluster that accepts 6 MB. `§` is 9 in one run,
-//! and 3 in another. The larger limit is `found` as one warning, leaves the answer `open`, or is `ignored`.
-//! With the smaller one, the check always holds.
+//! and 3 in another. The larger limit is `found` as one warning, leaves the answer `open`, fits if it is
+//! `compressed`, or is `ignored`. With the smaller one, the check always holds.
 
 use std::fs;
 
@@ -20,7 +20,7 @@ pub(super) fn trials() -> Vec<Trial> {
         let status = match title.split_once(':') {
             Some(("found", _)) => "broken",
             Some(("open", _)) => "unknown",
-            Some(("ignored", _)) => "holds",
+            Some(("ignored" | "compressed", _)) => "holds",
             _ => panic!("{title}"),
         };
 

@@ -20,6 +20,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain follows the variable or the path in a line", by_variable_or_path),
     ("explain starts from the verdict", from_verdict),
     ("explain an error code alone", error_code),
+    ("explain the errors of other clients and of Docker", other_clients),
     ("explain a size that is another protocol", other_protocol),
 ];
 
@@ -324,6 +325,27 @@ fn error_code(c: &mut Complaints) {
     let folder = cluster("explain-error-code", "KL130");
     for line in ["INCONSISTENT_CLUSTER_ID", "my node says INCONSISTENT_CLUSTER_ID all day"] {
         c.has(&first_finding(&folder, line), &["error[KL130]"]);
+    }
+}
+
+fn other_clients(c: &mut Complaints) {
+    let folder = empty("explain-other-clients");
+    for (line, rule) in [
+        ("% Delivery failed for message: Broker: Message size too large", "KL401"),
+        ("kafka.errors.MessageSizeTooLargeError: [Error 10] MessageSizeTooLargeError", "KL401"),
+        ("kafka server: Message was too large, server rejected it to avoid allocation error", "KL401"),
+        ("Attempt to produce message larger than configured Producer.MaxMessageBytes: 9 > 3", "KL401"),
+        (
+            "KafkaJSProtocolError: The request included a message larger than the max message size the server will accept",
+            "KL401",
+        ),
+        ("failed to resolve reference \"docker.io/bitnami/kafka:3.9\": not found", "KL606"),
+        (
+            "Invalid value org.example.Gate for configuration principal.builder.class: Class org.example.Gate could not be found.",
+            "KL619",
+        ),
+    ] {
+        c.has(&piped(&folder, &["explain", "-"], line).out, &[rule]);
     }
 }
 

@@ -112,12 +112,14 @@ impl Clues {
 fn is_in_sentence(statement: &str, address: &str) -> bool {
     const FEWEST_WORDS: usize = 3;
     let Some((before, _)) = statement.split_once(address) else { return false };
-    let Some(quote) = ['"', '\'', '`'].into_iter().find(|quote| before.matches(*quote).count() % 2 == 1) else {
+    let Some(quote) = ['"', '\'', '`'].into_iter().find(|quote| before.matches(*quote).count() % 2 == 1)
+    else {
         return false;
     };
 
     let text = before.rsplit(quote).next().unwrap_or_default();
-    let words = text.split([' ', ',']).filter(|word| !word.is_empty() && word.chars().all(char::is_alphabetic));
+    let words =
+        text.split([' ', ',']).filter(|word| !word.is_empty() && word.chars().all(char::is_alphabetic));
     words.count() >= FEWEST_WORDS && !text.contains(" -")
 }
 

@@ -59,7 +59,8 @@ impl<'t> Constants<'t> {
 
 /// The name that gets a value by the `=` between these two texts.
 fn assigned<'t>(left: &'t str, right: &str) -> Option<&'t str> {
-    let is_comparison = right.starts_with(['=', '>']) || left.ends_with('!') || left.ends_with(" <") || left.ends_with(" >");
+    let is_comparison =
+        right.starts_with(['=', '>']) || left.ends_with('!') || left.ends_with(" <") || left.ends_with(" >");
     if is_comparison {
         return None;
     }

@@ -11,16 +11,18 @@ use model::misplaced_limit::producer_variable;
 use model::size_limits::DefaultProducer;
 use reading::words::contains_any;
 
-/// Every library creates its producer with a call that ends like one of these.
-const CALLS: [&str; 3] = ["Producer(", "KafkaProducer<", "KafkaProducerFactory<"];
+/// What creates a producer, or uses that of Spring.
+const CALLS: [&str; 4] = ["Producer(", "KafkaTemplate<", "KafkaProducer<", "KafkaProducerFactory<"];
 
 /// Signs of settings that come from elsewhere.
-const MERGING: [&str; 8] = ["**", "...", ".update(", ".load(", "putAll(", "buildProducerProperties", ".read(", "loads("];
+const MERGING: [&str; 8] =
+    ["**", "...", ".update(", ".load(", "putAll(", "buildProducerProperties", ".read(", "loads("];
 
 /// Opens the source files that may have one.
 pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
     let has_producer_limit = |node: &Node| {
-        node.settings.iter().any(|setting| setting.key().ends_with(KEY)) || producer_variable(model, node).is_some()
+        node.settings.iter().any(|setting| setting.key().ends_with(KEY))
+            || producer_variable(model, node).is_some()
     };
     if !model.nodes.iter().any(has_producer_limit) {
         return Vec::new();
@@ -32,7 +34,8 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
             continue;
         }
         let Some(content) = code_search::with_sign(reader, &name) else { continue };
-        if contains_any(&String::from_utf8_lossy(content.bytes()), &CALLS) && !reader.files.is_ignored(&name) {
+        if contains_any(&String::from_utf8_lossy(content.bytes()), &CALLS) && !reader.files.is_ignored(&name)
+        {
             opened.extend(reader.open(&name).ok());
         }
     }
@@ -43,11 +46,11 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
 pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(Mention, DefaultProducer)> {
     let code = reader.code(file);
     let text = code.as_str();
-    if has_limit(text.as_bytes()) {
+    if has_limit(text.as_bytes()) || !code_search::speaks_of_kafka(text) {
         return None;
     }
 
-    let key = libraries::key_in(text)?;
+    let key = libraries::key_in(text, reader.sources.name(file))?;
     let (at, call) = CALLS.iter().filter_map(|call| Some((text.find(call)?, call))).min()?;
     let start = text.get(..at)?.trim_end_matches(char::is_alphanumeric).len();
     let place = Span::new(file, start..at + call.len() - 1);

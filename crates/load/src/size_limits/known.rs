@@ -9,11 +9,11 @@ use super::owner::Owner;
 use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
 use knowledge::neighbour::connect;
-use model::misplaced_limit::producer_variable;
-use reading::words::starts_with_any;
 use model::finished::Finished;
 use model::inferred::Inferred;
+use model::misplaced_limit::producer_variable;
 use model::{ClusterRef, Clusters, is_finished};
+use reading::words::starts_with_any;
 
 type Line = (FileId, usize);
 
@@ -70,8 +70,8 @@ impl<'m> Known<'m> {
             formulas: HashMap::default(),
             variables: HashMap::default(),
             ignored: HashMap::default(),
-deployed_folders: deployed.iter().map(|file| path::parent(sources.name(*file))).collect(),
-deployed,
+            deployed_folders: deployed.iter().map(|file| path::parent(sources.name(*file))).collect(),
+            deployed,
             options: HashMap::default(),
             misplaced: HashSet::default(),
             files_of_clients: of_neighbours
@@ -158,17 +158,19 @@ deployed,
         self.files_of_clients.contains(&file)
     }
 
-    /// Is it in a service of a compose file that the projects beside it do not use?
+    /// Is it in a service of a compose file that the projects beside it do not use, or in a variable that all of them override?
     pub(super) fn is_left_out(&self, mention: &Mention, outline: &Outline<'_>) -> bool {
         let file = mention.place.file;
         let path = self.sources.name(file);
         let headings = Vec::from_iter(outline.headings(mention.name.range.start).map(str::trim));
         let is_in_service = headings.last() == Some(&"services:")
             && headings.iter().any(|own| starts_with_any(own, &["environment:", "command:", "entrypoint:"]));
+        let is_variable = headings.first() == Some(&"environment:")
+            && outline.before(mention.name.range.start).trim_matches([' ', '-', '"', '\'']).is_empty();
 
         is_in_service
             && !by_name::is_template(path)
-            && !self.deployed.contains(&file)
+            && (!self.deployed.contains(&file) || is_variable)
             && self.deployed_folders.contains(path::parent(path))
             && !self.variables.contains_key(&line(self.sources, mention.place))
     }
@@ -242,7 +244,8 @@ fn ignored_keys(model: &Model) -> Vec<&Text> {
         "producer.override.message.max.bytes",
         "producer.override.max.message.bytes",
     ];
-    let mut keys = Vec::from_iter(model.nodes.iter().filter_map(|node| Some(&producer_variable(model, node)?.name)));
+    let mut keys =
+        Vec::from_iter(model.nodes.iter().filter_map(|node| Some(&producer_variable(model, node)?.name)));
 
     for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
         let own = [KEY, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));

@@ -159,7 +159,7 @@ impl Finder<'_> {
     /// The libraries that a source file imports, or else those that its program depends on.
     fn used_by(&mut self, file: &str, code: &str) -> Libraries {
         let lists: &[&str] = match by_name::extension(file) {
-            "java" | "kt" | "scala" | "groovy" => return vec![&JAVA],
+            _ if is_for_jvm(file) => return vec![&JAVA],
             "py" => &["requirements.txt", "pyproject.toml"],
             "js" | "mjs" | "cjs" | "ts" => &["package.json"],
             "go" => &["go.mod"],
@@ -190,9 +190,13 @@ impl Finder<'_> {
 }
 
 /// What the library of this code calls its limit, if it has one.
-pub(super) fn key_in(code: &str) -> Option<&'static str> {
-    let key = shown_by(code).first()?.key;
+pub(super) fn key_in(code: &str, file: &str) -> Option<&'static str> {
+    let key = if is_for_jvm(file) { JAVA.key } else { shown_by(code).first()?.key };
     (!key.is_empty()).then_some(key)
+}
+
+fn is_for_jvm(file: &str) -> bool {
+    matches!(by_name::extension(file), "java" | "kt" | "scala" | "groovy")
 }
 
 fn ends_with_key(written: &str, library: &Library) -> bool {

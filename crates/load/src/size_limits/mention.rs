@@ -54,7 +54,11 @@ impl Mention {
 
     /// For a key that is known to mean `max.request.size`.
     pub(super) fn of_producer(key: &str, place: Span) -> Option<Mention> {
-        let name = Name { written: key.to_owned(), has_prefix: key != KEY, ..limit_names::all(KEY.as_bytes()).pop()? };
+        let name = Name {
+            written: key.to_owned(),
+            has_prefix: key != KEY,
+            ..limit_names::all(KEY.as_bytes()).pop()?
+        };
         Some(Mention::new(name, place, Owner::Producer))
     }
 

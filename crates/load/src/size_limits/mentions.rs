@@ -94,6 +94,7 @@ pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -
         Value::Named(other) => refers_to = Some(other),
         Value::Unknown => {}
         Value::Absent if name.is_shared() => return None,
+        Value::Absent if !by_name::is_program(path) && is_between_words(&name, code.as_str()) => return None,
         Value::Absent => refers_to = Some(name.clone()),
     }
 
@@ -123,6 +124,13 @@ fn value_of(name: &Name, owner: Owner, code: &Text, outline: &Outline<'_>, path:
         return value;
     }
     value::with_constants(code.as_str(), name, outline.constants()).map_or(value, Value::Number)
+}
+
+fn is_between_words(name: &Name, text: &str) -> bool {
+    let before = text.get(..name.range.start).and_then(|before| before.strip_suffix(' '));
+    let after = text.get(name.range.end..).and_then(|after| after.strip_prefix(' '));
+    before.is_some_and(|word| word.ends_with(char::is_lowercase))
+        && after.is_some_and(|word| word.starts_with(char::is_lowercase))
 }
 
 /// `getMaxRequestSize()` sets nothing. Where its result goes to a producer, the name of that setting counts.

@@ -1,5 +1,6 @@
 //! The program that a limit belongs to, with all that its files say about it.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::clues::Clues;
@@ -47,6 +48,8 @@ pub(super) struct Program {
     pub(super) topics: Vec<Text>,
     /// The nearest come first.
     pub(super) clues: Vec<Rc<Clues>>,
+    /// Those of them that only count in the containers that are built from its folder.
+    pub(super) in_containers: Range<usize>,
 }
 
 pub(super) struct Programs<'m> {
@@ -76,8 +79,8 @@ impl<'m> Programs<'m> {
             by_process: HashMap::default(),
             by_file: HashMap::default(),
             by_folder: HashMap::default(),
-deployments: HashMap::default(),
-beside: HashMap::default(),
+            deployments: HashMap::default(),
+            beside: HashMap::default(),
             of_tools: of_tools(model),
             of_folders: HashMap::default(),
             variables: HashSet::default(),
@@ -98,7 +101,7 @@ beside: HashMap::default(),
         let Some(at) = member.client.process else {
             if !self.model.is_script(member.client) {
                 self.by_file.entry(member.client.anchor.file).or_insert(member);
-self.beside.entry(&member.client.folder).or_default().push(member);
+                self.beside.entry(&member.client.folder).or_default().push(member);
             }
             return;
         };
@@ -153,6 +156,7 @@ self.beside.entry(&member.client.folder).or_default().push(member);
             compresses: mention.compresses,
             topics,
             clues,
+            in_containers: 0..0,
         };
         if mention.process.is_none() {
             self.add_surroundings(&mut program, mention);
@@ -165,9 +169,11 @@ self.beside.entry(&member.client.folder).or_default().push(member);
     fn add_surroundings(&mut self, program: &mut Program, mention: &Mention) {
         let path = self.reader.sources.name(program.file);
         let is_of_spring = path::file_name(path).starts_with("application") && !by_name::is_program(path);
-        let beside = self.beside.get(path::parent(path)).filter(|_| is_of_spring).cloned().unwrap_or_default();
+        let beside =
+            self.beside.get(path::parent(path)).filter(|_| is_of_spring).cloned().unwrap_or_default();
         if program.profile.is_none() {
-            program.replaced_in = beside.iter().filter_map(|other| replacing_profile(other.client, mention)).collect();
+            program.replaced_in =
+                beside.iter().filter_map(|other| replacing_profile(other.client, mention)).collect();
         }
 
         match self.deployments.get(&program.file) {
@@ -210,6 +216,7 @@ self.beside.entry(&member.client.folder).or_default().push(member);
         if program.homes.is_empty() {
             program.homes = distinct(members.iter().filter_map(|member| member.cluster));
         }
+        program.in_containers = program.clues.len()..program.clues.len() + members.len();
         program.clues.extend(members.iter().map(|member| Rc::clone(&member.clues)));
         program.deployments = containers.iter().map(|at| at.deployment).collect();
     }

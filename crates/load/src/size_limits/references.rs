@@ -56,7 +56,7 @@ impl<'m> References<'m> {
             && let Some(other) = mention.refers_to.as_ref().filter(|other| other.range != mention.name.range)
         {
             let compresses = mention.clues.iter().any(|clues| clues.compresses);
-*self.used.entry((setup, other.identifier().to_owned())).or_insert(true) &= compresses;
+            *self.used.entry((setup, other.identifier().to_owned())).or_insert(true) &= compresses;
         }
 
         let Some(size) = &mention.size else { return };

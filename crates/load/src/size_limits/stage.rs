@@ -2,7 +2,6 @@
 
 use super::defaults;
 use super::files;
-use super::topics;
 use super::known::{Known, Member};
 use super::libraries;
 use super::mention::{KEY, Mention, Size};
@@ -11,12 +10,15 @@ use super::owner::Owner;
 use super::programs::{Program, Programs};
 use super::references::References;
 use super::target::{Target, Targets};
+use super::topics;
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{self, About, Doubt};
 use model::inferred::Inferred;
-use model::size_limits::{DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, NearbyLimits, Reach, SizeLimits, Unsure};
+use model::size_limits::{
+    DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, NearbyLimits, Reach, SizeLimits, Unsure,
+};
 use model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]
@@ -45,23 +47,33 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
 
 fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, with_producer: &[FileId]) -> Found {
     let named = mentions::names_by_file(reader, model);
-    let has_setting = || model.clients.iter().flat_map(model::producer_settings).any(|own| own.get(KEY).is_some());
+    let has_setting =
+        || model.clients.iter().flat_map(model::producer_settings).any(|own| own.get(KEY).is_some());
     if named.is_empty() && !has_setting() {
         return Found::default();
     }
 
     let known = Known::new(&reader.sources, model, clusters, &named);
     let settings = known.settings();
-    let sources = named.iter().map(|(file, _)| *file).filter(|file| by_name::is_source(reader.sources.name(*file)));
+    let sources =
+        named.iter().map(|(file, _)| *file).filter(|file| by_name::is_source(reader.sources.name(*file)));
     let sent_to = sources.map(|file| (file, topics::sent_to(&reader.code(file)))).collect();
 
-    let (in_tests, named): (Vec<_>, Vec<_>) = named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
+    let (in_tests, named): (Vec<_>, Vec<_>) =
+        named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
     let foreign = libraries::foreign_keys(reader, model, &named);
     let search = Search::new(reader, model);
     let [all, in_tests] = [named, in_tests].map(|files| {
-        Vec::from_iter(files.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)))
+        Vec::from_iter(
+            files.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)),
+        )
     });
-    if all.is_empty() && in_tests.is_empty() && settings.is_empty() && foreign.is_empty() && with_producer.is_empty() {
+    if all.is_empty()
+        && in_tests.is_empty()
+        && settings.is_empty()
+        && foreign.is_empty()
+        && with_producer.is_empty()
+    {
         return Found::default();
     }
 
@@ -108,7 +120,7 @@ impl<'m> Sorter<'m> {
             programs: Programs::new(reader, model, known),
             targets: Targets::new(reader, model, clusters),
             taken: HashMap::default(),
-proven: HashSet::default(),
+            proven: HashSet::default(),
             open: Groups::default(),
             found: Found::default(),
         }
@@ -148,7 +160,9 @@ proven: HashSet::default(),
             }
         }
 
-        all.retain(|(mention, member)| member.cluster.is_none() || (mention.process.is_none() && mention.size.is_some()));
+        all.retain(|(mention, member)| {
+            member.cluster.is_none() || (mention.process.is_none() && mention.size.is_some())
+        });
         for (mention, member) in all {
             if !self.found.limits.worked_out.contains(&mention.place) {
                 self.add_producer(&mention, Some(member));
@@ -185,12 +199,24 @@ proven: HashSet::default(),
 
         self.found.sent.push(loose(mention));
         let (Some(size), Some(targets)) = (&mention.size, &targets) else {
-            let nearby = NearbyLimits { most_sent: Some(loose(mention)), has_producer: true, ..NearbyLimits::default() };
-            return self.leave_open(mention, targets.map(|all| all.iter().map(|one| one.cluster).collect()), nearby);
+            let nearby = NearbyLimits {
+                most_sent: Some(loose(mention)),
+                has_producer: true,
+                ..NearbyLimits::default()
+            };
+            return self.leave_open(
+                mention,
+                targets.map(|all| all.iter().map(|one| one.cluster).collect()),
+                nearby,
+            );
         };
 
         if let Some(target) = targets.iter().find(|target| !matches!(target.reach, Reach::Unsure(_))) {
-            let doubt = if target.is_named { takes_effect(mention) } else { beside::doubt(self.sources.name(program.file)) };
+            let doubt = if target.is_named {
+                takes_effect(mention)
+            } else {
+                beside::doubt(self.sources.name(program.file))
+            };
             self.found.doubts.push((doubt, size.written.span()));
         }
         for target in targets {
@@ -220,7 +246,8 @@ proven: HashSet::default(),
     /// The clusters that nothing speaks against.
     fn reached(&mut self, mention: &Mention) -> Vec<ClusterRef> {
         let mut targets = self.targets.of(&self.programs.of(mention, None)).unwrap_or_default();
-        targets.retain(|target| !matches!(target.reach, Reach::Unsure(why) if why != Unsure::SeveralClusters));
+        targets
+            .retain(|target| !matches!(target.reach, Reach::Unsure(why) if why != Unsure::SeveralClusters));
         targets.iter().map(|target| target.cluster).collect()
     }
 
@@ -242,7 +269,11 @@ proven: HashSet::default(),
         let program = self.programs.of(mention, None);
         if program.unused.is_none() {
             let clusters = self.targets.of(&program).map(|all| all.iter().map(|one| one.cluster).collect());
-            self.leave_open(mention, clusters, NearbyLimits { foreign: Some(key), ..NearbyLimits::default() });
+            self.leave_open(
+                mention,
+                clusters,
+                NearbyLimits { foreign: Some(key), ..NearbyLimits::default() },
+            );
         }
     }
 
@@ -254,7 +285,9 @@ proven: HashSet::default(),
             nearby.most_sent = limit;
             self.found.sent.extend(limit);
         }
-        if mention.owner == Owner::Cluster || (mention.name.is_shared() && !self.known.is_of_client(mention.place.file)) {
+        if mention.owner == Owner::Cluster
+            || (mention.name.is_shared() && !self.known.is_of_client(mention.place.file))
+        {
             nearby.least_accepted = limit;
         }
 
@@ -303,6 +336,6 @@ fn producer(program: &Program, mention: &Mention, size: &Size, reach: Reach) -> 
         compresses: program.compresses,
         topics: program.topics.clone(),
         name: program.name.clone(),
-reach,
+        reach,
     }
 }

@@ -1,5 +1,6 @@
 //! The clusters that a program may write to: those near it, unless its address, its stage or its folder speaks against them.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::programs::Program;
@@ -10,6 +11,7 @@ use crate::shared::prelude::*;
 use knowledge::kafka::hosted;
 use model::size_limits::{Reach, Unsure};
 use model::{ClusterRef, Clusters, Platform, Table, cluster_of};
+use reading::source::{Files, Kind};
 
 /// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.
 const MOST_CLUSTERS: usize = 32;
@@ -45,6 +47,7 @@ type Leads = Rc<[(ClusterRef, Lead)]>;
 pub(super) struct Targets<'m> {
     model: &'m Model,
     sources: &'m Sources,
+    disk: &'m dyn Files,
     clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     declared: Declared<'m>,
@@ -59,6 +62,7 @@ impl<'m> Targets<'m> {
         Targets {
             model,
             sources: &reader.sources,
+            disk: reader.files,
             clusters,
             cluster_of: cluster_of(clusters, model),
             declared: Declared::new(reader, model, clusters),
@@ -70,7 +74,7 @@ impl<'m> Targets<'m> {
 
     /// Empty if its cluster is not in these files, and `None` if it may be any of very many.
     pub(super) fn of(&mut self, program: &Program) -> Option<Vec<Target>> {
-        let brokers = addresses(program);
+        let brokers = addresses(program, 0..0);
         let is_hosted = |(host, port): &Address| hosted::is_only_hosted(&format!("{host}:{port}"));
         if !brokers.is_empty() && brokers.iter().all(is_hosted) {
             return Some(Vec::new());
@@ -82,7 +86,8 @@ impl<'m> Targets<'m> {
         }
 
         let candidates = self.candidates(program, &brokers)?;
-        let ties = Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
+        let ties =
+            Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
         Some(choose(&ties))
     }
 
@@ -107,19 +112,29 @@ impl<'m> Targets<'m> {
             return Some(all);
         }
 
-        let Some(around) = self.around(program.file, brokers) else { return (!own.is_empty()).then_some(all) };
         // A service only meets the brokers of its own projects. Its code may also run outside Compose.
         let is_service = !own.is_empty() && !program.deployments.is_empty();
+        let outside = if is_service { &addresses(program, program.in_containers.clone()) } else { brokers };
+        let Some(around) = self.around(program.file, outside) else {
+            return (!own.is_empty()).then_some(all);
+        };
         let is_other_project = |at: ClusterRef| is_service && self.is_of_compose(at);
         all.extend(around.iter().filter(|(at, _)| !own.contains(at) && !is_other_project(*at)));
 
-        all.retain(|(at, _)| own.contains(at) || !program.replaced_in.iter().any(|other| self.has_name(*at, other)));
-        if let Some(stage) = program.profile.clone().or(by_name::stage(path::file_name(self.sources.name(program.file))))
+        all.retain(|(at, _)| {
+            own.contains(at) || !program.replaced_in.iter().any(|other| self.has_name(*at, other))
+        });
+        if let Some(stage) = self.stage(program)
             && all.iter().any(|(at, lead)| *lead != Lead::Against && self.has_name(*at, &stage))
         {
             all.retain(|(at, _)| self.has_name(*at, &stage));
         }
         Some(all)
+    }
+
+    /// Its profile, or else the stage in the name of its file.
+    fn stage(&self, program: &Program) -> Option<String> {
+        program.profile.clone().or(by_name::stage(path::file_name(self.sources.name(program.file))))
     }
 
     /// The clusters near a file, in the order of their names.
@@ -163,14 +178,19 @@ impl<'m> Targets<'m> {
 
     /// Is one of its files named after this stage or profile, as `compose.prod.yml` is?
     fn has_name(&self, cluster: ClusterRef, name: &str) -> bool {
-        self.files(cluster).flat_map(|file| path::file_name(file).split(['.', '-', '_'])).any(|word| word == name)
+        self.files(cluster)
+            .flat_map(|file| path::file_name(file).split(['.', '-', '_']))
+            .any(|word| word == name)
             && !matches!(name, "docker" | "compose" | "kafka")
     }
 
     fn lead(&mut self, cluster: ClusterRef, brokers: &[Address]) -> Lead {
         let of_one = |address: &Address| {
             let leads = self.nodes(cluster).map(|node| lead(self.model, node, address));
-            *self.leads.entry((cluster, address.clone())).or_insert_with(|| leads.max().unwrap_or(Lead::Against))
+            *self
+                .leads
+                .entry((cluster, address.clone()))
+                .or_insert_with(|| leads.max().unwrap_or(Lead::Against))
         };
         brokers.iter().map(of_one).min().unwrap_or(Lead::Possible)
     }
@@ -184,20 +204,24 @@ impl<'m> Targets<'m> {
             None => {}
         }
 
-        let is_home = program.homes.contains(&at);
-        let is_started = program.is_bound && (is_home || self.started_with(program).contains(&at));
+        let (is_home, started) = (program.homes.contains(&at), self.started_with(program));
+        let is_started = program.is_bound && (is_home || started.contains(&at));
         // A stage may replace an address that it only inherits.
-        let has_stage = program.profile.is_some() || by_name::stage(path::file_name(self.sources.name(program.file))).is_some();
-        let is_final = !has_stage || program.clues.first().is_some_and(|own| !own.brokers.is_empty());
-        let is_proven = is_started || (is_home && lead == Lead::Names && is_final);
+        let is_final =
+            self.stage(program).is_none() || program.clues.first().is_some_and(|own| !own.brokers.is_empty());
+        let is_proven = is_started || (program.homes == [at] && lead == Lead::Names && is_final);
         if !is_proven && let Some(reason) = self.separation(program, at, lead) {
             return Tie::Apart(reason);
         }
 
         // On `localhost`, each profile may have a broker of its own.
         let has_address = lead == Lead::Names || (lead == Lead::Answers && program.profile.is_none());
-        let is_only_one = is_started && self.started_with(program).len() == program.deployments.len();
-        if is_home || is_only_one || (has_address && self.is_of_same_program(program, at)) { Tie::Close } else { Tie::Possible }
+        let is_only_one = is_started && started.len() == program.deployments.len();
+        if is_home || is_only_one || (has_address && self.is_of_same_program(program, at)) {
+            Tie::Close
+        } else {
+            Tie::Possible
+        }
     }
 
     /// Is the cluster in the program's folder or above, apart from folders such as `deploy` and `scripts`?
@@ -212,7 +236,8 @@ impl<'m> Targets<'m> {
 
     /// Is the program for another stage, profile or module than the cluster?
     fn separation(&mut self, program: &Program, at: ClusterRef, lead: Lead) -> Option<Unsure> {
-        let (cluster, own, other) = (self.clusters.get(at)?, self.sources.name(program.file), self.files(at).next()?);
+        let (cluster, own, other) =
+            (self.clusters.get(at)?, self.sources.name(program.file), self.files(at).next()?);
         if own == other {
             return None;
         }
@@ -225,6 +250,13 @@ impl<'m> Targets<'m> {
             return Some(Unsure::OtherStage);
         }
 
+        let has_kustomization =
+            |folder| self.disk.kind(&path::child(folder, "kustomization.yaml")) == Kind::File;
+        let mut own_folders = path::folders_above(own).take_while(|folder| folder.len() > common);
+        if lead == Lead::Possible && self.is_of_compose(at) && own_folders.any(has_kustomization) {
+            return Some(Unsure::OtherPlatform);
+        }
+
         let profile = match program.profile.as_deref() {
             Some(name) if keeps_address(name, lead) => None,
             profile => profile.or(own_stage.as_deref()),
@@ -234,7 +266,8 @@ impl<'m> Targets<'m> {
         }
 
         // The tests of a repository say nothing about the application.
-        let has_test_overlay = self.files(at).skip(2).any(|file| by_name::is_test(path::file_name(file)));
+        let has_test_overlay =
+            self.files(at).any(|file| file != other && by_name::is_test(path::file_name(file)));
         if has_test_overlay || self.nodes(at).all(|node| self.model.is_in_workflow(node)) {
             return Some(Unsure::OtherPart);
         }
@@ -256,7 +289,9 @@ fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<Target> {
         let reach = match (tie, possible.as_slice()) {
             (Tie::Close, _) => Reach::Likely,
             (Tie::Possible, [_]) if !has_close => Reach::Likely,
-            (Tie::Possible, [first, others @ ..]) if !has_close && *first == cluster => Reach::OrOneOf(others.to_vec()),
+            (Tie::Possible, [first, others @ ..]) if !has_close && *first == cluster => {
+                Reach::OrOneOf(others.to_vec())
+            }
             (Tie::Possible, _) => Reach::Unsure(Unsure::SeveralClusters),
             (Tie::Apart(Unsure::OtherAddress | Unsure::OtherStage), _) if is_placed => continue,
             (Tie::Apart(reason), _) => Reach::Unsure(reason),
@@ -267,22 +302,28 @@ fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<Target> {
 }
 
 /// Those that are nearest to its limit. A profile with an unknown address of its own inherits none.
-fn addresses(program: &Program) -> Vec<Address> {
+fn addresses(program: &Program, skipped: Range<usize>) -> Vec<Address> {
     let has_profile = program.profile.is_some();
-    let nearest = program.clues.iter().find(|clues| !clues.brokers.is_empty() || (has_profile && clues.names_brokers));
+    let mut all = program.clues.iter().take(skipped.start).chain(program.clues.iter().skip(skipped.end));
+    let nearest = all.find(|clues| !clues.brokers.is_empty() || (has_profile && clues.names_brokers));
     distinct(nearest.into_iter().flat_map(|clues| &clues.brokers).cloned())
 }
 
 /// Does the address mean the same with this profile? In `staging`, `localhost` is another machine.
 fn keeps_address(profile: &str, lead: Lead) -> bool {
-    let names_place = |word: &str| by_name::is_stage(word) || by_name::is_outside_compose(word) || by_name::is_for_tests(word);
+    let names_place = |word: &str| {
+        by_name::is_stage(word) || by_name::is_outside_compose(word) || by_name::is_for_tests(word)
+    };
     let is_plain = !profile.starts_with('!');
-    is_plain && (lead == Lead::Names || (lead == Lead::Answers && !profile.split(['-', '_', ',', ' ']).any(names_place)))
+    is_plain
+        && (lead == Lead::Names
+            || (lead == Lead::Answers && !profile.split(['-', '_', ',', ' ']).any(names_place)))
 }
 
 fn lead(model: &Model, node: &Node, (host, port): &Address) -> Lead {
     if !address::is_loopback(host) && !address::is_docker_host(host) {
-        let is_named = model.claimed(host).binary_search(&node.at).is_ok() || is_behind_service(model, node, host);
+        let is_named =
+            model.claimed(host).binary_search(&node.at).is_ok() || is_behind_service(model, node, host);
         return if is_named { Lead::Names } else { Lead::Against };
     }
 

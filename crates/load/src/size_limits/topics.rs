@@ -6,7 +6,8 @@ use crate::shared::prelude::*;
 use knowledge::neighbour::topic_keys::is_topic_name;
 
 /// Calls whose first argument is the topic of a message.
-const SENDING: [&str; 6] = [".send(", ".send_and_wait(", ".produce(", ".Produce(", ".ProduceAsync(", "new ProducerRecord"];
+const SENDING: [&str; 6] =
+    [".send(", ".send_and_wait(", ".produce(", ".Produce(", ".ProduceAsync(", "new ProducerRecord"];
 
 /// The same for a new topic.
 const CREATING: [&str; 2] = ["NewTopic(", "TopicBuilder.name("];

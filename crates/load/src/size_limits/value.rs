@@ -194,7 +194,11 @@ impl<'t> Parser<'t> {
             (_, Some(inner)) if inner.variable.is_some() && inner.amount != amount => None,
             (digits, inner) => {
                 let inner = inner?;
-                Some(Number { amount, range: digits.unwrap_or(inner.range), variable: variable.or(inner.variable) })
+                Some(Number {
+                    amount,
+                    range: digits.unwrap_or(inner.range),
+                    variable: variable.or(inner.variable),
+                })
             }
         }
     }
@@ -286,7 +290,9 @@ impl<'t> Parser<'t> {
         if !self.eat("(") {
             return self.constant(function);
         }
-        if let Some(name) = function.strip_suffix(".toString") && self.eat(")") {
+        if let Some(name) = function.strip_suffix(".toString")
+            && self.eat(")")
+        {
             return self.constant(name);
         }
         if is_lookup(function) {
@@ -303,7 +309,8 @@ impl<'t> Parser<'t> {
             return self.shift();
         }
         // `DataSize.parse("8MB")`
-        let reads_size = self.rest.starts_with('"') && contains_any(function, &["Bytes", "Size.parse", "parse_size"]);
+        let reads_size =
+            self.rest.starts_with('"') && contains_any(function, &["Bytes", "Size.parse", "parse_size"]);
         if reads_size || CONVERSIONS.contains(&function.rsplit('.').next()?) { self.until(")") } else { None }
     }
 
@@ -364,6 +371,22 @@ mod tests {
         ] {
             assert_eq!(amount(&format!("max_request_size = {value}")), Some(2 << 20), "{value}");
         }
+    }
+
+    #[test]
+    fn follows_only_what_is_set_once() {
+        let amount = |lines: &str, name: &str| {
+            let code = format!("{lines}\nopen(max_request_size={name})");
+            let number = with_constants(&code, &limit_names::all(code.as_bytes())[0], &Constants::of(&code));
+            number.map(|number| number.amount)
+        };
+        assert_eq!(amount("MOST = 9\nif MOST >= 3: pass", "MOST"), Some(9));
+        assert_eq!(amount("MOST = 9\nif small: MOST = 3", "MOST"), None);
+        assert_eq!(amount("MOST = 9\nMOST //= 3", "MOST"), None);
+        assert_eq!(amount("MOST = MOST", "MOST"), None);
+        assert_eq!(amount("MOST = 9", "other.MOST"), None);
+        assert_eq!(amount("most = 9\ndef start(most):", "most"), None);
+        assert_eq!(amount("  private int most = 9;", "most"), None);
     }
 
     #[test]

@@ -59,8 +59,8 @@ impl<'m> Context<'m> {
     }
 
     pub(crate) fn cluster_at(&self, at: ClusterRef) -> Option<&'m Cluster> {
- self.all_clusters.get(at)
-}
+        self.all_clusters.get(at)
+    }
 
     /// The settings that count for a node.
     pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {

@@ -169,7 +169,11 @@ impl<'m> Accepted<'m> {
     /// What goes after the limit of a topic. Empty for that of a broker.
     pub(super) fn for_other_topics(&self, cap: Cap<'_>) -> String {
         match self.inherited.filter(|inherited| cap.is_of_topic() && inherited.bytes != UNKNOWN) {
-            Some(own) => format!(", and {} {} for topics without their own limit", self.who_accepts(own), size(own.bytes)),
+            Some(own) => format!(
+                ", and {} {} for topics without their own limit",
+                self.who_accepts(own),
+                size(own.bytes)
+            ),
             None => String::new(),
         }
     }

@@ -61,7 +61,10 @@ pub(super) enum Fit<'m> {
     /// Some topics reject it, but nothing shows that it is sent to one of those.
     Partly,
     /// Only in a topic to which code or another tool gives a higher limit than `cap`.
-    IfRaised { topic: &'m LikelyTopic, cap: Cap<'m> },
+    IfRaised {
+        topic: &'m LikelyTopic,
+        cap: Cap<'m>,
+    },
     /// The saved state accepts it, and the files do not.
     OnlyInState {
         /// The limits of its own topics in the files and in the state, if it is those that differ.
@@ -124,7 +127,8 @@ impl<'m> Limits<'m> {
     pub(super) fn compare(&self, cx: &Context<'m>, producer: &'m Producer<'m>) -> Comparison<'m> {
         let here = self.follow(producer);
         let is_better = |at: &ClusterRef| {
-            cx.cluster_at(*at).is_some_and(|other| Limits::of(cx, *at, other).follow(producer).harm() < here.harm())
+            cx.cluster_at(*at)
+                .is_some_and(|other| Limits::of(cx, *at, other).follow(producer).harm() < here.harm())
         };
         let unsure = match producer.reach {
             Reach::Likely | Reach::SameAddress => None,
@@ -135,7 +139,8 @@ impl<'m> Limits<'m> {
     }
 
     fn follow(&self, producer: &'m Producer<'m>) -> Comparison<'m> {
-        let socket = self.socket.filter(|(_, limit)| producer.value.is_some() && limit.bytes < producer.bytes);
+        let socket =
+            self.socket.filter(|(_, limit)| producer.value.is_some() && limit.bytes < producer.bytes);
         Comparison { producer, socket, fit: self.fit(producer), unsure: None }
     }
 
@@ -167,7 +172,10 @@ impl<'m> Limits<'m> {
             let may_be_used = own.is_empty() || topic.name.as_deref().is_none_or(|name| own.contains(&name));
             may_be_used && topic.limit.bytes.is_none_or(|bytes| bytes >= producer.bytes)
         };
-        self.likely_topics.iter().filter(may_fit).min_by_key(|topic| (topic.limit.bytes.is_none(), topic.name.is_none()))
+        self.likely_topics
+            .iter()
+            .filter(may_fit)
+            .min_by_key(|topic| (topic.limit.bytes.is_none(), topic.name.is_none()))
     }
 }
 

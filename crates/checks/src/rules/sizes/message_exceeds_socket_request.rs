@@ -95,18 +95,26 @@ fn finding(
     cap: Limit<'_>,
     what: &Cap,
 ) -> Finding {
-    let message = format!("{name} is {}, but {} on {node} is only {}", size(bytes), what.key, size(cap.bytes));
+    let message =
+        format!("{name} is {}, but {} on {node} is only {}", size(bytes), what.key, size(cap.bytes));
     with_message(node, at, key, message, cap, what)
 }
 
-fn with_message(node: &Node, at: Slice<'_>, key: &str, message: String, cap: Limit<'_>, what: &Cap) -> Finding {
+fn with_message(
+    node: &Node,
+    at: Slice<'_>,
+    key: &str,
+    message: String,
+    cap: Limit<'_>,
+    what: &Cap,
+) -> Finding {
     let finding = Finding::at(Code::KL403, at, &message)
-    .summary(message)
-    .label(format!("{} allows {}", what.key, cap.bytes))
-    .help(what.help)
-    .node(node)
-    .key(key)
-    .key(what.key);
+        .summary(message.replace(HOLE, "…"))
+        .label(format!("{} allows {}", what.key, cap.bytes))
+        .help(what.help)
+        .node(node)
+        .key(key)
+        .key(what.key);
     let Some(lower) = cap.setting.filter(|s| s.origin != Origin::Image) else {
         // This limit is a default, and nearly every message is far below it.
         return finding.severity(Severity::Info);

@@ -3,13 +3,13 @@
 mod accepted;
 mod batch_exceeds_request;
 mod comparison;
-mod producers;
 mod fetch_below_message_size;
 mod fragile_timeouts;
 mod limit_below_client_default;
 mod message_exceeds_socket_request;
 mod message_size_mismatch;
 mod oversized_request_limit;
+mod producers;
 
 use crate::base::check::*;
 

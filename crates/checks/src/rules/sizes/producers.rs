@@ -87,8 +87,8 @@ impl<'m> Producers<'m> {
             anchor: client.anchor,
             compresses,
             topics: topics(cx, client, consoles),
-has_topics_from_code: false,
-reach: &Reach::Likely,
+            has_topics_from_code: false,
+            reach: &Reach::Likely,
         };
 
         let mut parts = model::producer_settings(client);
@@ -129,8 +129,8 @@ impl<'m> Producer<'m> {
             anchor: found.value.span(),
             compresses: found.compresses,
             topics: if_all_known(Vec::from_iter(&found.topics)),
-has_topics_from_code: false,
-reach: &found.reach,
+            has_topics_from_code: false,
+            reach: &found.reach,
         }
     }
 

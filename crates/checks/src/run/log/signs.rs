@@ -128,7 +128,13 @@ pub(super) const SIGNS: &[Sign] = &[
     Sign {
         name: "image-not-pulled",
         kind: Kind::Symptom,
-        lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull", "failed to resolve reference"],
+        lines: &[
+            "Back-off pulling image",
+            "Failed to pull image",
+            "ImagePullBackOff",
+            "ErrImagePull",
+            "failed to resolve reference",
+        ],
         meaning: "The image does not exist, or its registry does not answer or needs a login.",
     },
     Sign {

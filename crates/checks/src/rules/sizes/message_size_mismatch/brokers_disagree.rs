@@ -2,11 +2,11 @@
 
 use super::raise;
 use crate::base::advice::assignments::Assignments;
+use crate::base::finding::Blame;
 use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{self, Cap, Holder, UNKNOWN};
 use crate::rules::sizes::comparison::{Comparison, Fit};
-use crate::base::finding::Blame;
 
 const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \
                    changes over time.";
@@ -62,7 +62,8 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
     };
 
     let message = message((low_node, low.bytes), (high_node, high.bytes));
-    let finding = Finding::new(Code::KL401, saved.place(), &message).summary(message)
+    let finding = Finding::new(Code::KL401, saved.place(), &message)
+        .summary(message)
         .severity(Severity::Warning)
         .label("a dynamic value, which wins over the files")
         .help(WHY)

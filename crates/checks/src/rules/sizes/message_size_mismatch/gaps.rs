@@ -1,12 +1,12 @@
 //! What keeps the check from holding, although no two limits are known to contradict each other.
 
-use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
-use crate::rules::sizes::producers::{Producers, Unknown};
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
 use crate::base::outcome::{Missing, Subject, first_hole};
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
+use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
+use crate::rules::sizes::producers::{Producers, Unknown};
 use model::LooseLimit;
 use model::inferred::Inferred;
 use model::size_limits::{ForeignKey, Unsure};
@@ -17,7 +17,8 @@ const WRITE_OR_COMPARE: &str =
     "Find the value that is really used, and check that no producer sends more than is accepted.";
 const COMPARE: &str = "Make sure that it fits the limits of the producers.";
 const OWN_TOPICS: &str = "Make sure that its own topics accept its messages.";
-const FOR_PRODUCER: &str = "If it writes to this cluster, lower its limit or raise that of the brokers and topics.";
+const FOR_PRODUCER: &str =
+    "If it writes to this cluster, lower its limit or raise that of the brokers and topics.";
 const FOR_TOPIC: &str = "If producers write to this topic or broker, raise it or lower their limits.";
 
 /// A limit that never takes effect does not show what a producer sends.
@@ -71,7 +72,9 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
     match compared.fit {
         Fit::Partly => Err(Missing::to_supply(what, place, OWN_TOPICS)),
         Fit::IfRaised { topic, .. } => Err(Missing::to_supply(what, topic.limit.place, OWN_TOPICS)),
-        Fit::OnlyInState { .. } => Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files.")),
+        Fit::OnlyInState { .. } => {
+            Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."))
+        }
         _ if bottleneck.is_some_and(|limit| compared.may_shrink_to(limit)) => Ok(()),
         _ => Err(Missing::beyond_files(what, place, "Lower its limit, or raise that of the brokers.")),
     }
@@ -85,10 +88,15 @@ pub(super) fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> Str
         Fit::Everywhere => {}
         Fit::Nowhere { cap, .. } => parts.push(all.describe(cap)),
         Fit::Partly => {
-            let most = all.most(&producer.topic_names()).filter(|cap| cap.is_of_topic() && cap.bytes != UNKNOWN);
-            let least = limits.strictest.filter(|cap| most.is_none_or(|most| cap.is_of_topic() && cap.bytes < most.bytes));
+            let most =
+                all.most(&producer.topic_names()).filter(|cap| cap.is_of_topic() && cap.bytes != UNKNOWN);
+            let least = limits
+                .strictest
+                .filter(|cap| most.is_none_or(|most| cap.is_of_topic() && cap.bytes < most.bytes));
             parts.extend(match (most, least) {
-                (Some(most), Some(least)) => Some(format!("{} {}, {}", all.who_accepts(most), size(most.bytes), all.describe(least))),
+                (Some(most), Some(least)) => {
+                    Some(format!("{} {}, {}", all.who_accepts(most), size(most.bytes), all.describe(least)))
+                }
                 _ => most.or(least).map(|cap| all.describe(cap)),
             });
         }
@@ -114,6 +122,7 @@ fn why_unsure(reason: Unsure) -> &'static str {
         Unsure::OtherAddress => "the producer names an address that these files do not give to this cluster",
         Unsure::OtherStage => "the producer's limit is for another stage or profile",
         Unsure::OtherPart => "the cluster seems to be for tests, an example or another module",
+        Unsure::OtherPlatform => "the producer runs in Kubernetes, and this cluster in Compose",
         Unsure::NotInUse => "the producer's limit seems to be a sample, for tests, or overridden",
         Unsure::TestCode => "the producer's path suggests a test or an example",
     }
@@ -125,7 +134,9 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
     let (what, help) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
         Some(bytes) => (format!("this limit of {} may be that of a producer", size(bytes)), FOR_PRODUCER),
-        None => ("a producer's size limit is set here, but its value is not known".to_owned(), WRITE_OR_COMPARE),
+        None => {
+            ("a producer's size limit is set here, but its value is not known".to_owned(), WRITE_OR_COMPARE)
+        }
     };
     Err(Missing::to_supply(format!("{what}; {}", limits.describe_lowest()), place, help))
 }

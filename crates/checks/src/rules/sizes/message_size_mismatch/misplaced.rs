@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use crate::rules::sizes::producers::Producer;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
+use crate::rules::sizes::producers::Producer;
 
 /// A limit that the user has written on a broker.
 #[derive(Clone, Copy)]
@@ -102,7 +102,8 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
 
     let ignored = if accepted.setting.key() == MAX_MESSAGE_BYTES { "both keys" } else { MAX_REQUEST_SIZE };
     let message = format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node);
-    let finding = Finding::at(Code::KL401, sent.setting.place(), &message).summary(message)
+    let finding = Finding::at(Code::KL401, sent.setting.place(), &message)
+        .summary(message)
         .label("the higher limit")
         .related_value(accepted.setting.place(), "the lower limit")
         .help("Producers keep their own limit, and would exceed the lower one with this value.");
@@ -124,7 +125,8 @@ fn below_producer(
     let (names, bytes) = (join_nodes(producer.names.iter().copied().map(mention)), producer.bytes);
     let message =
         format!("{names} may send {}, but {} has {meant}, which a broker ignores", size(bytes), meant.node);
-    let finding = Finding::at(Code::KL401, producer.value?, &message).summary(message)
+    let finding = Finding::at(Code::KL401, producer.value?, &message)
+        .summary(message)
         .label("the higher limit")
         .help("If the lower limit took effect, the broker would reject messages between the two.");
     Some((finding.node(meant.node), bytes))

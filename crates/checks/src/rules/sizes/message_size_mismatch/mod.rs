@@ -11,15 +11,15 @@ mod producers_keep_default;
 mod raise;
 mod rejections;
 
+use super::comparison::{Comparison, Fit, Limits};
+use super::message_exceeds_socket_request;
+use super::producers::Producers;
 use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
 };
 use crate::base::prelude::*;
-use super::comparison::{Comparison, Fit, Limits};
-use super::message_exceeds_socket_request;
 use misplaced::Misplaced;
-use super::producers::Producers;
 use rejections::Rejections;
 
 pub(super) const CHECK: Founding = Founding {
@@ -53,8 +53,8 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     gaps::of_libraries(&limits)?;
     gaps::of_producers(&producers)?;
     if !has_limit {
- producers_keep_default::gap(cx, &brokers)?;
-}
+        producers_keep_default::gap(cx, &brokers)?;
+    }
     let sent = producers.known.iter().map(|producer| producer.bytes).max();
     if sent.is_none() && limits.nearby.most_sent.is_none() {
         return without_producers(cx, &brokers, &limits, &misplaced);
@@ -72,7 +72,8 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return without_producers(cx, &brokers, &limits, &misplaced);
     }
     // Only producers that compress are still above a limit here.
-    let tightest = compared.iter().filter(|one| one.bottleneck().is_some()).max_by_key(|one| one.producer.bytes);
+    let tightest =
+        compared.iter().filter(|one| one.bottleneck().is_some()).max_by_key(|one| one.producer.bytes);
     Ok(Outcome::Holds(match tightest {
         Some(one) => gaps::both_limits(one, &limits),
         None => format!("producers send at most {}; {}", size(most), limits.describe_lowest()),
@@ -96,7 +97,9 @@ fn findings(
         let rejections = Rejections::new(cx, brokers, limits, misplaced);
         for one in &reaching {
             let Some(mut finding) = rejections.finding(one) else { continue };
-            if brokers_disagree::is_cause(&of_brokers, one) && let Some(cause) = found.first_mut() {
+            if brokers_disagree::is_cause(&of_brokers, one)
+                && let Some(cause) = found.first_mut()
+            {
                 brokers_disagree::blame(cause, &mut finding);
             }
             found.push(finding);

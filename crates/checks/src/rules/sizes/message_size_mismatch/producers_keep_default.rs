@@ -3,13 +3,13 @@
 //! Sources: `max.request.size` in Kafka's `ProducerConfig`, `message.max.bytes` in librdkafka's
 //! `CONFIGURATION.md`.
 
-use crate::base::outcome::Missing;
-use model::inferred::Inferred;
-use model::misplaced_limit::producer_variable;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, number};
+use crate::base::outcome::Missing;
 use crate::base::prelude::*;
 use knowledge::neighbour::connect;
+use model::inferred::Inferred;
+use model::misplaced_limit::producer_variable;
 
 const WORKER_KEY: &str = "producer.max.request.size";
 const CONNECTOR_KEY: &str = "producer.override.max.request.size";
@@ -18,7 +18,12 @@ const CONNECTOR_KEY: &str = "producer.override.max.request.size";
 const RAISED: i64 = 2 * 1024 * 1024;
 
 /// `has_limit`: some producer sets one.
-pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimit<'_>], has_limit: bool) -> Option<Finding> {
+pub(super) fn check(
+    cx: &OneCluster<'_>,
+    brokers: &[&Node],
+    limits: &[BrokerLimit<'_>],
+    has_limit: bool,
+) -> Option<Finding> {
     let lowest = limits.iter().min_by_key(|limit| limit.bytes)?;
     if lowest.bytes < RAISED {
         return None;
@@ -28,7 +33,10 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
     let guests = cx.cluster.guests.iter().filter_map(|guest| cx.model.clients.get(guest.client));
     let clients: Vec<&Client> = cx.clients().chain(guests).collect();
 
-    if brokers.iter().any(|broker| has_producer_limit(&broker.settings) || producer_variable(cx.model, broker).is_some()) {
+    if brokers
+        .iter()
+        .any(|broker| has_producer_limit(&broker.settings) || producer_variable(cx.model, broker).is_some())
+    {
         return raised_in_wrong_place(cx, brokers, &clients, has_limit);
     }
 
@@ -79,9 +87,14 @@ fn may_send_large_messages(cx: &Context<'_>, client: &Client) -> bool {
 }
 
 /// The producers' key is raised on a broker. That shows that large messages are meant to be sent.
-fn raised_in_wrong_place(cx: &OneCluster<'_>, brokers: &[&Node], clients: &[&Client], has_limit: bool) -> Option<Finding> {
+fn raised_in_wrong_place(
+    cx: &OneCluster<'_>,
+    brokers: &[&Node],
+    clients: &[&Client],
+    has_limit: bool,
+) -> Option<Finding> {
     let ignored = brokers.iter().filter_map(|node| Ignored::on(cx, node)).find(|own| own.bytes >= RAISED)?;
-let node = ignored.node;
+    let node = ignored.node;
 
     for settings in clients.iter().flat_map(|client| client.all_settings()) {
         // For librdkafka, the key has the same name as for a broker.
@@ -89,13 +102,15 @@ let node = ignored.node;
             return None;
         }
     }
-    let Producer { name, anchor, key } = fully_known_producer(cx, clients).or_else(|| in_code(cx).filter(|_| !has_limit))?;
+    let Producer { name, anchor, key } =
+        fully_known_producer(cx, clients).or_else(|| in_code(cx).filter(|_| !has_limit))?;
     let name = mention(name);
 
     let message = format!(
         "{MAX_REQUEST_SIZE} is set on the node {node}, but brokers ignore it, so the client {name} still sends at most 1 MiB"
     );
-    let finding = Finding::at(Code::KL401, ignored.name.slice(), &message).summary(message)
+    let finding = Finding::at(Code::KL401, ignored.name.slice(), &message)
+        .summary(message)
         .severity(Severity::Warning)
         .label("a producer setting")
         .related(anchor, "keeps the default")

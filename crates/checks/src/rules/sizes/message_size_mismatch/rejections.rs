@@ -1,14 +1,14 @@
 //! The finding for a producer that may send more than any of its topics accepts.
 
-use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
-use model::size_limits::Reach;
 use super::misplaced::Misplaced;
-use crate::rules::sizes::producers::{Basis, Producer};
 use super::raise;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Cap, Holder};
+use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
+use crate::rules::sizes::producers::{Basis, Producer};
+use model::size_limits::Reach;
 
 const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
 
@@ -44,7 +44,7 @@ impl<'m> Rejections<'m> {
     }
 
     pub(super) fn finding(&self, compared: &Comparison<'_>) -> Option<Finding> {
-let producer = compared.producer;
+        let producer = compared.producer;
         let finding = match compared.fit {
             Fit::Nowhere { cap, in_files } => {
                 let finding = self.rejected(compared, cap).severity(self.severity(compared, cap, in_files));
@@ -78,7 +78,9 @@ let producer = compared.producer;
         let producer = compared.producer;
         if compared.may_shrink_to(cap.bytes) {
             Severity::Info
-        } else if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
+        } else if producer.basis == Basis::Setting
+            && in_files.is_some_and(|cap| self.is_proven(producer, cap))
+        {
             Severity::Error
         } else {
             Severity::Warning
@@ -118,7 +120,9 @@ let producer = compared.producer;
         };
 
         // One topic's limit does not hide that the others are too small as well.
-        let inherited = all.inherited.filter(|own| cap.is_of_topic() && own.bytes < producer.bytes && producer.topics.len() != 1);
+        let inherited = all
+            .inherited
+            .filter(|own| cap.is_of_topic() && own.bytes < producer.bytes && producer.topics.len() != 1);
         let but = format!(
             "{} only {}{}{}{}",
             all.who_accepts(cap),

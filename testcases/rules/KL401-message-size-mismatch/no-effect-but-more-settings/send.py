@@ -1,0 +1,3 @@
+from kafka import KafkaProducer
+
+out = KafkaProducer(bootstrap_servers="localhost:9092", **options)
