@@ -211,7 +211,7 @@ fn of_unused_things() -> Vec<Way> {
         way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
         way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
         way("Check with that value", with_exported_id, |_| &["--env", "ID=7"]),
-        way("If it does, lower its limit", with_other_producer, |at| {
+        way("If it writes to this cluster, lower its limit", with_other_producer, |at| {
             edited(at, "send.py", "9000000", "4000000")
         }),
         way("If producers write to this topic or broker, raise it", with_other_topic, |at| {

@@ -39,7 +39,8 @@ impl<'t> Constants<'t> {
     /// `is_in_block`: the line is in Go's `const (…)`.
     fn add_line(&mut self, line: &'t str, start: usize, is_in_block: bool) {
         if starts_with_any(line.trim_start(), &BINDING) {
-            let variables = words(line).filter(|word| word.contains(char::is_lowercase));
+            let head = line.split(") {").next().unwrap_or(line);
+            let variables = words(head).filter(|word| word.contains(char::is_lowercase));
             self.starts.extend(variables.map(|name| (name, None)));
         }
 

@@ -46,9 +46,13 @@ struct Known {
 }
 
 impl Known {
-    /// The hints of KL226 have become warnings, although the user's files are no worse.
+    /// Hints of KL226, and of KL401 for a producer that compresses, have become warnings, although the user's
+    /// files are no worse.
     fn with_todays_severity(mut self) -> Known {
-        if self.code == Code::KL226.meta().id && self.severity.as_deref() == Some(Severity::Info.name()) {
+        let is_of_producer =
+            self.code == Code::KL401.meta().id && self.key.as_deref() == Some("max.request.size");
+        let was_raised = is_of_producer || self.code == Code::KL226.meta().id;
+        if was_raised && self.severity.as_deref() == Some(Severity::Info.name()) {
             self.severity = Some(Severity::Warning.name().to_owned());
         }
         self

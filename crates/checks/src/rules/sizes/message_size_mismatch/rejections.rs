@@ -76,12 +76,10 @@ impl<'m> Rejections<'m> {
 
     fn severity(&self, compared: &Comparison<'_>, cap: Cap<'_>, in_files: Option<Cap<'_>>) -> Severity {
         let producer = compared.producer;
-        if compared.may_shrink_to(cap.bytes) {
-            Severity::Info
-        } else if producer.basis == Basis::Setting
-            && in_files.is_some_and(|cap| self.is_proven(producer, cap))
-        {
+        if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
             Severity::Error
+        } else if compared.may_shrink_to(cap.bytes) {
+            Severity::Info
         } else {
             Severity::Warning
         }
