@@ -38,6 +38,7 @@ const NEED_NAMES: &[(&str, &str)] = &[
         "KL240-controller-port-not-exposed/script-for-each-host",
         "only its name says which node a script is for",
     ),
+    ("KL401-message-size-mismatch/reach-left-behind", "a folder of another name may be another program"),
 ];
 
 const DEFAULT_UNKNOWN: &str =
@@ -58,6 +59,7 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL401-message-size-mismatch/localhost-beside-production", NO_ADDRESS),
     ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
     ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
+    ("KL401-message-size-mismatch/reach-each-stage", "without a quorum, nothing keeps the two stages apart"),
     (
         "KL130-cluster-id-mismatch/line-against-variable",
         "without a quorum, nothing joins a property file to containers in other folders",
