@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::clues::Clues;
 use super::mention::{KEY, Mention, Size};
 use super::outline::Outline;
-use super::owner::Owner;
+use super::owner::{IGNORED_IN_CONNECTOR, Owner};
 use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
 use knowledge::neighbour::connect;
@@ -235,15 +235,6 @@ fn of_setting(setting: &Setting, client: &Client) -> Option<Mention> {
 
 /// Limits that never reach the producer that they are meant for. KL401 and KL876 report most of them.
 fn ignored_keys(model: &Model) -> Vec<&Text> {
-    const IN_CONNECTOR: [&str; 7] = [
-        "max.request.size",
-        "message.max.bytes",
-        "producer.max.request.size",
-        "producer.message.max.bytes",
-        "producer.max.message.bytes",
-        "producer.override.message.max.bytes",
-        "producer.override.max.message.bytes",
-    ];
     let mut keys =
         Vec::from_iter(model.nodes.iter().filter_map(|node| Some(&producer_variable(model, node)?.name)));
 
@@ -253,7 +244,7 @@ fn ignored_keys(model: &Model) -> Vec<&Text> {
     }
     for connector in model.connectors.iter().filter(|own| !connect::has_own_clients(own.class.as_str())) {
         let own = connector.settings.members.iter().map(|(key, _)| key);
-        keys.extend(own.filter(|key| IN_CONNECTOR.contains(&key.as_str())));
+        keys.extend(own.filter(|key| IGNORED_IN_CONNECTOR.contains(&key.as_str())));
     }
     keys
 }

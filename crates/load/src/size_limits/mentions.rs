@@ -12,6 +12,7 @@ use super::value::{self, Value};
 use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
+use knowledge::neighbour::connect;
 use knowledge::neighbour::variables::bare;
 use model::inferred::Inferred;
 
@@ -76,7 +77,10 @@ pub(super) fn is_in_code(name: &Name, code: &Text) -> bool {
 pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
     let at = name.range.start;
     let owner = owner::of(&name, outline, path);
-    if owner == Owner::Other || is_getter(&name, code.as_str()) {
+    if owner == Owner::Other
+        || is_getter(&name, code.as_str())
+        || is_ignored_by_connector(&name, code, outline)
+    {
         return None;
     }
 
@@ -124,6 +128,15 @@ fn value_of(name: &Name, owner: Owner, code: &Text, outline: &Outline<'_>, path:
         return value;
     }
     value::with_constants(code.as_str(), name, outline.constants()).map_or(value, Value::Number)
+}
+
+/// The model may lack a connector whose worker is not in these files.
+fn is_ignored_by_connector(name: &Name, code: &Text, outline: &Outline<'_>) -> bool {
+    let mut classes =
+        code.as_str().split("connector.class").skip(1).filter_map(|rest| rest.split([',', '\n']).next());
+    owner::IGNORED_IN_CONNECTOR.contains(&name.written.as_str())
+        && outline.has_sibling(name.range.start, &["connectorclass"])
+        && !classes.any(connect::has_own_clients)
 }
 
 fn is_between_words(name: &Name, text: &str) -> bool {

@@ -22,6 +22,17 @@ const PRODUCER: &str = "producer producers outgoing";
 /// These mean a producer if something else speaks of Kafka.
 const OUTPUT: &str = "output outputs sink sinks exporters writer publisher match";
 
+/// Connect only gives `producer.override.max.request.size` to the producer of a connector.
+pub(super) const IGNORED_IN_CONNECTOR: [&str; 7] = [
+    "max.request.size",
+    "message.max.bytes",
+    "producer.max.request.size",
+    "producer.message.max.bytes",
+    "producer.max.message.bytes",
+    "producer.override.message.max.bytes",
+    "producer.override.max.message.bytes",
+];
+
 /// The distance of the nearest heading. The name and its statement come before it.
 const HEADING: usize = 2;
 
