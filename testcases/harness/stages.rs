@@ -338,7 +338,8 @@ fn profiles(c: &mut Complaints) {
         ("COMPOSE_PROFILES=p1,p2 DC up", true),
         ("DC --profile p1 up\nDC --profile p2 up\nDC --profile p1 --profile p2 down", false),
     ] {
-        let files = [("compose.yml", compose.clone()), ("README.md", commands.replace("DC", "docker compose"))];
+        let files =
+            [("compose.yml", compose.clone()), ("README.md", commands.replace("DC", "docker compose"))];
         let found = faults(&files.map(|(name, text)| (name.to_owned(), text)).into());
         c.equal(commands, &is_fault, &found.contains("KL101"));
     }

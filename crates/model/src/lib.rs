@@ -43,6 +43,7 @@ mod listed_doubt;
 mod login;
 pub mod machine;
 pub mod mention;
+pub mod misplaced_limit;
 mod naming;
 mod neighbour;
 mod node;

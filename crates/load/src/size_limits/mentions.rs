@@ -7,10 +7,12 @@ use super::known::Known;
 use super::mention::{Mention, Size};
 use super::outline::Outline;
 use super::owner::{self, Owner};
+use super::topics;
 use super::value::{self, Value};
 use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
+use knowledge::neighbour::connect;
 use knowledge::neighbour::variables::bare;
 use model::inferred::Inferred;
 
@@ -20,7 +22,7 @@ pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, 
     let mut found = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
         let (path, names) = (reader.sources.name(file), limit_names::all(reader.sources.file(file).bytes()));
-        if !names.is_empty() && (!by_name::is_program(path) || files::is_of_program(reader, model, path)) {
+        if !names.is_empty() && (!by_name::is_program(path) || !files::is_of_others(reader, model, path)) {
             found.push((file, names));
         }
     }
@@ -60,8 +62,9 @@ pub(super) fn in_file(
         {
             mention.size = None;
         }
-        known.complete(&mut mention);
-        found.push(mention);
+        if !known.is_left_out(&mention, &outline) {
+            found.extend(known.complete(mention));
+        }
     }
     found
 }
@@ -74,12 +77,15 @@ pub(super) fn is_in_code(name: &Name, code: &Text) -> bool {
 pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -> Option<Mention> {
     let at = name.range.start;
     let owner = owner::of(&name, outline, path);
-    if owner == Owner::Other || is_getter(&name, code.as_str()) {
+    if owner == Owner::Other
+        || is_getter(&name, code.as_str())
+        || is_ignored_by_connector(&name, code, outline)
+    {
         return None;
     }
 
     let (mut size, mut default_of, mut refers_to) = (None, None, None);
-    match value::after(code.as_str(), &name, by_name::is_program(path)) {
+    match value_of(&name, owner, code, outline, path) {
         Value::Number(number) => {
             let bytes = number.amount.saturating_mul(name.unit?);
             size = Some(Size { bytes, written: code.slice().range(number.range).to_text() });
@@ -92,20 +98,52 @@ pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -
         Value::Named(other) => refers_to = Some(other),
         Value::Unknown => {}
         Value::Absent if name.is_shared() => return None,
+        Value::Absent if !by_name::is_program(path) && is_between_words(&name, code.as_str()) => return None,
         Value::Absent => refers_to = Some(name.clone()),
     }
 
+    let place = Span::new(code.file(), name.range.clone());
+    let creates_topic = owner == Owner::Cluster && by_name::is_source(path);
     Some(Mention {
-        place: Span::new(code.file(), name.range.clone()),
         whole_key: outline.path(at) + &bare(&name.written),
         profile: profile(&name, outline),
         clues: vec![outline.clues(at), outline.common_clues()],
-        name,
-        owner,
+        topic: if creates_topic { topics::created_at(code, at, outline.constants()) } else { None },
         size,
         default_of,
         refers_to,
+        ..Mention::new(name, place, owner)
     })
+}
+
+fn value_of(name: &Name, owner: Owner, code: &Text, outline: &Outline<'_>, path: &str) -> Value {
+    let value = value::after(code.as_str(), name, by_name::is_program(path));
+    let may_be_constant = match &value {
+        Value::Unknown => true,
+        // Otherwise, the constant is a mention of its own.
+        Value::Named(other) => owner == Owner::Cluster || other.unit.is_none(),
+        Value::Number(_) | Value::Absent => false,
+    };
+    if !may_be_constant || !by_name::is_source(path) {
+        return value;
+    }
+    value::with_constants(code.as_str(), name, outline.constants()).map_or(value, Value::Number)
+}
+
+/// The model may lack a connector whose worker is not in these files.
+fn is_ignored_by_connector(name: &Name, code: &Text, outline: &Outline<'_>) -> bool {
+    let mut classes =
+        code.as_str().split("connector.class").skip(1).filter_map(|rest| rest.split([',', '\n']).next());
+    owner::IGNORED_IN_CONNECTOR.contains(&name.written.as_str())
+        && outline.has_sibling(name.range.start, &["connectorclass"])
+        && !classes.any(connect::has_own_clients)
+}
+
+fn is_between_words(name: &Name, text: &str) -> bool {
+    let before = text.get(..name.range.start).and_then(|before| before.strip_suffix(' '));
+    let after = text.get(name.range.end..).and_then(|after| after.strip_prefix(' '));
+    before.is_some_and(|word| word.ends_with(char::is_lowercase))
+        && after.is_some_and(|word| word.starts_with(char::is_lowercase))
 }
 
 /// `getMaxRequestSize()` sets nothing. Where its result goes to a producer, the name of that setting counts.

@@ -22,6 +22,17 @@ const PRODUCER: &str = "producer producers outgoing";
 /// These mean a producer if something else speaks of Kafka.
 const OUTPUT: &str = "output outputs sink sinks exporters writer publisher match";
 
+/// Connect only gives `producer.override.max.request.size` to the producer of a connector.
+pub(super) const IGNORED_IN_CONNECTOR: [&str; 7] = [
+    "max.request.size",
+    "message.max.bytes",
+    "producer.max.request.size",
+    "producer.message.max.bytes",
+    "producer.max.message.bytes",
+    "producer.override.message.max.bytes",
+    "producer.override.max.message.bytes",
+];
+
 /// The distance of the nearest heading. The name and its statement come before it.
 const HEADING: usize = 2;
 
@@ -44,6 +55,10 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
     }
     if name.is_shared() && is_of_topic(name) {
         return Owner::Cluster;
+    }
+
+    if is_among_keys_of_broker(name, outline) {
+        return if name.is_shared() { Owner::Cluster } else { Owner::Other };
     }
 
     let mut levels = vec![words(&name.written), words(&without_other_entries(before))];
@@ -158,6 +173,16 @@ fn is_spelled_as_in_kafka(name: &Name) -> bool {
         "max_send_limit_bytes",
     ];
     ends_with_any(&name.written, &KEYS)
+}
+
+/// In a block with the settings of a broker, the key of a producer has no effect.
+fn is_among_keys_of_broker(name: &Name, outline: &Outline<'_>) -> bool {
+    let at = name.range.start;
+    matches!(name.written.as_str(), "max.request.size" | "message.max.bytes")
+        && outline.headings(at).next().is_some()
+        && outline.has_sibling(at, &["replicafetchmaxbytes", "socketrequestmaxbytes"])
+        && !outline.has_sibling(at, &["bootstrapservers", "acks"])
+        && !outline.headings(at).any(|heading| last_of(PRODUCER, &words(heading)).is_some())
 }
 
 fn is_of_topic(name: &Name) -> bool {

@@ -18,7 +18,12 @@ impl Start {
     ) -> Projects {
         let mut finder = Finder::new(files, sources, options, View::Rules);
         let mut project = finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project;
-switch_on(&self.profiles, &mut project.services);
-        Projects { projects: vec![project], skipped: Vec::new(), used: finder.store.used, comments: finder.store.comments }
+        switch_on(&self.profiles, &mut project.services);
+        Projects {
+            projects: vec![project],
+            skipped: Vec::new(),
+            used: finder.store.used,
+            comments: finder.store.comments,
+        }
     }
 }

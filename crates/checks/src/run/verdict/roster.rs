@@ -5,8 +5,8 @@ use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::quorum::{self, may_be_controller};
-use model::stage::Stage;
 use model::spread::is_on_unlisted_hosts;
+use model::stage::Stage;
 
 pub(super) struct Roster<'m> {
     pub(super) cx: &'m Context<'m>,
