@@ -240,7 +240,8 @@ fn setups() -> Vec<Trial> {
     let file = single() + "inter.broker.listener.name=CONTROLLER\n";
     let [one, two, three] = [1, 2, 3].map(|id| server(id, id));
     let local = file.replace("k1", "localhost");
-    let [old, new] = ["3.9.1", "4.0.0"].map(|tag| format!("docker run -d -p 9092:9092 apache/kafka:{tag}\n"));
+    let [old, new] = ["3.9.1", "4.0.0"]
+        .map(|tag| format!("docker run -d -p 9092:9092 --name v{tag} apache/kafka:{tag}\n"));
     let formatted =
         headed(&[&single(), &format_with(ID), &single().replace("9093", "9193"), &format_with(OTHER_ID)]);
     vec![
