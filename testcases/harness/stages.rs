@@ -97,6 +97,8 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("stages::an overlay leaves a justfile", justfile),
         trial("stages::saved nodes", saved_nodes),
         trial("stages::profiles of a command", profiles),
+        trial("stages::a command for the folder above", folder_above),
+        trial("stages::a port that only an overlay of one host opens", optional_port),
         trial("stages::clients", clients),
         trial("stages::stored names", stored_names),
     ];
@@ -343,6 +345,40 @@ fn profiles(c: &mut Complaints) {
         let found = faults(&files.map(|(name, text)| (name.to_owned(), text)).into());
         c.equal(commands, &is_fault, &found.contains("KL101"));
     }
+}
+
+/// Its own folder has a `compose.yml` too.
+fn folder_above(c: &mut Complaints) {
+    let mut files = repository("");
+    let shop = "services:\n  shop: {image: shop, environment: [KAFKA_BOOTSTRAP_SERVERS=oak1:9092]}\n";
+    files.insert("shop/compose.yml".into(), shop.into());
+    expect(&files, "warning KL801 shop/compose.yml", c);
+
+    files.insert("shop/notes.md".into(), "docker compose -f compose.yml -f shop/compose.yml up\n".into());
+    expect(&files, "", c);
+}
+
+fn optional_port(c: &mut Complaints) {
+    let first = base()
+        .split("  oak2")
+        .next()
+        .unwrap()
+        .replace("  oak1:", "  kafka:\n    ports: [PORTS]")
+        .replace(":9093,", ".test:9093,");
+    let mut files = Files::new();
+    for (id, ports) in [("1", "'9092:9092'"), ("2", "'9092-9093:9092-9093'"), ("3", "'9092-9093:9092-9093'")]
+    {
+        let own = first
+            .replace("@oak3", "@oak3.test")
+            .replace("//oak1", &format!("//oak{id}.test"))
+            .replace("PORTS", ports);
+        files.insert(format!("oak{id}/compose.yml"), with(&own, "KAFKA_NODE_ID", id));
+    }
+    files.insert("oak1/compose.debug.yml".into(), "services:\n  kafka: {ports: ['9093:9093']}\n".into());
+    expect(&files, "warning KL240 oak1/compose.yml", c);
+
+    files.insert("oak1/up.sh".into(), "docker compose -f compose.yml -f compose.debug.yml up\n".into());
+    expect(&files, "", c);
 }
 
 fn clients(c: &mut Complaints) {

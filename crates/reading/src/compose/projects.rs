@@ -91,8 +91,13 @@ pub(super) fn read(
     }
 
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
-    let first = |p: &Project| p.files.first().map(|f| sources.name(*f));
-    projects.order_by(|a, b| first(&a.0).cmp(&first(&b.0)));
+    // Of two nodes with one name, the first keeps it. A command that puts their files on a base must not change that.
+    let first = |(project, starts): &(Project, Starts)| {
+        let has_node =
+            |file: &&FileId| project.services.iter().any(|one| one.file == **file && (known.is_node)(one));
+        starts.independent.iter().find(has_node).or(project.files.first()).map(|file| sources.name(*file))
+    };
+    projects.order_by(|a, b| first(a).cmp(&first(b)));
     let (projects, starts) = projects.into_iter().unzip();
     (Projects { projects, skipped, used, comments }, starts)
 }

@@ -55,9 +55,12 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     let own_each =
         random.iter().filter(|(n, _)| n.is_some_and(|n| n.process.is_some() || n.host.is_some())).count();
     let folder = |place: &Span| path::parent(cx.sources.name(place.file));
-    // With a single node, the scripts in two folders are alternatives.
+    // With a single node, the scripts in two folders are alternatives. So are any two for a container.
+    let is_container = cx.members().all(|node| node.process.is_some());
     let has_choice = cluster.nodes.len() == 1
-        && places.windows(2).all(|pair| matches!(pair, [a, b] if folder(a) != folder(b)));
+        && places
+            .windows(2)
+            .all(|pair| matches!(pair, [a, b] if folder(a) != folder(b) || is_container && a.file != b.file));
     let is_alone = || cx.nodes(cluster).all(|node| node.voters().is_none_or(|(_, voters)| voters.len() < 2));
     let is_repeated = node.is_some_and(|node| {
         cx.model.copies(node).is_some_and(|copies| copies > 1)

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
 use model::DeploymentRef;
 use model::stage::{Stage, Stages};
 
@@ -137,7 +136,7 @@ fn keep_off_base(cx: &Context<'_>, finding: &mut Finding) -> Option<String> {
     let project = cx
         .model
         .deployment_of(node.process)
-        .filter(|one| one.files.len() > 1 && Form::of(cx, node) == Form::Compose)?;
+        .filter(|one| one.files.len() > 1 && cx.model.variant_of(node).is_none())?;
     let is_edited = |value: &Text| {
         finding.fixes.iter().flat_map(|fix| &fix.edits).any(|edit| value.place().contains(edit.span))
     };

@@ -47,7 +47,12 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
 
         let (about, text) = match (basis(cx.model, cluster), outside) {
             (Basis::BaseAlone, _) if count == 1 => (
-                About::AsWritten,
+                // If the other hosts run without an overlay, this one probably does too.
+                if finding.is_founding() && has_plain_host(cx.model, cluster) {
+                    About::Placed
+                } else {
+                    About::AsWritten
+                },
                 format!(
                     "This assumes that {} is also started alone, which no command shows. {SETTLE}",
                     stage.title
@@ -72,6 +77,12 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
         doubts.insert(position, Doubt::assumed(about, text));
     }
     doubts
+}
+
+/// Such a host has no start of its own in this stage.
+fn has_plain_host(model: &Model, cluster: &model::Cluster) -> bool {
+    let mut processes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.process);
+    processes.any(|at| !Stages::of(model).starts.contains_key(&at.deployment))
 }
 
 /// That of its least certain host.

@@ -58,7 +58,26 @@ impl<'m> Siblings<'m> {
         Siblings { reader, model, all }
     }
 
-    pub(super) fn of_clients(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+    pub(super) fn of_clients(&self, mut homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+        // The containers that run with a file show which of its values each stage gets.
+        let in_stages = self
+            .model
+            .clients
+            .iter()
+            .filter(|client| Stage::of_process(self.model, client.process).is_some());
+        let settings: HashSet<Span> =
+            in_stages.flat_map(|client| &client.bootstrap).map(|(key, _)| key.span()).collect();
+        for (client, home) in
+            self.model.clients.iter().zip(&mut homes).filter(|(client, _)| client.process.is_none())
+        {
+            let is_for_containers = |(key, servers): &(Text, Text)| {
+                settings.contains(&key.span()) && !address::is_loopback(address::host_of(servers.as_str()))
+            };
+            home.take_if(|home| {
+                self.all.get(home).is_some_and(|all| all.len() > 1)
+                    && client.bootstrap.iter().any(is_for_containers)
+            });
+        }
         self.of_all(homes, &self.model.clients, |client| User {
             process: client.process,
             file: client.anchor.file,

@@ -10,6 +10,9 @@ use reading::sort::Union;
 /// What a base is called if only a guess starts it alone, and its one overlay keeps the plain names.
 const BASE: &str = "base";
 
+/// With more files, a title only has the first and the last two.
+const MAX_IN_TITLE: usize = 4;
+
 /// The positions of the projects that are stages of each other.
 pub(super) fn families(all: &[Started]) -> Vec<Vec<usize>> {
     let mut by_node = Groups::default();
@@ -115,8 +118,12 @@ fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<Strin
         is_default_file(path::file_name(name)) && path::parent(name) == start.folder
     };
     let is_plain = start.basis == Basis::Dotenv || start.variables.is_empty() && own.iter().all(is_default);
-    let whole = if words.is_empty() { BASE.to_owned() } else { words.join("-") };
-    is_plain.then(String::new).into_iter().chain(stage_in(&whole)).chain([whole]).collect()
+    let name = match words.as_slice() {
+        [] => BASE.to_owned(),
+        [_, _, .., last] => last.clone(),
+        few => few.join("-"),
+    };
+    is_plain.then(String::new).into_iter().chain(stage_in(&words.join("-"))).chain([name]).collect()
 }
 
 /// `prod` for `docker-compose.prod.yml`, `.env.prod` and `prod/compose.yml`.
@@ -149,6 +156,10 @@ pub(super) fn title(sources: &Sources, start: &Start) -> String {
         Some((file, routine)) if !routine.is_empty() => parts.push(format!("{file} ({routine})")),
         Some((file, _)) => parts.push(file.clone()),
         None => {}
+    }
+    if parts.len() > MAX_IN_TITLE {
+        let middle = 1..parts.len() - 2;
+        parts.splice(middle.clone(), [format!("{} other files", middle.len())]);
     }
     let later = parts.iter().skip(1).map(|part| part.strip_prefix(&folder).unwrap_or(part));
     Vec::from_iter(parts.first().map(String::as_str).into_iter().chain(later)).join(" + ")

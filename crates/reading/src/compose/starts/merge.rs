@@ -134,7 +134,12 @@ pub(super) fn merged(mut ways: Vec<Way>, parts: &Parts) -> Vec<Way> {
     for way in ways {
         // A base that may never run alone is only worth a look if its overlays could hide a founding fault.
         let is_spare = way.is_only(&[Basis::BaseAlone]);
-        let stands_for_it = |other: &Way| is_spare && other.outline.founding == way.outline.founding;
+        let stands_for_it = |other: &Way| {
+            let (own, theirs) = (&way.outline.founding, &other.outline.founding);
+            is_spare
+                && way.whole.files.first() == other.whole.files.first()
+                && own.iter().all(|(node, values)| theirs.get(node) == Some(values))
+        };
         match all.iter_mut().find(|other| stands_for_it(other) || other.accepts(&way, parts)) {
             Some(other) => other.take_in(way),
             None => all.push(way),

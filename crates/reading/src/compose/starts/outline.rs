@@ -17,7 +17,7 @@ pub(super) struct Outline {
     /// All that each node gets.
     pub(super) nodes: BTreeMap<String, String>,
     /// The part of that which decides whether the cluster forms.
-    pub(super) founding: String,
+    pub(super) founding: BTreeMap<String, String>,
     /// The variables that each node needs, with the files of their values.
     pub(super) required: BTreeMap<Key, FileId>,
     /// The size limits of all services.
@@ -44,10 +44,11 @@ impl Outline {
     }
 
     fn add_founding(&mut self, node: &Service, known: &Known) {
+        let founding = self.founding.entry(node.name.to_string()).or_default();
         for variable in &node.environment {
             let purpose = (known.purpose)(variable.name.as_str());
             if purpose != Purpose::Other {
-                self.founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
+                founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
             }
             if let (Purpose::Role | Purpose::Voters | Purpose::Required, Some(value)) =
                 (purpose, &variable.value)
@@ -57,11 +58,11 @@ impl Outline {
             // Only peers on other machines need a published port.
             if purpose == Purpose::Voters && !value(variable).contains(&format!("@{}:", node.name)) {
                 let ports = node.ports.iter().filter_map(|port| Some(format!(":{}", port.published?.start)));
-                self.founding.extend(ports.filter(|port| value(variable).contains(port)));
+                founding.extend(ports.filter(|port| value(variable).contains(port)));
             }
         }
         let files = node.mounts.iter().filter(|mount| mount.target.as_str().ends_with(".properties"));
-        self.founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
+        founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
     }
 }
 

@@ -150,12 +150,18 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 
     fn with_files(&self, command: &Command, first: &str) -> Option<Start> {
-        let (base, from) = self.locate(command, first)?;
+        let find = |from: &str, written: &str| self.sources().find(&path::join(from, written));
+        let has_all = |from: &&String| command.files.iter().all(|written| find(from, written).is_some());
+        let (base, from) = match command.folders.iter().find(has_all) {
+            Some(from) => (find(from, first)?, from.clone()),
+            None => self.locate(command, first)?,
+        };
+
         let mut files = vec![base];
         for written in command.files.iter().skip(1) {
-            let beside = self.sources().find(&path::join(&from, written));
-            files.push(beside.or_else(|| Some(self.locate(command, written)?.0))?);
+            files.push(find(&from, written).or_else(|| Some(self.locate(command, written)?.0))?);
         }
+        files.dedup();
         let folder = path::parent(self.sources().name(base)).to_owned();
         Some(Start { folder, files, env_files: self.env_files_in(&from, command), ..Start::default() })
     }
