@@ -28,6 +28,8 @@ const EXCEPTIONS: &[&str] = &[
     // The node mounts the file, but does not start with it.
     "content-map-is-no-node",
     "format-step-with-other-id",
+    // Only the step that formats the storage reads them.
+    "near-init-heredoc",
     // KL604 says that the node does not get them.
     "gitlab-variables-not-inherited",
 ];

@@ -414,6 +414,11 @@ fn stored_names(c: &mut Complaints) {
     c.has(&kraftlint(".").err, &["Found 1 error", "wood/prod", "wood/qa"]);
     run::write(folder.path(), "kraftlint.toml", "[per-node-ignores]\n'mq/oak3' = ['KL101']\n");
     c.equal("with the ignore", &0, &kraftlint(".").code);
+
+    // This overlay was a project of its own, and had the plain names.
+    run::write(folder.path(), "mq/compose.prod.yml", &repository("prod=image")["compose.prod.yml"]);
+    run::write(folder.path(), "kraftlint.toml", "[per-node-ignores]\n'mq/compose.yml:oak3' = ['KL101']\n");
+    c.equal("with the name of its file", &0, &kraftlint(".").code);
 }
 
 /// From d0a51bf.

@@ -1,5 +1,7 @@
 //! `[per-path-ignores]` and `[per-node-ignores]`.
 
+use std::borrow::Cow;
+
 use crate::base::context::Context;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
@@ -11,7 +13,9 @@ use reading::source::path;
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
 pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {
     let settings = folder.map_or(cx.settings, |folder| &folder.settings);
-    let mut names_in_run = nodes(finding).map(|name| folder.map_or(name, |folder| folder.own_name(name)));
+    let names = nodes(finding);
+    let mut names_in_run =
+        names.iter().map(|name| &**name).map(|name| folder.map_or(name, |folder| folder.own_name(name)));
     if names_in_run.any(|name| settings.node_ignores.iter().any(|ignore| ignore.covers(finding, name))) {
         return true;
     }
@@ -33,9 +37,16 @@ fn covers_file(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Cont
 /// By the name that a node has from the folder of the settings, which is the same for any PATH.
 fn covers_node(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Context<'_>) -> bool {
     let Some(root) = &nested::surroundings(cx.settings).name_root else { return false };
-    nodes(finding).any(|name| ignore.covers(finding, &base.path(&path::join(root, name))))
+    nodes(finding).iter().any(|name| ignore.covers(finding, &base.path(&path::join(root, name))))
 }
 
-fn nodes(finding: &Diagnostic) -> impl Iterator<Item = &str> {
-    finding.nodes.iter().chain(&finding.workloads).map(String::as_str)
+fn nodes(finding: &Diagnostic) -> Vec<Cow<'_, str>> {
+    let mut names = Vec::from_iter(finding.nodes.iter().chain(&finding.workloads).map(Cow::from));
+    if let Some((former, _)) =
+        finding.help_layout.former_owner.as_ref().filter(|(name, _)| name.contains(':'))
+        && let Some(plain) = finding.workloads.first().or(finding.nodes.first())
+    {
+        names.push(path::child(path::parent(plain), former).into());
+    }
+    names
 }

@@ -1,6 +1,7 @@
 //! Puts faults into words. Apart from masking, only this folder reads a message or a help.
 
 mod blamed;
+mod former_names;
 mod help;
 mod names;
 pub(crate) mod repeats;
@@ -12,6 +13,7 @@ use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
 use crate::run::variants::stages::{StageNeeds, stage_of};
+use former_names::FormerNames;
 use knowledge::script::unit_of_drop_in;
 use model::Variant;
 use model::finished::Finished;
@@ -38,6 +40,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         known.push((fault, gist, variants));
     }
 
+    let former_names = FormerNames::new(cx.model);
     let host_variables = HostVariables::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
@@ -58,6 +61,9 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
             _ => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
         }
         stage_needs.redirect(cx, finding);
+        if finding.former_owner.is_none() {
+            finding.former_owner = former_names.owner(cx, finding);
+        }
         let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
         let saved = &Finished::of(cx.model).files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
