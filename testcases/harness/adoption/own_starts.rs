@@ -64,13 +64,13 @@ fn unjudged(c: &mut Complaints) {
         ("chmod", "/app/tidy\nchmod"),
         ("chmod", "echo > $DIR/a-0/0.log\nchmod"),
         ("chmod", "export CLASSPATH=/plugins\nchmod"),
-        ("start.sh", "start.sh -daemon"),
         ("#!/bin/bash", "#!/bin/sh"),
         ("'no'", "'yes'"),
     ] {
         is_uncertain(c, &files, old, new);
     }
     is_uncertain(c, &files.with("chmod", "/app/tidy\nchmod"), "hello", "welcome");
+    c.has(&files.plan("start.sh", "start.sh -daemon"), &["warning[KL017]", "Do not apply these files yet"]);
 }
 
 fn dormant(c: &mut Complaints) {

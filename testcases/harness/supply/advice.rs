@@ -442,7 +442,7 @@ fn with_scaling() -> String {
 }
 
 fn with_exported_id() -> String {
-    form("compose").replace("«id»", "${ID:-8}") + "=== up.sh\nID=7 docker compose up -d\n"
+    form("compose").replace("«id»", "${ID:-8}") + "=== up.sh\nID=$1 docker compose up -d\n"
 }
 
 fn with_other_producer() -> String {

@@ -1,7 +1,7 @@
 services:
   bus:
     environment:
-      KAFKA_MESSAGE_MAX_BYTES: 7000000
+      KAFKA_MESSAGE_MAX_BYTES: 8000000
   app:
     environment:
       LOG: debug

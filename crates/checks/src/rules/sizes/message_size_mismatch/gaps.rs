@@ -76,7 +76,7 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
             Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."))
         }
         _ if bottleneck.is_some_and(|limit| compared.may_shrink_to(limit)) => Ok(()),
-        _ => Err(Missing::beyond_files(what, place, "Lower its limit, or raise that of the brokers.")),
+        _ => Err(Missing::beyond_files(what, place, FOR_PRODUCER)),
     }
 }
 
