@@ -30,6 +30,7 @@ impl<'w> CommandLine<'w> {
     }
 
     /// Reads `docker stack deploy`, whose options come after the verb.
+    #[doc(hidden)]
     pub fn of_stack(words: &[&'w str]) -> Option<CommandLine<'w>> {
         let verb = words.windows(2).take(4).position(|pair| pair == ["stack", "deploy"])? + 1;
         let mut options = Vec::new();
