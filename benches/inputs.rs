@@ -4,8 +4,8 @@
 //! There are many files, which look like those that people write. Unusual YAML and the individual rules are
 //! covered by `testcases/`.
 
-use std::io;
 use std::path::Path;
+use std::{fs, io};
 
 use crate::growth::Folder;
 
@@ -24,6 +24,13 @@ pub(crate) fn write_hosts(folder: &Path, clusters: usize, hosts: usize, faulty: 
         }
     }
     Ok(())
+}
+
+/// Writes clusters with one warning each, which marks a line in all three files: new topics get fewer copies than a write needs.
+pub(crate) fn write_with_warnings(folder: &Path, clusters: usize) -> io::Result<()> {
+    const FACTOR: &str = "      KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n";
+    write(folder, clusters, false)?;
+    crate::each_yaml(folder, &mut |path| fs::write(path, fs::read_to_string(path)?.replace(FACTOR, "")))
 }
 
 /// Writes an inventory with `hosts` nodes, of which three are controllers, and a playbook that puts their files into `out`.

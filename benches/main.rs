@@ -24,7 +24,7 @@
 //! `cargo bench --bench speed -- editor` only prints what an edit costs the language server, and `-- state` what `--state` costs.
 //!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
-//! NEW is the build of this checkout.
+//! NEW is the build of this checkout. `-- findings [BUILD…]` compares builds that print 1,000 warnings in the default format.
 //!
 //! The benchmark never fails because something is slow: machines differ, and ratios vary by a few per cent. To
 //! see the cost of a part of kraftlint, run `perf record --call-graph dwarf` over the folders named below the
@@ -33,6 +33,7 @@
 #![allow(clippy::indexing_slicing, clippy::print_stdout)]
 
 mod editor;
+mod findings;
 mod growth;
 mod inputs;
 mod machines;
@@ -82,6 +83,7 @@ fn main() -> Outcome<()> {
         ["growth", nodes @ .., "--bench"] => {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
         }
+        ["findings", builds @ .., "--bench"] => findings::compare(builds),
         ["machines", "--bench"] => many_machines(),
         ["overlays", "--bench"] => many_overlays(),
         ["render", "--bench"] => render(),
@@ -96,6 +98,7 @@ fn main() -> Outcome<()> {
         ["state", "--bench"] => states(),
         ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => compare()
+            .and_then(|()| findings::compare(&[]))
             .and_then(|()| changes())
             .and_then(|()| hook())
             .and_then(|()| tracked())

@@ -9,6 +9,9 @@ use reading::comments;
 /// A finding is compared with this many words of a line. The others stay hidden.
 const MOST_WORDS: usize = 64;
 
+/// A longer line may have many findings, so it is searched once, with its file.
+const LONGEST_LINE_ALONE: usize = 400;
+
 /// The part of a line that is shown.
 pub(super) struct ShownLine {
     pub(super) range: Range<usize>,
@@ -24,7 +27,18 @@ impl View<'_> {
 
     /// The words that share a byte with `range` and are not known to be harmless.
     pub(super) fn unknown(&self, range: Range<usize>) -> &[Range<usize>] {
+        if self.unknown.get().is_none() && self.is_in_harmless_line(&range) {
+            return &[];
+        }
         mask::touching(self.unknown.get_or_init(|| mask::unknown(self.file)), range)
+    }
+
+    /// Most findings are on such a line, so the rest of their file need not be searched.
+    fn is_in_harmless_line(&self, range: &Range<usize>) -> bool {
+        let line = self.line_range(self.file.line_of(u32::try_from(range.start).unwrap_or(u32::MAX)));
+        range.end <= line.end
+            && line.len() <= LONGEST_LINE_ALONE
+            && self.file.bytes().get(line).is_some_and(mask::is_harmless_alone)
     }
 
     /// Is all of `range` known to be harmless?

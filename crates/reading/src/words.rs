@@ -30,17 +30,17 @@ pub fn contains_any(text: &str, words: &[&str]) -> bool {
 
 /// Which groups of three bytes a text has. One pass over it then rules out most words without a search.
 #[derive(Debug)]
-pub struct Triples(Box<[bool; SLOTS]>);
+pub struct Triples(Box<[u8; SLOTS / 8]>);
 
 const SLOTS: usize = 1 << 12;
 
 impl Triples {
     /// Those of `text`.
     pub fn of(text: &[u8]) -> Triples {
-        let mut seen = Box::new([false; SLOTS]);
+        let mut seen = Box::new([0; SLOTS / 8]);
         for slot in slots(text) {
-            if let Some(is_seen) = seen.get_mut(slot) {
-                *is_seen = true;
+            if let Some(bits) = seen.get_mut(slot / 8) {
+                *bits |= 1 << (slot % 8);
             }
         }
         Triples(seen)
@@ -48,7 +48,8 @@ impl Triples {
 
     /// False if the text cannot contain `word`.
     pub fn allow(&self, word: &str) -> bool {
-        slots(word.as_bytes()).skip(2).all(|slot| self.0.get(slot) == Some(&true))
+        let is_seen = |slot: usize| self.0.get(slot / 8).is_some_and(|bits| bits & (1 << (slot % 8)) != 0);
+        slots(word.as_bytes()).skip(2).all(is_seen)
     }
 }
 

@@ -152,9 +152,6 @@ pub fn resolve(files: &dyn Files, sources: &mut Sources, at: &str, options: &Opt
 /// The maximum number of parent folders in which Compose's files are searched.
 const MOST_ABOVE: usize = 64;
 
-/// The number of folders whose files are parsed at once.
-const AHEAD: usize = 128;
-
 /// The compose files of a folder.
 struct Folder {
     path: String,
@@ -256,16 +253,13 @@ impl Finder<'_> {
             folder(a) == folder(b)
         };
         let folders: Vec<&[(FileId, bool)]> = candidates.chunk_by(in_one_folder).collect();
-        for folders in folders.chunks(AHEAD) {
-            self.store.parse_ahead(folders.iter().copied().flatten().map(|c| c.0));
-            for files in folders {
-                let folder = self.load_folder(files, &taken);
-                // Trees use most of the memory. If another folder refers to one, it is parsed again.
-                if !folder.as_ref().is_some_and(|f| may_join(&f.loaded)) {
-                    files.iter().for_each(|c| self.store.forget(c.0));
-                }
-                loose.extend(folder);
+        for files in folders {
+            let folder = self.load_folder(files, &taken);
+            // Trees use most of the memory. If another folder refers to one, it is parsed again.
+            if !folder.as_ref().is_some_and(|f| may_join(&f.loaded)) {
+                files.iter().for_each(|c| self.store.forget(c.0));
             }
+            loose.extend(folder);
         }
         fixed.reserve_exact(loose.len());
         let referrers = Referrers::new(fixed.iter().chain(loose.iter().flat_map(|f| &f.loaded)));

@@ -4,19 +4,9 @@ use std::rc::Rc;
 
 use super::options::View;
 use super::parsed::Parsed;
-use super::recognise;
 use crate::dotenv::{self, Dotenv};
 use crate::hash::HashSet;
-use crate::parallel;
 use crate::source::{self, FileId, Files, ReadError, Sources, Span};
-
-/// Larger files are not parsed ahead, because trees use most of the memory.
-const SMALL: usize = 64 * 1024;
-
-fn parse(sources: &Sources, file: FileId) -> Parsed {
-    let source = sources.file(file);
-    Parsed::new(file, source.content(), source.may_have_directive())
-}
 
 /// See the module's documentation.
 pub(super) struct Store<'a> {
@@ -74,29 +64,11 @@ impl<'a> Store<'a> {
 
     /// The file as YAML.
     pub(super) fn yaml(&mut self, file: FileId) -> Rc<Parsed> {
-        match self.parsed.get(file.0 as usize) {
-            Some(Some(known)) => Rc::clone(known),
-            _ => self.keep(file, parse(self.sources, file)),
+        if let Some(Some(known)) = self.parsed.get(file.0 as usize) {
+            return Rc::clone(known);
         }
-    }
-
-    /// Parses those of these files that may be compose files, before they are needed.
-    pub(super) fn parse_ahead(&mut self, files: impl Iterator<Item = FileId>) {
-        let is_known = |file: FileId| matches!(self.parsed.get(file.0 as usize), Some(Some(_)));
-        let is_wanted = |file: &FileId| {
-            let source = self.sources.file(*file);
-            !is_known(*file)
-                && source.bytes().len() <= SMALL
-                && recognise::worth_parsing(source.name(), source.bytes())
-        };
-        let files: Vec<FileId> = files.filter(is_wanted).collect();
-        let sources: &Sources = self.sources;
-        for (file, parsed) in files.iter().zip(parallel::map(&files, |file| parse(sources, *file))) {
-            self.keep(*file, parsed);
-        }
-    }
-
-    fn keep(&mut self, file: FileId, mut parsed: Parsed) -> Rc<Parsed> {
+        let source = self.sources.file(file);
+        let mut parsed = Parsed::new(file, source.content(), source.may_have_directive());
         // Compose does not support templates.
         parsed.has_template &= self.view == View::Rules;
         let parsed = Rc::new(parsed);

@@ -20,7 +20,7 @@ pub(crate) use dollar::has_stray_dollar;
 pub use harmless::is_ordinary;
 pub use knowledge::secret::is_secret_key;
 pub use lines::{merge, of_file, secrets, touching};
-pub use unknown::{is_configuration, unknown};
+pub use unknown::{is_configuration, is_harmless_alone, unknown};
 
 use harmless::Trust;
 use knowledge::secret::is_reference;

@@ -26,7 +26,11 @@ pub(super) fn start(key: &str, value: &str) -> Option<usize> {
 
 /// The place of the remark in a line with a key and a value.
 pub(super) fn in_line(line: &str) -> Option<Range<usize>> {
-    let (before, value) = line.split_once(['=', ':'])?;
+    let separator = memchr::memchr2(b'=', b':', line.as_bytes())?;
+    let (before, value) = (line.get(..separator)?, line.get(separator + 1..)?);
+    if !may_have_sign(value) {
+        return None;
+    }
     let key = before.split_whitespace().next_back()?.trim_matches(['"', '\'']);
     let start = before.len() + 1 + start(key, value)?;
     Some(start..line.trim_end_matches(['"', '\'', ' ', '\t', '\r', '\n']).len().max(start))
@@ -35,11 +39,12 @@ pub(super) fn in_line(line: &str) -> Option<Range<usize>> {
 /// The words in the remarks of a text that look like a password, or are called one.
 pub(super) fn secrets(text: &str, found: &mut Vec<Range<usize>>) {
     let mut at = 0;
-    for line in text.split(['\n', '\r']) {
+    for end in memchr::memchr2_iter(b'\n', b'\r', text.as_bytes()).chain([text.len()]) {
+        let line = text.get(at..end).unwrap_or("");
         if let Some(remark) = in_line(line).filter(|remark| !is_real_comment(line, remark.start)) {
             passwords(line.get(remark.clone()).unwrap_or(""), at + remark.start, found);
         }
-        at += line.len() + 1;
+        at = end + 1;
     }
 }
 
@@ -75,6 +80,14 @@ fn is_odd(word: &str) -> bool {
     !is_ordinary(word) || word.split_once("://").is_some_and(|(name, _)| !is_ordinary(name))
 }
 
+/// False for nearly every value. Each of the [`SIGNS`] has one of these characters, and the other arrows are not ASCII.
+fn may_have_sign(value: &str) -> bool {
+    let bytes = value.as_bytes().trim_ascii_start();
+    !bytes.is_ascii()
+        || memchr::memchr2(b' ', b'#', bytes).is_some()
+        || memchr::memchr2(b'<', b'>', bytes).is_some()
+}
+
 /// Outside of `${…}`, `{{ … }}`, `$(…)` and `<placeholder>`.
 fn first_sign(value: &str) -> Option<usize> {
     let (mut depth, mut previous, mut has_begun) = (0_usize, ' ', false);
@@ -96,4 +109,16 @@ fn first_sign(value: &str) -> Option<usize> {
         has_begun |= !sign.is_whitespace();
     }
     None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_quick_test_lets_each_sign_through() {
+        for sign in SIGNS.into_iter().chain(["←", "â\u{86}"]) {
+            assert!(in_line(&format!("node.id=1{sign}tulip")).is_some(), "{sign}");
+        }
+    }
 }

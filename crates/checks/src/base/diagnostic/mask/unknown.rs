@@ -45,6 +45,12 @@ pub fn unknown(file: &File) -> Vec<Range<usize>> {
     words
 }
 
+/// Is this whole `line` harmless in any file? The lines above it and the kind of the file only ever add trust.
+pub fn is_harmless_alone(line: &[u8]) -> bool {
+    line.is_ascii()
+        && std::str::from_utf8(line).is_ok_and(|text| WordScanner::default().read(text).is_empty())
+}
+
 /// Is it an inventory of Ansible in the form of INI, by its name?
 fn is_list_of_hosts(file: &File) -> bool {
     let is_ini = extensions(file).last().is_none_or(|extension| matches!(extension, "ini" | "hosts"));
@@ -332,6 +338,18 @@ mod tests {
             "p.put(\"group.id\", \"orders\");",
         ] {
             assert_eq!(shown(text), text);
+        }
+    }
+
+    const LINE: &str = "( {0,2}(- |name: |value: |volumes:|salt: |node\\.id|KAFKA_NODE_ID|tulip|x7Kq2mPz|1|\\$\\{|[-:=,#\"|{}\\[\\]])){1,4}";
+
+    proptest::proptest! {
+        #[test]
+        fn no_line_above_takes_trust_away(first in LINE, second in LINE, line in LINE, is_code: bool) {
+            let above = format!("{first}\n{second}\n");
+            let words = WordScanner { is_code, ..WordScanner::default() }.read(&format!("{above}{line}"));
+            let has_unknown = words.iter().any(|word| word.end > above.len());
+            proptest::prop_assert!(!has_unknown || !is_harmless_alone(line.as_bytes()));
         }
     }
 
