@@ -97,6 +97,7 @@ mod transformations;
 mod unfollowed;
 mod unread;
 mod unrelated;
+mod variable_loops;
 mod verdict_first;
 mod verdicts;
 mod view;
@@ -152,6 +153,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(quoted_lines::trials(&pages));
     trials.extend(tolerance::trials());
     trials.extend(summaries::trials(&subjects));
+    trials.extend(variable_loops::trials());
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     trials.extend(circles::trials());

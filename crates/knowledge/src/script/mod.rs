@@ -22,6 +22,7 @@ pub mod harm;
 mod heredoc;
 mod kafka_tools;
 mod keytool;
+mod line_filter;
 mod lines;
 mod makefile;
 mod parse;

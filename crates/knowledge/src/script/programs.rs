@@ -29,7 +29,7 @@ static OTHERS: Names = Names::new(|| {
     pgrep ping pkill podman printenv ps pwd read readarray readlink realpath return rev rpm seq service \
     setenforce sha1sum sha256sum sha512sum shift shopt ss ssh stat su sudo swapoff sysctl systemctl tac \
     tail test timedatectl tput tr trap type ufw uname uuidgen wc which whoami xxd { \
-    createdb getconf groupmod groups hash kinit klist ldconfig locale locale-gen lscpu mariadb mongo mongosh \
+    compgen createdb getconf groupmod groups hash kinit klist ldconfig locale locale-gen lscpu mariadb mongo mongosh \
     mysql mysqladmin ncat pg_dump pg_isready pg_restore psql redis-cli setcap sqlite3 ssh-keygen telnet tree \
     update-ca-trust uptime",
     )

@@ -332,7 +332,7 @@ fn has_alternatives(pattern: &Regex) -> bool {
 }
 
 /// A pattern between two `delimiter`s, in the syntax of the regex crate.
-fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex> {
+pub(super) fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex> {
     const SWITCHED: &str = "(){}+?|";
     let text = pattern.as_str();
     if text.is_empty() || text.has_hole() {

@@ -10,6 +10,7 @@ mod conditions;
 mod files;
 mod functions;
 mod list;
+mod listing;
 mod messages;
 mod numbers;
 mod output;
@@ -664,6 +665,11 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
             _ => return false,
         };
         self.at += name.len();
+        match name {
+            "while" => self.repeats.listing = self.listing_for_while(),
+            "done" => self.after_done(),
+            _ => {}
+        }
         match name {
             "if" | "while" | "until" | "for" | "select" | "case" => self.begins_block(),
             "fi" | "done" | "esac" => self.ends_block(),

@@ -2,7 +2,7 @@
 
 use super::state::{Kind, State};
 use super::word::Draft;
-use super::{Parser, numbers};
+use super::{Head, Parser, numbers};
 use crate::script::sed::PER_PATTERN;
 use crate::script::{Command, Input, Output, arithmetic, filter, print, programs};
 use reading::source::{Span, path};
@@ -24,7 +24,8 @@ impl Parser<'_, '_, '_> {
     /// Inserts the output of the substitution from `start` to here, whose first command has this number.
     pub(super) fn insert_output(&mut self, start: usize, first: usize, draft: &mut Draft) {
         let span = self.span(start, self.at);
-        let Some(text) = self.state.output_since(first, span) else {
+        let Some(text) = self.state.output_since(first, span).or_else(|| self.listed_items(first, span))
+        else {
             draft.random |= self.state.has_drawn_id(first);
             return draft.text.push_hole(span);
         };
@@ -39,6 +40,19 @@ impl Parser<'_, '_, '_> {
         let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
         let name = written.trim_start_matches(['$', '(', '`']).split('|').next().unwrap_or_default().trim();
         self.insert(start, &text, false, Use { span, name: name.into() }, draft);
+    }
+
+    /// `for name in $(env | cut -d= -f1)`
+    fn listed_items(&mut self, first: usize, place: Span) -> Option<Text> {
+        if self.head != Some(Head::For) || !self.quoting.splits() {
+            return None;
+        }
+        let mut text = Text::at(place);
+        for line in self.state.listed(first, Output::Inherited)? {
+            text.push(line.slice());
+            text.push_decoded("\n", place);
+        }
+        Some(text)
     }
 }
 
@@ -94,21 +108,26 @@ impl State<'_> {
             Some(Input::File(_)) => return None,
             None => return self.stored(&words, command.span).or_else(|| computed(&words, command.span)),
         };
-        let output =
-            Text::decoded(filter::apply(&words, input.known()?)?, self.place_of_result(input, command.span));
+        let result = filter::apply(&words, input.known()?)?;
+        let output = match input.slice().split_once(b'=') {
+            // The value of `NAME=value` keeps its own place.
+            Some((_, value)) if value.as_str() == result => value.to_text(),
+            _ => Text::decoded(result, self.place_of_result(input, command.span)),
+        };
         if matches!(command.program(), "sed" | "grep") {
             self.spend(PER_PATTERN);
         }
         Some(output)
     }
 
-    /// The name of the host, a path or the content of a file, if the command prints that.
+    /// The name of the host, a variable, a path or the content of a file, if the command prints that.
     fn stored(&self, command: &[Text], place: Span) -> Option<Text> {
         let variable = |name: &str| Some(self.variable(name)?.text.clone());
         let mut line = match *command.iter().map(Text::known).collect::<Option<Vec<_>>>()? {
             ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
             ["cat", file] if file.starts_with('/') => variable(file)?,
+            ["printenv", name] => self.variable(name).filter(|found| found.exported)?.text.clone(),
             // Any name will do that no other file has.
             ["mktemp"] if self.files.is_some() => {
                 Text::decoded(format!("/tmp/tmp.{}", self.script.commands.len()), place)

@@ -99,8 +99,7 @@ impl Parser<'_, '_, '_> {
         let names = distinct(self.state.touched.iter().filter(|name| name.starts_with(prefix)));
         let placed = |name: &String| {
             self.state.variable(name)?;
-            let given = self.state.names.iter().rfind(|given| given.as_str() == name);
-            Some(Text::decoded(name, given.map_or(place, Text::span)))
+            Some(self.state.placed_name(name, place))
         };
         names.into_iter().map(placed).collect()
     }

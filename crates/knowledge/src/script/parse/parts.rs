@@ -15,6 +15,12 @@ const GROUPS: [&str; 4] = ["BASH_REMATCH[0]", "BASH_REMATCH[1]", "BASH_REMATCH[2
 impl Parser<'_, '_, '_> {
     /// What is left of a value after `operation`, which is all that follows the name in `${…}`.
     pub(super) fn part_of(&mut self, value: &Text, operation: Slice<'_>) -> Option<Text> {
+        // `NAME=value` can be split even if the value is unknown.
+        match (operation.as_str(), value.slice().split_once(b'=').filter(|(name, _)| !name.has_hole())) {
+            ("%%=*", Some((name, _))) => return Some(name.to_text()),
+            ("#*=", Some((_, rest))) => return Some(rest.to_text()),
+            _ => {}
+        }
         let (text, written) = (value.known()?, operation.as_str());
         let has_command = written.contains('`') || written.contains("$(");
         if !text.is_ascii() || has_command || self.depth >= MAX_DEPTH {

@@ -4,11 +4,12 @@
 //! [`crate::script::Shell`] asks for it, because most questions need each command once.
 
 use super::branch::Choice;
+use super::listing::Listing;
 use super::state::Kind;
 use super::word::Draft;
 use super::{Parser, numbers};
-use crate::script::Word;
 use crate::script::effect::{Effect, effects};
+use crate::script::{Input, Word};
 use reading::text::{Holes as _, Slice, Text, Use};
 
 /// What the parser has to repeat.
@@ -31,6 +32,10 @@ pub(super) struct Repeats {
     pub(super) is_piped: bool,
     /// The words are in the condition of a `while`.
     pub(super) in_condition: bool,
+    /// The variables that this `while` reads.
+    pub(super) listing: Option<Listing>,
+    /// For each open loop whose input was read first: how many blocks are open in it, and the length of that input behind `done`.
+    pub(super) read_ahead: Vec<(usize, usize)>,
 }
 
 /// A loop with known items.
@@ -80,7 +85,8 @@ impl Fields {
         for i in 1..=self.names.len() {
             let text = rest.as_str();
             let is_last = i == self.names.len();
-            let end = if is_last { text.len() } else { text.find(is_sign).unwrap_or(text.len()) };
+            // The last one only loses a sign that has nothing behind it.
+            let end = text.find(is_sign).filter(|at| !is_last || at + 1 == text.len()).unwrap_or(text.len());
             values.push(rest.range(0..end).to_text());
             let behind = text.get(end..).and_then(|behind| behind.chars().next()).map_or(0, char::len_utf8);
             rest = rest.range(end + behind..text.len());
@@ -155,12 +161,45 @@ impl Parser<'_, '_, '_> {
     /// `do`
     pub(super) fn begins_body(&mut self) {
         self.repeats.in_condition = false;
+        if let Some(listing) = self.repeats.listing.take() {
+            self.begins_listing(&listing);
+        }
         let (depth, commands) = (self.state.scopes.len(), self.state.script.commands.len());
         if let Some(read) =
             self.repeats.reads.last_mut().filter(|read| read.depth == depth && read.start == 0)
         {
             (read.start, read.first_command) = (self.at, commands);
         }
+    }
+
+    /// The commands of a `while read` begin here, whose lines are known.
+    fn begins_listing(&mut self, listing: &Listing) {
+        // Without -r, `read` removes backslashes.
+        if !self.only_reads() || listing.lines.iter().any(|line| line.as_str().contains('\\')) {
+            return;
+        }
+        let depth = self.state.scopes.len();
+        let Some(Read { fields, .. }) = self.repeats.reads.pop_if(|read| read.depth == depth) else { return };
+        // The rounds stand for the `read`, which would seem to be a command that may not run.
+        if let Some(scope) = self.state.scopes.last() {
+            self.state.script.commands.truncate(scope.first_command);
+        }
+        if listing.lines.is_empty() {
+            return self.state.decide(Some(false));
+        }
+        let left = listing.lines.iter().rev().map(|line| fields.split(line)).collect();
+        self.begins(Round { depth, start: self.at, names: fields.names, left, is_apart: listing.is_piped });
+    }
+
+    /// Is the condition of the loop `read …` or `read … || [ -n "$line" ]`, so that it takes every line?
+    fn only_reads(&self) -> bool {
+        let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
+        let read = match self.state.script.commands.get(first..) {
+            Some([read]) => read,
+            Some([read, test]) if !self.repeats.was_and && test.has_word("-n") => read,
+            _ => return false,
+        };
+        !self.repeats.was_negated && matches!(read.input, None | Some(Input::Pipe))
     }
 
     /// `done`: goes back if there is another round.
@@ -284,7 +323,10 @@ impl Parser<'_, '_, '_> {
         let Some(value) = self.state.variable(name).map(|variable| variable.text.clone()) else {
             return false;
         };
-        let Some(part) = value.known().and_then(|known| numbers::field(command, known)) else { return false };
+        let Some(part) = numbers::field(command, value.as_str()) else { return false };
+        if value.slice().range(0..part.end).has_hole() {
+            return false;
+        }
 
         self.at += "$(echo ".len() + variable.len() + 1 + command.len() + 1;
         self.several(start, name, &[value.slice().range(part).to_text()], draft);

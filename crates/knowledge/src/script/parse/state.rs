@@ -194,9 +194,11 @@ pub(super) struct State<'f> {
     pub(super) has_no_others: bool,
     /// While that holds: the variables that were set so far.
     pub(super) touched: HashSet<String>,
-    /// This is the first pass, which fills the next three fields.
+    /// This is the first pass, which fills the fields below.
     pub(super) learning: bool,
     pub(super) blocks: Blocks,
+    /// `< <(env)` with the rest of its line, by the place where its loop begins.
+    pub(super) loop_inputs: HashMap<Span, Text>,
     /// How often each variable is set in the whole script.
     counts: HashMap<String, u32>,
     /// Variables that are set inside a loop.
@@ -228,6 +230,7 @@ impl State<'_> {
             *self.counts.entry(name).or_default() += count;
         }
         self.looped.extend(first_pass.looped);
+        self.loop_inputs.extend(first_pass.loop_inputs);
         self.calls.add(first_pass.calls);
         self.blocks.add(first_pass.blocks);
     }

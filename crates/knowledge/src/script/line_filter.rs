@@ -1,0 +1,122 @@
+//! What `grep`, `cut` and the like leave of each line that `env` prints. The results keep their places.
+
+use super::sed::{self, Sed, Steps};
+use reading::text::Text;
+use regex::Regex;
+
+/// Enough for a few commands of `sed` on one line.
+const WORK_OF_SED: usize = 50_000;
+
+pub(super) enum LineFilter<'w> {
+    /// `sort`. The order of variables is not defined, so nothing here depends on it.
+    All,
+    /// `cut -d= -f1`
+    Names,
+    Grep {
+        pattern: Regex,
+        keeps: Kept,
+    },
+    Sed(Steps<'w>),
+    /// `sed -n 's/PATTERN//p'`
+    Without(Regex),
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Kept {
+    Matching,
+    Others,
+    /// `-o`
+    Match,
+}
+
+impl<'w> LineFilter<'w> {
+    pub(super) fn of(command: &[&'w Text]) -> Option<LineFilter<'w>> {
+        let words: Vec<&str> = command.iter().map(|word| word.known()).collect::<Option<_>>()?;
+        let last = command.last()?;
+        match words.as_slice() {
+            ["sort"] | ["sort", "-u"] => Some(LineFilter::All),
+            ["cut" | "awk", options @ ..] => {
+                let options = options.concat().replace(' ', "");
+                matches!(options.as_str(), "-d=-f1" | "-f1-d=" | "-F={print$1}").then_some(LineFilter::Names)
+            }
+            [program @ ("grep" | "egrep"), options @ .., _] => grep(options, last, *program == "egrep"),
+            ["sed", "-n", script] => {
+                let pattern =
+                    script.strip_prefix("s/")?.strip_suffix("//p").filter(|text| !text.contains('/'))?;
+                sed::plain_regex(last.slice().range(2..2 + pattern.len()), false).map(LineFilter::Without)
+            }
+            ["sed", ..] => {
+                let (sed, mut work) = (Sed::new(command.get(1..)?), WORK_OF_SED);
+                sed.steps(&mut work).filter(|_| sed.files.is_empty() && !sed.in_place).map(LineFilter::Sed)
+            }
+            _ => None,
+        }
+    }
+
+    /// What it prints for `lines`; `None` if that is unknown.
+    pub(super) fn apply(&mut self, lines: &[Text]) -> Option<Vec<Text>> {
+        let mut printed = Vec::new();
+        for line in lines {
+            self.print(line, &mut printed)?;
+        }
+        // Lines that grow could double with each further filter.
+        let size = |lines: &[Text]| lines.iter().map(|line| line.as_str().len()).sum::<usize>();
+        (size(&printed) <= size(lines)).then_some(printed)
+    }
+
+    fn print(&mut self, line: &Text, out: &mut Vec<Text>) -> Option<()> {
+        let (text, whole) = (line.as_str(), line.slice());
+        match self {
+            LineFilter::All => out.push(line.clone()),
+            LineFilter::Names => out.push(whole.split(b'=').next()?.to_text()),
+            LineFilter::Grep { pattern, .. } | LineFilter::Without(pattern)
+                if whole.has_hole() && asks_for_value(pattern) =>
+            {
+                return None;
+            }
+            LineFilter::Grep { pattern, keeps } => match (*keeps, pattern.is_match(text)) {
+                (Kept::Matching, true) | (Kept::Others, false) => out.push(line.clone()),
+                (Kept::Match, true) => {
+                    let found = pattern.find_iter(text).filter(|found| !found.is_empty());
+                    out.extend(found.map(|found| whole.range(found.range()).to_text()));
+                }
+                _ => {}
+            },
+            LineFilter::Without(pattern) => {
+                if let Some(found) = pattern.find(text) {
+                    let mut rest = whole.range(0..found.start()).to_text();
+                    rest.push(whole.range(found.end()..text.len()));
+                    out.push(rest);
+                }
+            }
+            LineFilter::Sed(steps) => {
+                let (mut edited, mut work) = (Text::at(line.place()), WORK_OF_SED);
+                steps.cycle(whole, false, true, &mut work, &mut edited)?;
+                let lines = edited.slice().split(b'\n').filter(|line| !line.is_empty());
+                out.extend(lines.map(|line| line.to_text()));
+            }
+        }
+        Some(())
+    }
+}
+
+fn grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option<LineFilter<'w>> {
+    let letters: String = options.iter().map(|word| word.strip_prefix('-')).collect::<Option<_>>()?;
+    let is_extended = is_extended || letters.contains('E');
+    let keeps = match letters.replace(['E', 'e'], "").as_str() {
+        "" => Kept::Matching,
+        "v" => Kept::Others,
+        "o" => Kept::Match,
+        _ => return None,
+    };
+    let pattern = match keeps {
+        Kept::Match => sed::plain_regex(pattern.slice(), is_extended)?,
+        Kept::Matching | Kept::Others => sed::regex(pattern.slice(), '\n', is_extended)?,
+    };
+    Some(LineFilter::Grep { pattern, keeps })
+}
+
+/// Does the pattern go on behind the `=`, as `=$` does?
+fn asks_for_value(pattern: &Regex) -> bool {
+    pattern.as_str().split('=').skip(1).any(|rest| !rest.is_empty() && !rest.starts_with([']', '|', ')']))
+}

@@ -1,0 +1,174 @@
+//! The variables that a loop gets from `env`, `printenv` or `compgen`: through a pipe, behind its `done`, or as the items of a `for`.
+//!
+//! As with `${!PREFIX@}`, the list lacks what the system adds. So only loops use it: they pick their variables by a prefix.
+
+use super::state::State;
+use super::{MAX_DEPTH, Parser};
+use crate::script::line_filter::LineFilter;
+use crate::script::sed::PER_PATTERN;
+use crate::script::wrapper::is_name;
+use crate::script::{Command, Input, Output};
+use reading::hash::HashSet;
+use reading::sort::distinct;
+use reading::source::Span;
+use reading::text::Text;
+use reading::words::starts_with_any;
+
+/// They are no settings, and their values are seldom known.
+const OF_SYSTEM: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
+
+/// The lines that a `while` reads.
+pub(super) struct Listing {
+    pub(super) lines: Vec<Text>,
+    /// The loop has a shell of its own.
+    pub(super) is_piped: bool,
+}
+
+/// A command that lists variables.
+struct Lister<'c> {
+    prefix: &'c str,
+    has_values: bool,
+    only_exported: bool,
+}
+
+impl Lister<'_> {
+    fn of(command: &Command) -> Option<Lister<'_>> {
+        let words: Vec<&str> = command.words.iter().map(|word| word.text.known()).collect::<Option<_>>()?;
+        let (rest, has_values, only_exported) = match words.as_slice() {
+            ["env" | "printenv" | "/usr/bin/env"] => (&[][..], true, true),
+            ["compgen", "-e", rest @ ..] | ["compgen", "-A", "export", rest @ ..] => (rest, false, true),
+            ["compgen", "-v", rest @ ..] | ["compgen", "-A", "variable", rest @ ..] => (rest, false, false),
+            _ => return None,
+        };
+        let prefix = match *rest {
+            [] => "",
+            [prefix] if is_name(prefix) => prefix,
+            _ => return None,
+        };
+        command.assignments.is_empty().then_some(Lister { prefix, has_values, only_exported })
+    }
+}
+
+impl Parser<'_, '_, '_> {
+    /// A `done` ends here. The first pass notes `< <(env)`, and the second skips it if it has read that before the loop.
+    pub(super) fn after_done(&mut self) {
+        let depth = self.blocks.len();
+        if let Some((_, length)) = self.repeats.read_ahead.pop_if(|(own, _)| *own == depth) {
+            self.at += length;
+            return;
+        }
+        let Some((block, _)) = self.blocks.last().filter(|_| self.state.learning) else { return };
+
+        let rest = self.rest().trim_start_matches(' ');
+        let inside = ["< <(", "<<< \"$(", "<<<\"$("].iter().find_map(|start| rest.strip_prefix(start));
+        if inside.is_some_and(|inside| starts_with_any(inside.trim_start(), &["env", "printenv", "compgen"]))
+        {
+            // Longer pipelines are not followed.
+            let length = self.rest().bytes().take(500).take_while(|byte| *byte != b'\n').count();
+            self.state.loop_inputs.insert(block.span, self.source.range(self.at..self.at + length).to_text());
+        }
+    }
+
+    /// The variables that the loop reads, whose `while` ends here.
+    pub(super) fn listing_for_while(&mut self) -> Option<Listing> {
+        if !self.state.can_list() {
+            return None;
+        }
+        if matches!(self.redirections.input, Some(Input::Pipe)) {
+            let commands = &self.state.script.commands;
+            let first = commands.iter().rposition(|command| !matches!(command.input, Some(Input::Pipe)))?;
+            return Some(Listing { lines: self.state.listed(first, Output::Pipe)?, is_piped: true });
+        }
+
+        let start = self.span(self.at.saturating_sub(1), self.at);
+        let input = self.state.loop_inputs.get(&start).filter(|_| self.depth < MAX_DEPTH)?.clone();
+        let first = self.state.script.commands.len();
+        let end = self.substituted(input.slice(), input.as_str().find('(')? + 1, Some(')'));
+        let rest = input.as_str().get(end..).and_then(|rest| rest.strip_prefix(')'));
+        let Some((rest, lines)) = rest.zip(self.state.listed(first, Output::Inherited)) else {
+            self.state.script.commands.truncate(first);
+            return None;
+        };
+        let length = input.as_str().len() - rest.trim_start_matches('"').len();
+        self.repeats.read_ahead.push((self.blocks.len() + 1, length));
+        Some(Listing { lines, is_piped: false })
+    }
+}
+
+impl State<'_> {
+    fn can_list(&self) -> bool {
+        self.repeats() && self.has_no_others && self.functions == 0 && !self.is_dead()
+    }
+
+    /// The lines that the commands from number `first` on print to `output`, if they are one pipeline that lists variables.
+    pub(super) fn listed(&mut self, first: usize, output: Output) -> Option<Vec<Text>> {
+        let pipeline = match self.script.commands.get(first..)? {
+            // `|| true`, for a `grep` that finds nothing.
+            [pipeline @ .., last] if last.program() == "true" => pipeline,
+            all => all,
+        };
+        let ((source, filters), (last, before)) = pipeline.split_first().zip(pipeline.split_last())?;
+        let is_joined = last.output == output && before.iter().all(|command| command.output == Output::Pipe);
+        let lister = Lister::of(source).filter(|_| is_joined && self.can_list())?;
+
+        let (certain, possible) = self.lines_of(&lister, source.span);
+        let size: usize = certain.iter().map(|line| line.as_str().len()).sum();
+        let work = first + pipeline.len() * (PER_PATTERN + size);
+        let lines = filtered(certain, filters).zip(filtered(possible, filters));
+        self.spend(work);
+        lines.and_then(|(certain, possible)| possible.is_empty().then_some(certain))
+    }
+
+    /// The lines that it certainly prints, and those for variables that may or may not be set.
+    fn lines_of(&self, lister: &Lister<'_>, place: Span) -> (Vec<Text>, Vec<Text>) {
+        let is_listed = |name: &&String| {
+            is_name(name) && name.starts_with(lister.prefix) && !OF_SYSTEM.contains(&name.as_str())
+        };
+        let ever_exported = self.ever_exported();
+
+        let (mut certain, mut possible) = (Vec::new(), Vec::new());
+        for name in distinct(self.touched.iter().filter(is_listed)) {
+            let variable = self.variable(name);
+            let is_shown = !lister.only_exported || variable.is_some_and(|variable| variable.exported);
+            if !is_shown && !self.exports_all && !ever_exported.contains(name.as_str()) {
+                continue;
+            }
+
+            let mut line = self.placed_name(name, place);
+            if lister.has_values {
+                line.push_decoded("=", line.span());
+                match variable {
+                    Some(variable) => line.push(variable.text.slice()),
+                    None => line.push_hole(place),
+                }
+            }
+            let lines = if is_shown && variable.is_some() { &mut certain } else { &mut possible };
+            lines.extend(line.slice().split(b'\n').map(|part| part.to_text()));
+        }
+        (certain, possible)
+    }
+
+    /// A variable whose value became unknown no longer says whether it is exported.
+    fn ever_exported(&self) -> HashSet<&str> {
+        let mut names = HashSet::from_iter(self.names.iter().map(Text::as_str));
+        for command in self.script.commands.iter().filter(|one| one.is_export || one.program() == "export") {
+            names.extend(command.assignments.iter().map(|(name, _)| name.as_str()));
+            names.extend(command.texts().filter(|_| command.program() == "export"));
+        }
+        names
+    }
+
+    /// The name of a variable, at the place where the user gives it.
+    pub(super) fn placed_name(&self, name: &str, otherwise: Span) -> Text {
+        let given = self.names.iter().rfind(|given| given.as_str() == name);
+        Text::decoded(name, given.map_or(otherwise, Text::span))
+    }
+}
+
+fn filtered(mut lines: Vec<Text>, filters: &[Command]) -> Option<Vec<Text>> {
+    for command in filters {
+        let words = Vec::from_iter(command.words.iter().map(|word| &word.text));
+        lines = LineFilter::of(&words)?.apply(&lines)?;
+    }
+    Some(lines)
+}
