@@ -1,6 +1,7 @@
 //! How advice spells a key for a node: as a property, or as a variable of its image.
 
 use knowledge::image::style;
+use knowledge::kafka::setting::Origin;
 use model::{Node, image_facts};
 
 /// How the user of a node sets `key`: with a variable of its image, or under its own name.
@@ -14,4 +15,12 @@ pub(crate) fn spelled(node: &Node, key: &str) -> String {
         return variable;
     }
     key.to_owned()
+}
+
+/// The variable for `key`, if the user's own script makes keys of the variables with some prefix.
+pub(crate) fn for_own_script(node: &Node, key: &str) -> Option<String> {
+    let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
+    let mut by_script = node.settings.iter().filter(|s| s.origin == Origin::File && s.mapped.is_some());
+    let prefix = by_script.find_map(|s| s.name.as_str().strip_suffix(&in_capitals(s.key())))?;
+    Some(format!("{prefix}{}", in_capitals(key)))
 }

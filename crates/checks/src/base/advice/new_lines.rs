@@ -1,5 +1,6 @@
 //! The lines that fixes add or remove: a setting of a node, a variable or a port of its container.
 
+use crate::base::advice::key_spelling::for_own_script;
 use crate::base::advice::notation::Notation;
 use crate::base::platform::containers::only_takes_strings;
 use crate::base::prelude::*;
@@ -142,11 +143,8 @@ pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -
     if sample.map_or(node.entry.is_none(), |sample| !sample.is_variable) {
         return Some(key.to_owned());
     }
-    // The user's own script makes keys of the variables with some prefix.
-    let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
-    let mut by_script = node.settings.iter().filter(|s| s.origin == Origin::File && s.mapped.is_some());
-    if let Some(prefix) = by_script.find_map(|s| s.name.as_str().strip_suffix(&in_capitals(s.key()))) {
-        return Some(format!("{prefix}{}", in_capitals(key)));
+    if let Some(variable) = for_own_script(node, key) {
+        return Some(variable);
     }
     let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     style::of_container(image_facts(node), names)?.variable(key, node.versions)

@@ -1,6 +1,7 @@
 //! The parts of a finding about a key: its place, its name in the text, and the edit that renames it.
 
 use super::owner::Owner;
+use crate::base::advice::key_spelling::for_own_script;
 use crate::base::prelude::*;
 use knowledge::image::style;
 use reading::text::Edit;
@@ -37,7 +38,12 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
     {
         let names = std::iter::once(name.as_str());
         let style = style::of_container(image_facts(node), names).unwrap_or(style::usual());
-        let new = style.variable(key, node.versions)?;
+        let new = match for_own_script(node, key) {
+            // It is not known how the script spells these signs.
+            Some(_) if key.contains(['_', '-']) => return None,
+            Some(variable) => variable,
+            None => style.variable(key, node.versions)?,
+        };
         return name.edit(0..name.as_str().len(), &new);
     }
     name.edit(0..name.as_str().len(), key)
