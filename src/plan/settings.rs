@@ -56,6 +56,9 @@ fn compare_releases(pair: &mut Pair<'_, '_>) {
     pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
 
     for NewDefault { key, was, is, why, .. } in new_defaults(old, new) {
+        if was.map(|text| normalise(key, text)) == is.map(|text| normalise(key, text)) {
+            continue;
+        }
         let old = was.map_or(Shown::Unset, Shown::Default);
         let new = is.map_or(Shown::Unset, Shown::Default);
         let values = Some(Values { old, new });

@@ -74,7 +74,15 @@ fn upgrade(c: &mut Complaints) {
     check_order(
         c,
         &lines,
-        &["(id 1)", "--replication", "--under-replicated", "(id 2)", "--release-version 4.3"],
+        &[
+            "next three steps",
+            "(id 1)",
+            "(id 2)",
+            "systemctl restart",
+            "--replication",
+            "--under-replicated",
+            "--release-version 4.3",
+        ],
     );
     c.has(lines.lines().last().unwrap(), &["no way back", "dynamic"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["release-raised-and-finalized"]);

@@ -107,7 +107,12 @@ fn rolling(c: &mut Complaints) {
     c.equal("change", &json!(["log.retention.hours", "48", "72"]), &values);
     c.has(
         &run::run(&folder, &["changes", "--format", "markdown"]).out,
-        &["`48` → `72`", "6. Update prod/k1 (id 1): install", "Topics with one replica"],
+        &[
+            "`48` → `72`",
+            "prod/k4 (id 4), prod/k1 (id 1).",
+            "2. Update the node: install",
+            "Topics with one replica",
+        ],
     );
 }
 

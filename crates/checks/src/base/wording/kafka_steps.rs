@@ -82,15 +82,43 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
         let mut lines = Vec::new();
         if is_this(self.first_controller) {
-            lines.extend(self.wait_for_controller(step));
+            lines.extend(self.wait_for_controller(
+                step,
+                "After each step that restarts a controller, wait until it has started, and",
+            ));
         }
         if is_this(self.first_broker) {
-            lines.extend(self.wait_for_broker(step));
+            lines.extend(self.wait_for_broker(
+                step,
+                "After each step that restarts a broker, wait until it has started, and",
+            ));
         }
         if self.can_add_voters_between {
             lines.extend(self.add_voters(&step.nodes, Some(step)));
         }
         lines
+    }
+
+    /// The waits behind each restart, if the steps are only worded once. `None` if a node needs more than these.
+    pub(super) fn after_each(&self) -> Option<Vec<String>> {
+        if self.steps.iter().flat_map(|step| &step.nodes).any(|node| self.new_voter(node).is_some()) {
+            return None;
+        }
+        let are_all = |has_role: fn(&Node) -> bool| self.steps.iter().flat_map(Step::latest).all(has_role);
+        let for_controller = match are_all(Node::is_controller) {
+            true => "Wait until it has started, and",
+            false => "If it is a controller, wait until it has started, and",
+        };
+        let controller =
+            self.first_controller.and_then(|step| self.wait_for_controller(step, for_controller));
+
+        let for_broker = match are_all(Node::serves_clients) {
+            true if controller.is_some() && are_all(Node::is_controller) => "Then",
+            true => "Wait until it has started, and",
+            false => "If it is a broker, wait until it has started, and",
+        };
+        let broker = self.first_broker.and_then(|step| self.wait_for_broker(step, for_broker));
+        Some(controller.into_iter().chain(broker).collect())
     }
 
     /// When all nodes run with the change.
@@ -127,23 +155,18 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         tools_among(&before.model, self.cluster.earlier())
     }
 
-    fn wait_for_broker(&self, step: &Step<'m>) -> Option<String> {
-        let lead = "After each step that restarts a broker, wait until it has started, and";
+    fn wait_for_broker(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
         let describe = Task::command("topics", "--describe --under-replicated-partitions");
         let describe = sentence(&self.tools(Some(step))?, lead, describe);
         Some(format!("{describe} Only go on when it lists no partition."))
     }
 
-    fn wait_for_controller(&self, step: &Step<'m>) -> Option<String> {
+    fn wait_for_controller(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
         let lacks_tool = self.cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))));
         if lacks_tool {
             return None;
         }
-        Some(wait_for_lag(
-            &self.tools(Some(step))?,
-            "After each step that restarts a controller, wait until it has started, and",
-            "that node",
-        ))
+        Some(wait_for_lag(&self.tools(Some(step))?, lead, "that node"))
     }
 
     /// The later node, if it becomes a controller of a dynamic quorum that exists already.

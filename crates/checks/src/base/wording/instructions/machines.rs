@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
-use crate::base::wording::kafka_steps::has_format_step;
+use crate::base::wording::kafka_steps::{KafkaSteps, has_format_step};
 use crate::base::wording::target::{AS_STARTED, compose_command};
 use model::change::NodeChange;
 use model::inferred::Inferred;
@@ -23,6 +23,34 @@ impl Instructions<'_> {
         }
         let groups = step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other));
         groups.filter_map(|group| self.line(step.action, group)).collect()
+    }
+
+    /// Words the steps once, if each restarts one node with the same command, as on hosts that are set up alike.
+    pub(super) fn for_each_node(
+        &self,
+        steps: &[Step<'_>],
+        kafka: &KafkaSteps<'_, '_>,
+    ) -> Option<Vec<String>> {
+        let restart = |step: &Step<'_>| match (step.action, step.nodes.len()) {
+            (Action::Restart, 1) => self.how(step.action, &step.nodes),
+            _ => None,
+        };
+        let (first, others) = steps.split_first()?;
+        let how = restart(first)?;
+        if others.iter().any(|step| restart(step).as_ref() != Some(&how)) {
+            return None;
+        }
+        let waits = kafka.after_each().filter(|waits| !waits.is_empty())?;
+
+        let count = if waits.len() == 1 { "two" } else { "three" };
+        let nodes = titles(&Vec::from_iter(steps.iter().flat_map(Step::latest)));
+        let mut lines = Vec::from_iter(self.about_compose(first));
+        lines.push(format!(
+            "Take the next {count} steps for each of these nodes in turn, in this order: {nodes}."
+        ));
+        lines.push(format!("Update the node: {how}."));
+        lines.extend(waits);
+        Some(lines)
     }
 
     /// What to know before a command of Compose in this step. Files never show all of its options.
@@ -70,23 +98,14 @@ impl Instructions<'_> {
     }
 
     fn line(&self, action: Action, group: &[NodeChange<'_>]) -> Option<String> {
-        let first = group.first()?;
-        let (model, new) = (&self.after.model, first.after?);
-        let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
-        let how = match Form::in_revision(model, new) {
+        let new = group.first()?.after?;
+        let how = match Form::in_revision(&self.after.model, new) {
             Form::CpAnsible => {
                 let role = if new.is_controller() { "controller" } else { "broker" };
                 return Some(with_cp_ansible(&[role], self.ignores(new, Because::SkipsRestarts)));
             }
-            Form::Ansible => with_ansible(action, &nodes),
-            Form::Compose if is_in_swarm(model, new) => {
-                format!("run {DEPLOY_STACK} with the changes of no other service")
-            }
-            Form::Compose => self.with_compose(group, &nodes)?,
-            Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
             Form::Workflow => return Some("Push the change: each run starts new containers.".to_owned()),
-            _ if first.before.is_none() => "use its `docker run`".to_owned(),
-            _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
+            _ => self.how(action, group)?,
         };
 
         let verb = match action {
@@ -94,7 +113,26 @@ impl Instructions<'_> {
             Action::Scale => "Scale",
             Action::Start | Action::Stop => "Start",
         };
+        let nodes = Vec::from_iter(group.iter().filter_map(|node| node.after));
         Some(format!("{verb} {}: {how}.", titles(&nodes)))
+    }
+
+    /// What one does for these nodes; `None` if their platform takes all nodes at once.
+    fn how(&self, action: Action, group: &[NodeChange<'_>]) -> Option<String> {
+        let first = group.first()?;
+        let (model, new) = (&self.after.model, first.after?);
+        let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
+        Some(match Form::in_revision(model, new) {
+            Form::CpAnsible | Form::Workflow => return None,
+            Form::Ansible => with_ansible(action, &nodes),
+            Form::Compose if is_in_swarm(model, new) => {
+                format!("run {DEPLOY_STACK} with the changes of no other service")
+            }
+            Form::Compose => self.with_compose(group, &nodes)?,
+            Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
+            _ if first.before.is_none() => "use its `docker run`".to_owned(),
+            _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
+        })
     }
 
     fn stop(&self, step: &Step<'_>) -> Vec<String> {
@@ -216,9 +254,11 @@ fn place(model: &Model, node: &Node) -> String {
     if let Some(site) = site.filter(|site| !site.working_directory.contains(HOLE)) {
         return format!(" in {} on its host", site.working_directory);
     }
+    let has_own_project = node.process.is_some_and(|at| model.nodes_of(at.deployment).nth(1).is_none());
     match model.deployment_of(node.process).map_or("", |project| project.folder.as_str()) {
         _ if node.host.is_some() || site.is_some() => " on its host".to_owned(),
         "" | "." => String::new(),
+        _ if has_own_project => " on its host, where its compose file is deployed".to_owned(),
         _ => " where its compose file is deployed".to_owned(),
     }
 }

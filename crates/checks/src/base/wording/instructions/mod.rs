@@ -35,13 +35,19 @@ impl Instructions<'_> {
 
         let mut lines = kafka.at_start();
         lines.extend(self.about_images(steps));
-        for step in steps {
-            lines.extend(kafka.before(step));
-            if first_pod.is_none() {
-                lines.extend(self.about_compose(step));
-                lines.extend(self.for_machines(step));
+        if first_pod.is_none()
+            && let Some(round) = self.for_each_node(steps, &kafka)
+        {
+            lines.extend(round);
+        } else {
+            for step in steps {
+                lines.extend(kafka.before(step));
+                if first_pod.is_none() {
+                    lines.extend(self.about_compose(step));
+                    lines.extend(self.for_machines(step));
+                }
+                lines.extend(kafka.after(step));
             }
-            lines.extend(kafka.after(step));
         }
 
         if let Some(first) = first_pod {
