@@ -5,7 +5,7 @@ use super::editor::Editor;
 use super::findings::finding;
 use crate::fix;
 use crate::output::{capital, plain};
-use engine::diagnostic::{Diagnostic, Safety, Severity};
+use engine::diagnostic::{Diagnostic, Edit, Fix, Safety, Severity};
 use engine::report::Report;
 use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
 use reading::source::{FileId, Span};
@@ -54,14 +54,7 @@ fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> V
             if trials.next().is_none() {
                 break;
             }
-            let Some(review) = check.try_fix(editor, d, fix.safety) else { continue };
-            let risk = risk(&review, fix.safety);
-            actions.push(CodeAction {
-                title: format!("{}{risk}", capital(&plain(&fix.message))),
-                is_preferred: Some(risk.is_empty()),
-                edit: Some(editor.changes(sources, &fix.edits)),
-                ..quick_fix(d, editor, check)
-            });
+            actions.extend(for_fix(editor, check, d, fix));
         }
     }
     for d in findings {
@@ -79,6 +72,33 @@ fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> V
         }
     }
     actions
+}
+
+/// A fix for one node can set it apart from the others. Then it is offered for all that have the same fault.
+fn for_fix(editor: &Editor, check: &Check, d: &Diagnostic, fix: &Fix) -> Option<CodeAction> {
+    let action = |places: &str, edits: &[Edit], review: &Report| {
+        let risk = risk(review, fix.safety);
+        CodeAction {
+            title: format!("{}{places}{risk}", capital(&plain(&fix.message))),
+            is_preferred: Some(risk.is_empty()),
+            edit: Some(editor.changes(&check.report.sources, edits)),
+            ..quick_fix(d, editor, check)
+        }
+    };
+    if let Some(tried) = check.try_fix(editor, &[d], fix.safety) {
+        return Some(action("", &fix.edits, &tried.review));
+    }
+
+    let is_alike = |other: &&Diagnostic| {
+        let has_fix = other.fixes.first().is_some_and(|own| own.message == fix.message);
+        has_fix && other.code == d.code && other.cluster == d.cluster
+    };
+    let alike = Vec::from_iter(check.report.diagnostics.iter().filter(is_alike));
+    if alike.len() < 2 {
+        return None;
+    }
+    let tried = check.try_fix(editor, &alike, fix.safety)?;
+    Some(action(&format!(" in {} places", alike.len()), &tried.edits, &tried.review))
 }
 
 /// The end of the title of a fix, which is all that editors show before they apply it.

@@ -41,6 +41,13 @@ impl View {
     }
 }
 
+/// Fixes that work.
+pub(super) struct Tried {
+    pub(super) edits: Vec<Edit>,
+    /// What they do to a cluster that already runs.
+    pub(super) review: Report,
+}
+
 /// See the module's documentation.
 pub(super) struct Check {
     pub(super) view: View,
@@ -72,20 +79,23 @@ impl Check {
         self.view.with(texts, |files| self.view.input.lint_files(files))
     }
 
-    /// The review of the fix of `finding`; `None` if `--fix` would leave it out.
-    pub(super) fn try_fix(&self, editor: &Editor, finding: &Diagnostic, safety: Safety) -> Option<Report> {
+    /// The fixes of `findings`, taken together; `None` if `--fix` would leave them out.
+    pub(super) fn try_fix(&self, editor: &Editor, findings: &[&Diagnostic], safety: Safety) -> Option<Tried> {
         let input = &self.view.input;
         let is_unsafe = safety != Safety::Safe;
-        let plan = fixes::plan_for(&self.report, is_unsafe, |d| std::ptr::eq(d, finding));
+        let plan =
+            fixes::plan_for(&self.report, is_unsafe, |d| findings.iter().any(|one| std::ptr::eq(d, *one)));
+        let severity = findings.first()?.severity;
 
         self.view.with(editor.texts(), |unfixed| {
             let fixed = Overlay::new(unfixed, plan.texts(&self.report.sources));
             let (report, model, health) = input.lint_for_fixes(&fixed);
-            let harm = fixes::harm((&self.model, &self.health), (&model, &health), finding.severity);
-            if is_unsafe && harm.is_some() || !cure::are_cured(&[finding], &self.report, &report) {
+            let harm = fixes::harm((&self.model, &self.health), (&model, &health), severity);
+            if is_unsafe && harm.is_some() || !cure::are_cured(findings, &self.report, &report) {
                 return None;
             }
-            Some(self.reviewer.review(input, unfixed, &fixed))
+            let edits = plan.files.iter().flat_map(|(_, edits)| edits).cloned().collect();
+            Some(Tried { edits, review: self.reviewer.review(input, unfixed, &fixed) })
         })
     }
 

@@ -23,6 +23,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("a bootstrap server leads to the listener that answers", bootstrap),
         ("renaming in all files", renaming),
         ("actions mend the files", actions),
+        ("one action renames a key that all hosts have misspelt", shared_fix),
         ("completion in a broken file", completion),
         ("variables and their file", variables),
         ("a byte order mark and wide characters", encodings),
@@ -374,6 +375,30 @@ fn actions(c: &mut Complaints) {
     c.equal("actions for a file that is saved", &Some(1), &safe.as_array().map(Vec::len));
     let changed = talk.changed(&folder, &safe[0]["edit"]).remove(name);
     c.equal("after all safe fixes", &Some(text.replace("# kraftlint: ignore[KL101]\n", "")), &changed);
+}
+
+fn shared_fix(c: &mut Complaints) {
+    let folder = empty("lsp-shared-fix");
+    let server = |id: u32| {
+        format!(
+            "auto.create.topics.enabel=false\nprocess.roles=broker,controller\nnode.id={id}\nlog.dirs=/srv/k\n\
+             controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\ncontroller.listener.names=C\n\
+             listeners=PLAINTEXT://k{id}:9092,C://k{id}:9093\n"
+        )
+    };
+    for id in 1..=3 {
+        run::write(&folder, format!("k{id}/server.properties"), server(id));
+    }
+
+    let mut session = Session::new(&folder);
+    let at = json!({ "line": 0, "character": 3 });
+    let more = json!({ "range": { "start": at, "end": at }, "context": { "diagnostics": [] } });
+    let asked = session.ask_more("codeAction", "k1/server.properties", &server(1), "auto|", more);
+    let talk = session.end();
+    let action = &talk.result(asked)[0];
+    c.has(&action["title"].to_string(), &["Rename", "in 3 places"]);
+    let mended = Vec::from_iter((1..=3).map(|id| server(id).replace("enabel", "enable")));
+    c.equal("files", &mended, &Vec::from_iter(talk.changed(&folder, &action["edit"]).into_values()));
 }
 
 fn completion(c: &mut Complaints) {
