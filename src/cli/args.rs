@@ -13,9 +13,6 @@ use reading::source::native;
 const RUFFS_FORMAT: &str = "output-format";
 
 /// Checks the configuration of Apache Kafka clusters in KRaft mode before you start them.
-/// Reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, property files and scripts
-/// under each PATH, works out the settings of every node, and reports what would fail or does not fit
-/// together.
 #[derive(Debug, Parser)]
 #[command(
     name = "kraftlint",
@@ -24,7 +21,9 @@ const RUFFS_FORMAT: &str = "output-format";
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true,
     max_term_width = 100,
-    after_help = "New here? `kraftlint example` writes a small cluster with mistakes to try.\n\n\
+    after_help = "It reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, property files \
+                  and scripts under each PATH.\n\n\
+                  New here? `kraftlint example` writes a small cluster with mistakes to try.\n\n\
                   Exit code: 0 no findings at or above --fail-on, 1 findings, 2 could not check, 3 no Kafka configuration \
                   found."
 )]

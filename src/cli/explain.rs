@@ -7,7 +7,7 @@ use super::check::{nothing_found, options};
 use super::logs::{self, Log};
 use super::{Failure, Outcome, print, quick_check, read, stdin};
 use crate::key_names::one_key;
-use crate::output::{key, plain, rules};
+use crate::output::{cluster_id, key, plain, rules};
 use engine::diagnostic::code::META;
 use engine::diagnostic::{Code, mask};
 use engine::image::{style, variable};
@@ -24,6 +24,9 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
     }
     if args.what == stdin::PATH {
         return logs::explain(Log::of_stdin(args)?, args);
+    }
+    if cluster_id::is_variable(&args.what) {
+        return print(|out| cluster_id::write(&args.what, &options(args.color.wanted(), false), out));
     }
     let Some(key) = one_key(&args.what) else {
         if is_policy(args) {

@@ -120,6 +120,10 @@ fn argument_error(text: &str) -> String {
     if text.contains("unexpected argument '--add-ignore") {
         return "only `check` has --add-ignore; to accept a change, use it with --since or --before, and with --select RULE".to_owned();
     }
+    if text.contains("unexpected argument '--exit-zero'") {
+        return "there is no option --exit-zero; to exit with 0 despite findings, use `--fail-on never`"
+            .to_owned();
+    }
 
     let mut lines = text.lines().map(str::trim).filter(|l| !l.is_empty());
     let mut out = lines.next().unwrap_or("").trim_start_matches("error: ").to_owned();
@@ -137,7 +141,9 @@ fn run(args: Args) -> Result<Outcome, Failure> {
             check::run(&args.check)
         }
         Some(Command::Check(check)) => check::run(&check),
-        Some(Command::Changes(args)) => changes::run(&args),
+        Some(Command::Changes(args)) => {
+            changes::run(&args).map_err(|failure| words::suggest_since(&args, failure))
+        }
         Some(Command::Show(show)) => show::run(&show),
         Some(Command::State(args)) => state::run(&args),
         Some(Command::Graph(args)) => graph::run(&args),

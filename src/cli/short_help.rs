@@ -24,7 +24,6 @@ pub(super) fn shorten(kraftlint: Command) -> Command {
     };
     without(kraftlint, &rare)
         .mut_subcommands(hide_if_rare)
-        .about("Checks the configuration of Apache Kafka clusters in KRaft mode before you start them")
         .override_usage("kraftlint [COMMAND] [OPTIONS] [PATH]...")
         .mut_arg("paths", |arg| arg.hide(true))
         .mut_arg("format", |arg| {

@@ -72,6 +72,22 @@ pub fn write(
     out.write_all(tame(&text, Audience::People).as_bytes())
 }
 
+/// The page of a variable that stands for no key.
+pub(super) fn write_variable(
+    name: &str,
+    paragraphs: &[&str],
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
+    let (page, mut text) = (Page { options }, String::new());
+    page.heading(&mut text, name);
+    for paragraph in paragraphs {
+        page.line(&mut text, 2, paragraph);
+    }
+    spoken_of(name, &page, &mut text);
+    out.write_all(text.trim_start().as_bytes())
+}
+
 /// The prefix for a listener, a SASL mechanism or both, and the key after it.
 pub(crate) fn without_prefix(key: &str) -> (&str, &str) {
     let rest = behind_listener(key);

@@ -8,6 +8,7 @@
 
 mod changes;
 mod checkstyle;
+pub(crate) mod cluster_id;
 mod commands;
 pub mod compose;
 mod concise;

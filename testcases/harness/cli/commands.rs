@@ -13,6 +13,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("help and version as commands", help_commands),
     ("a mistyped command", mistyped),
     ("a path named like a later command", later_commands),
+    ("the variable with the cluster id is explained", cluster_id),
     ("example", example),
     ("--version", version),
     ("--help", help),
@@ -74,6 +75,10 @@ fn mistyped(c: &mut Complaints) {
         (&["verison"], "kraftlint version"),
         (&["KL101"], "kraftlint explain KL101"),
         (&["log.dirs"], "kraftlint explain log.dirs"),
+        (&["rule", "KL101"], "`kraftlint explain KL101`"),
+        (&["rule"], "`kraftlint rules`"),
+        (&["--exit-zero"], "--fail-on never"),
+        (&["changes", "main"], "--since main"),
         (&["fix"], "kraftlint --fix"),
         (&["baseline", "craete"], "create"),
         (&["baseline"], "create, update or prune"),
@@ -83,6 +88,12 @@ fn mistyped(c: &mut Complaints) {
     refused(&run::run(&folder, &["no-such-folder"]), "no-such-folder: it does not exist\n", c);
     fs::write(folder.join("shwo"), "").unwrap();
     c.equal("exit code of an empty file with that name", &3, &run::run(&folder, &["shwo"]).code);
+}
+
+fn cluster_id(c: &mut Complaints) {
+    let folder = empty("explain-cluster-id");
+    c.has(&run::run(&folder, &["explain", "CLUSTER_ID"]).out, &["The id of the cluster", "KL130"]);
+    c.lacks(&run::run(&folder, &["explain", "INCONSISTENT_CLUSTER_ID"]).out, &["The id of the cluster"]);
 }
 
 fn later_commands(c: &mut Complaints) {
