@@ -46,12 +46,13 @@ struct Known {
 }
 
 impl Known {
-    /// Hints of KL226, and of KL401 for a producer that compresses, have become warnings, although the user's
+    /// Hints of KL008 and KL226, and of KL401 for a producer that compresses, have become warnings, although the user's
     /// files are no worse.
     fn with_todays_severity(mut self) -> Known {
         let is_of_producer =
             self.code == Code::KL401.meta().id && self.key.as_deref() == Some("max.request.size");
-        let was_raised = is_of_producer || self.code == Code::KL226.meta().id;
+        let was_raised =
+            is_of_producer || [Code::KL008, Code::KL226].iter().any(|code| self.code == code.id());
         if was_raised && self.severity.as_deref() == Some(Severity::Info.name()) {
             self.severity = Some(Severity::Warning.name().to_owned());
         }

@@ -116,7 +116,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
         // Logins for a Kafka elsewhere usually come from the shell, so hints would only be noise.
-        let unset = unset_variable::findings(cx, deployment, unset).into_iter();
+        let unset = unset_variable::findings(cx, p, unset).into_iter();
         out.extend(unset.filter(|finding| !nodes.is_empty() || finding.severity != Severity::Info));
         for finding in out.iter_mut().skip(start) {
             finding.cluster = cluster;

@@ -8,8 +8,9 @@ use crate::base::prelude::*;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
-pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
+pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
     let mut out = Sink::new();
+    let Some(deployment) = cx.model.deployments.get(at) else { return out };
     let in_env = || deployment.env_entries.iter().map(|entry| entry.name.as_str());
     for (name, mut spans) in unset {
         // A name without a value in .env takes its value from the shell.
@@ -52,10 +53,34 @@ pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeM
                 "{} sets {name} only inside the container, not in the compose file. Set it in .env too.",
                 cx.sources.name(file)
             ));
+        } else if !deployment.env_files.is_empty()
+            && let Some(file) = image_of_other_host(cx, at, &plain, name)
+        {
+            finding = finding.severity(Severity::Warning).help(format!(
+                "Without {name}, the name of the image is not valid, so the node does not start. Set it for this \
+                 host too, as {} does.",
+                cx.sources.name(file)
+            ));
         }
         out.push(finding);
     }
     out
+}
+
+/// If the variable is the image of a node or its tag: the env file that sets it for another node of the cluster.
+fn image_of_other_host(cx: &WholeRun<'_>, at: DeploymentRef, spans: &[Span], name: &str) -> Option<FileId> {
+    let needs_it = |node: &&Node| {
+        let Some(image) = cx.process_of(node).and_then(|process| process.image.as_ref()) else {
+            return false;
+        };
+        let tag = image.slice().rsplit_once(b':').map_or(image.slice(), |(_, tag)| tag);
+        tag.is_all_hole() && spans.contains(&tag.span())
+    };
+    let peers = cx.cluster_around(cx.model.nodes_of(at).find(needs_it)?);
+    let projects = peers.iter().filter_map(|peer| cx.model.deployment_of(peer.process));
+    let entry =
+        projects.flat_map(|project| &project.env_entries).find(|entry| entry.name.as_str() == name)?;
+    Some(entry.name.file())
 }
 
 /// The `env_file` of a service that sets the variable. The compose file may override that value.
