@@ -119,7 +119,7 @@ pub(super) fn on_temporary_data(cluster: Transition<'_>, steps: &[Step<'_>]) -> 
         return None;
     }
     Some(format!(
-        "No lasting disk has the data of {}, so a new container may start empty.",
+        "No persistent disk has the data of {}, so a new container may start empty.",
         join_names(&names)
     ))
 }

@@ -209,10 +209,16 @@ impl<'v, 'r> Page<'v, 'r> {
                 _ => place,
             }
         };
-        let places = list(fault.others.iter().map(place), MOST_FAULTY);
+        // Nodes may share a line, as in an env file.
+        let mut seen = HashSet::from_iter([self.views.place(fault.first.primary.span)]);
+        let places =
+            Vec::from_iter(fault.others.iter().map(place).filter(|place| seen.insert(place.clone())));
+        let places = list(places.into_iter(), MOST_FAULTY);
 
         let nodes = fault.others.iter().map(|other| node_of(other));
         Some(match have(nodes, &node_of(fault.first).unwrap_or_default()) {
+            Some(others_have) if places.is_empty() => format!("{others_have} the same problem"),
+            None if places.is_empty() => return None,
             Some(others_have) => format!("{others_have} the same problem: {places}"),
             None => format!("the same problem is at {places}"),
         })

@@ -25,7 +25,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("steps: commands for Compose", compose_commands),
     ("steps: commands for Kubernetes", kubernetes_commands),
     ("steps: a full stop keeps the claims", claims),
-    ("steps: a full stop without lasting disks", without_disks),
+    ("steps: a full stop without persistent disks", without_disks),
     ("steps: Confluent's operator restarts its own pods", confluents_roll),
     ("steps: a repair passes, unless it can lose data", repairs),
 ];

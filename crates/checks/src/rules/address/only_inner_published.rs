@@ -24,20 +24,19 @@ pub(super) fn judge<'m>(
         name.contains('.') || address::is_loopback(name) || cx.model.is_in_doubt(node, Aspect::Names, name);
     let may_serve_host = may_know_name && inner.port().is_none_or(|port| entry.publishes(port));
 
-    let message = format!(
-        "{} advertises {}, but only the port of {} is published",
-        node.title(),
-        outer.listener.entry,
-        inner.name
-    );
-    let finding = Finding::at(Code::KL226, outer.listener.entry, message)
-        .label("not published")
+    let message =
+        format!("{} advertises {}, but port {port} is not published", node.title(), outer.listener.entry);
+    let finding = Finding::at(Code::KL226, entry.text.slice(), message)
+        .label(format!("only leads to {}, the listener for containers", inner.name))
         .hiding_nothing()
         .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
-        .related_text(&entry.text, "leads to the listener for containers")
+        .related_value(outer.listener.entry, "not published")
         .help(
             "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",
         )
         .advise(format!("If they need Kafka, publish \"{port}:{port}\"."));
+    // Baselines know the finding by the file of its listener.
+    let fingerprint_file = Some(cx.sources.origin(outer.listener.entry.span()).file);
+    let finding = Finding { fingerprint_file, ..finding };
     Some(publish_fix::publish(cx, node, process, (port, port), finding))
 }

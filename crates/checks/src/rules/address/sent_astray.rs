@@ -200,17 +200,22 @@ impl<'c, 'm> Callers<'c, 'm> {
             );
         }
 
-        Some(finding.help(ONLY_FIRST).advise(match caller.place {
-            Place::Container(_) => format!(
-                "Give the broker a listener that advertises {} and the port that it opens, \
+        Some(
+            finding.help(ONLY_FIRST).advise(match caller.place {
+                Place::Container(_) => format!(
+                    "Give the broker a listener that advertises {} and the port that it opens, \
                  and point {name} at it.",
-                cx.wording(broker.process).own_name
-            ),
-            Place::Elsewhere => "Advertise the name or IP address under which other machines reach this host.".to_owned(),
-            Place::Host | Place::Unknown => format!(
-                "Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
-                 containers."
-            ),
-        }))
+                    cx.wording(broker.process).own_name
+                ),
+                Place::Elsewhere => {
+                    "Advertise the name or IP address under which other machines reach this host.".to_owned()
+                }
+                Place::Host | Place::Unknown => {
+                    "Give programs on the host a listener that advertises localhost and its \
+                 published port, and keep the current address for containers."
+                        .to_owned()
+                }
+            }),
+        )
     }
 }

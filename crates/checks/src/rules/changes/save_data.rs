@@ -14,5 +14,7 @@ pub(crate) fn save_data(lost: &[Pair<'_>]) -> Option<String> {
         return None;
     }
     let names = join_nodes(lost.iter().map(|pair| pair.old));
-    Some(format!("First put the data of {names} on a lasting disk, in a change of its own, or it is lost."))
+    Some(format!(
+        "First put the data of {names} on a persistent disk, in a change of its own, or it is lost."
+    ))
 }

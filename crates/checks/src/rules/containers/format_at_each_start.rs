@@ -34,8 +34,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
              not start. Add --ignore-formatted."
         }
     };
-    let message =
-        format!("{} formats its storage at each start, which fails from the second one on", node.title());
+    let message = format!("{} formats its storage at each start, which fails on every restart", node.title());
     let finding = Finding::new(Code::KL624, format.span, message)
         .label("without --ignore-formatted")
         .help(help)

@@ -58,16 +58,15 @@ pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
 
         // A script that calls into containers runs outside of them.
         let is_inside = || script.actions.commands.iter().all(|command| command.hosts.is_empty());
-        let is_kafkas = || {
-            script.actions.commands.iter().any(|command| command.span == place && command.mentions("kafka-"))
-        };
         let Some(taken) = taken(node, |name| !may_clear(cx, node, &script.actions, name)) else { continue };
-        if told.contains(&file) || !is_inside() || !is_kafkas() {
+        if told.contains(&file) || !is_inside() {
             continue;
         }
+        let is_kafkas = |command: &&Command| command.span == place && command.mentions("kafka-");
+        let Some(command) = script.actions.commands.iter().rfind(is_kafkas) else { continue };
 
         told.insert(file);
-        let finding = inherits(node, tool.call.span, &taken, "env");
+        let finding = inherits(node, command, place, &taken, "env");
         out.push(finding.node(node));
     }
 }
@@ -220,14 +219,22 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
 fn port_again(node: &Node, script: &Script, call: &Command, command: &Command) -> Option<Finding> {
     let may_clear = |name: &str| script.started_by(call).any(|part| part.mentions(name));
     let how = if is_kubectl(call) { "kubectl exec POD -- env" } else { "docker exec -e" };
-    Some(inherits(node, command.words.first()?.text.span(), &taken(node, |name| !may_clear(name))?, how))
+    Some(inherits(
+        node,
+        command,
+        command.words.first()?.text.span(),
+        &taken(node, |name| !may_clear(name))?,
+        how,
+    ))
 }
 
 /// `how`: the command that clears a variable.
-fn inherits(node: &Node, tool: Span, taken: &Taken, how: &str) -> Finding {
+fn inherits(node: &Node, command: &Command, place: Span, taken: &Taken, how: &str) -> Finding {
     let Taken { name, value, what, stops } = taken;
-    let message = format!("the tool tries to open {what} that {node} already uses");
-    Finding::new(Code::KL628, tool, message)
+    let mut names = command.texts().map(path::file_name);
+    let tool = names.find(|name| name.starts_with("kafka-")).unwrap_or(command.program());
+    let message = format!("{tool} tries to open {what} that {node} already uses");
+    Finding::new(Code::KL628, place, message)
         .label(format!("inherits {name}"))
         .related_text(value, "used by Kafka and by each tool in its container")
         .help(format!("The tool stops with {stops}. Clear the variable for it: {how} {name}= …"))

@@ -6,11 +6,12 @@
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
+use knowledge::kafka::voter::Voters;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // KL505 says how to take the number from the name.
-    if let Some(finding) = id(node)
+    if let Some(finding) = id(cx)
         && !cx.model.has_name_as_id(node)
     {
         out.push(finding);
@@ -134,12 +135,40 @@ fn is_kraft(node: &Node) -> bool {
     node.roles().is_some_and(|r| r.broker || r.controller)
 }
 
+/// The id that a node without a valid one should get.
+fn wanted_id(cx: &OneNode<'_>) -> String {
+    let node = cx.node;
+    let Some((_, voters)) = node.voters().filter(|_| node.is_controller()) else {
+        return "a small whole number that no other broker or controller of the cluster has".to_owned();
+    };
+    match own_voter(cx, &voters) {
+        Some(id) => format!("{id}, the id that the voter list has for this node"),
+        None => "the id that the voter list has for this node".to_owned(),
+    }
+}
+
+/// The id of the one entry whose host is this node. Replicas share their settings, so no number fits them all.
+fn own_voter(cx: &OneNode<'_>, voters: &Voters<'_>) -> Option<i32> {
+    let advertised = cx.node.advertised_listeners();
+    let is_own = |host: &str| match cx.model.resolve(cx.node, host) {
+        Resolved::Own => true,
+        Resolved::Outside(_) => advertised.iter().any(|one| one.listener.host() == Some(host)),
+        _ => false,
+    };
+    let mut own = voters.iter().filter(|voter| voter.host().is_some_and(is_own));
+    let id = own.next()?.id?;
+    let is_alone = own.next().is_none() && cx.node.host.is_none() && cx.model.siblings(cx.node).len() == 1;
+    (is_alone && cx.cluster_around(cx.node).iter().all(|other| other.id() != Some(id))).then_some(id)
+}
+
 /// KL102.
-fn id(node: &Node) -> Option<Finding> {
+fn id(cx: &OneNode<'_>) -> Option<Finding> {
+    let node = cx.node;
     let finding = |d: Finding, key: &str| {
         d.help("Kafka refuses to start without a valid id.").advise(format!(
-            "Set {} to a small whole number, such as 1, that no other node of the cluster has.",
-            spelled(node, key)
+            "Set {} to {}.",
+            spelled(node, key),
+            wanted_id(cx)
         ))
     };
     // A broken `broker.id` beside a `node.id` stops Kafka too: all values are parsed before any is used.

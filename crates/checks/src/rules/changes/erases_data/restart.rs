@@ -1,4 +1,4 @@
-//! KL974: the change replaces containers or pods whose data is on no lasting disk.
+//! KL974: the change replaces containers or pods whose data is on no persistent disk.
 //!
 //! Replicas are no excuse. Real clusters have lost their committed offsets this way, and all replicas of a
 //! partition when the nodes restarted without waiting.
@@ -55,8 +55,10 @@ fn finding(cx: &OneChange<'_>, erased: &[Pair<'_>], is_full_stop: bool) -> Optio
     let Pair { old, new } = *erased.first()?;
     let names = join_nodes(erased.iter().map(|pair| pair.new));
     let message = match is_full_stop {
-        true => format!("this change needs a stop of all nodes, but no lasting disk has the data of {names}"),
-        false => format!("this change restarts {names}, whose data is not on a lasting disk"),
+        true => {
+            format!("this change needs a stop of all nodes, but no persistent disk has the data of {names}")
+        }
+        false => format!("this change restarts {names}, whose data is not on a persistent disk"),
     };
 
     let outcome = match (old.is_controller(), erased.iter().any(|pair| has_partitions(pair.old))) {

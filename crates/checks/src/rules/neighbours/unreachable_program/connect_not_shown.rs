@@ -75,7 +75,8 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
         let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));
         is_cluster(s.name.as_str()) && called == Some(at)
     })?;
-    let message = format!("{} will not list {}", center.title(), worker.title());
+    let name = &process.name;
+    let message = format!("{} will not show the Kafka Connect worker `{name}`", center.title());
     let finding = Finding::at(Code::KL820, asks.place(), message)
         .label("it calls /v1/metadata/id here")
         .related(worker.anchor, "only the image cp-server-connect has that endpoint")

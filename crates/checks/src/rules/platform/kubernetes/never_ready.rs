@@ -64,8 +64,9 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     }
 
     let message = format!(
-        "{} never becomes ready: it needs {host}, which only resolves once the pod is ready",
-        node.title()
+        "the pod of {} never becomes ready: the voter address {host}:{} only resolves once its pod is ready",
+        node.title(),
+        voter.address.port
     );
     let finding = finding(voter.address.host, message)
         .related(readiness, "the readiness probe")
@@ -103,9 +104,9 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     }
 
     let message = format!(
-        "{} never becomes ready: it needs the Service {}, which only routes to ready pods",
+        "the pod of {} never becomes ready: its voter address {host}:{} is a Service that only routes to ready pods",
         node.title(),
-        service.name
+        voter.address.port
     );
     let finding = finding(voter.address.host, message)
         .label("refuses connections")

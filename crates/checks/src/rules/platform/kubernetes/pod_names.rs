@@ -190,8 +190,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
 
     let message =
         format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
-    let finding = Finding::at(Code::KL227, host, message)
-        .label("unknown in Kubernetes")
+    let finding = unresolved(cx, host, message)
         .severity(Severity::Warning)
         .help(format!(
             "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) \
@@ -199,6 +198,26 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
         ))
         .key(setting.key());
     Some(finding)
+}
+
+/// Marks the address where it is written. One that begins with `$(POD_NAME)` would otherwise be shown at `metadata.name`.
+fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
+    const LABEL: &str = "unknown in Kubernetes";
+    let start = host.range(0..1);
+    let beside = |used: Span| {
+        host.spans().into_iter().filter(move |part| cx.sources.line(*part) == cx.sources.line(used))
+    };
+    let Some(usage) = start.uses().next().filter(|usage| beside(usage.span).next().is_some()) else {
+        return Finding::at(Code::KL227, host, message).label(LABEL);
+    };
+
+    let written = beside(usage.span).fold(usage.span, Span::cover);
+    let finding = Finding::new(Code::KL227, written, message).label(LABEL);
+    // Comments and baselines know the finding by the source of the name.
+    Finding {
+        fingerprint_file: Some(cx.sources.origin(host.span()).file),
+        ..finding.related(start.span(), format!("the value of {}", usage.name))
+    }
 }
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.

@@ -2,6 +2,7 @@
 //!
 //! Source: `ChannelBuilders`.
 
+use super::as_written;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 
@@ -25,7 +26,8 @@ fn unread(node: &Node) -> Option<Finding> {
 
     let name = listeners.names().find(|name| node.protocol_of(name) == Some("SASL_SSL"))?;
     let message = format!(
-        "{KEY} has no effect on the listener {name} of {}: it only applies to SSL, not to SASL_SSL",
+        "{} has no effect on the listener {name} of {}: it only applies to SSL, not to SASL_SSL",
+        as_written(setting),
         node.title()
     );
     let help = format!(

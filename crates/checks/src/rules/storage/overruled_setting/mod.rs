@@ -48,9 +48,17 @@ fn layer(origin: Origin) -> u8 {
     }
 }
 
+/// The variable that sets it, or else its key.
+fn as_written(setting: &Setting) -> &str {
+    match setting.origin {
+        Origin::EnvFile | Origin::Environment => setting.name.as_str(),
+        Origin::Image | Origin::File | Origin::Override => setting.key(),
+    }
+}
+
 fn finding(wins: &Setting, loses: &Setting) -> Finding {
     let (winner, loser) = (wins.key(), loses.key());
-    let message = format!("{loser} has no effect, because {winner} is set too");
+    let message = format!("{} has no effect, because {} is set too", as_written(loses), as_written(wins));
     let mut finding = Finding::at(Code::KL330, loses.place(), message)
         .label("not used")
         .help(format!(
