@@ -7,14 +7,18 @@
 //! after findings; `...` on its own stands for any lines. A `toml` block must be valid as a kraftlint.toml in
 //! such a copy. Other blocks are not run. A block with the word `tools` is skipped if the tests of `--render` are.
 //!
+//! A `diff` block gets its folder in the same way, and edits each `file=PATH` there. With the word `git`, a block
+//! first commits the folder to the branch `main` of a new repository.
+//!
 //! `UPDATE_DOCS=1` rewrites `console` blocks without `...`, and the generated parts of pages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output};
 
 use super::cli::empty;
+use super::page::patched;
 use super::{Complaints, Test, case, run, trial};
 use engine::diagnostic::code::META;
 use engine::kafka::version::{Release, VersionSet};
@@ -70,6 +74,11 @@ impl Block {
         self.info.split(' ').any(|w| w == word)
     }
 
+    /// The files that a `diff` block edits.
+    fn files(&self) -> impl Iterator<Item = &str> {
+        self.info.split(' ').filter_map(|w| w.strip_prefix("file="))
+    }
+
     /// The folder that it runs in.
     fn folder(&self) -> &str {
         self.info.split(' ').find_map(|w| w.strip_prefix("in=")).unwrap_or("examples/three-hosts")
@@ -103,6 +112,10 @@ fn read(path: &Path) -> Document {
             let twins = document.headings.iter().filter(|h| self::slug(h) == slug).count();
             document.anchors.insert(if twins > 0 { format!("{slug}-{twins}") } else { slug });
             document.headings.push(heading.to_owned());
+        }
+        // A renamed heading keeps its former anchor in this way.
+        if let Some(anchor) = line.strip_prefix("<a id=\"").and_then(|rest| rest.strip_suffix("\"></a>")) {
+            document.anchors.insert(anchor.to_owned());
         }
         // Code may continue on the next line, but not in the next paragraph.
         in_code &= !trimmed.is_empty();
@@ -416,7 +429,7 @@ fn shown(c: &mut Complaints) {
             fs::read_to_string(&page.path).unwrap().lines().map(str::to_owned).collect();
         let mut results = Vec::new();
         let mut folder = None;
-        for block in page.blocks.iter().filter(|b| b.is("console")) {
+        for block in page.blocks.iter().filter(|b| b.is("console") || b.is("diff")) {
             if block.has("tools") && super::tools::are_skipped() {
                 continue;
             }
@@ -428,6 +441,16 @@ fn shown(c: &mut Complaints) {
                 None if block.folder() == "empty" => empty("docs-console"),
                 None => copy("docs-console", block.folder()),
             };
+            if block.has("git") {
+                commit(&place);
+            }
+            if block.is("diff") {
+                if let Err(fault) = edit(block, &place) {
+                    c.add(format!("{}:{}: {fault}", page.path.display(), block.line + 1));
+                }
+                folder = Some(place);
+                continue;
+            }
 
             let (got, place) = session(block, place);
             commands += got.iter().filter(|l| l.starts_with("$ ")).count();
@@ -459,10 +482,29 @@ fn shown(c: &mut Complaints) {
     c.check(commands > 0, || "no console block was run".to_owned());
 }
 
+fn commit(folder: &Path) {
+    let ran =
+        shell("git init --initial-branch main && git add . && git commit --message 'Add Kafka'", folder);
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+}
+
+/// Applies a `diff` block to its files.
+fn edit(block: &Block, folder: &Path) -> Result<(), String> {
+    if block.files().next().is_none() {
+        return Err("the diff names no file".to_owned());
+    }
+    for file in block.files() {
+        let path = folder.join(file);
+        let old = fs::read_to_string(&path).map_err(|e| format!("{file}: {e}"))?;
+        let new = patched(&old, &block.lines.join("\n"))
+            .map_err(|lines| format!("{file} must have these lines exactly once:{lines}"))?;
+        fs::write(path, new).unwrap();
+    }
+    Ok(())
+}
+
 /// The commands of a block with their output, and the folder in which they end.
 fn session(block: &Block, mut folder: PathBuf) -> (Vec<String>, PathBuf) {
-    let program = Path::new(env!("CARGO_BIN_EXE_kraftlint")).parent().unwrap();
-    let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap_or_default());
     let mut out = Vec::new();
     let mut last = 0;
     for line in block.lines.iter().filter(|l| l.starts_with("$ ")) {
@@ -475,19 +517,7 @@ fn session(block: &Block, mut folder: PathBuf) -> (Vec<String>, PathBuf) {
             folder.push(inner);
             continue;
         }
-        let mut command = Command::new("sh");
-        command.arg("-c").arg(&line[2..]).current_dir(&folder).env("PATH", &path);
-        for variable in ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TERM", "LC_ALL", "LANG"] {
-            command.env_remove(variable);
-        }
-        command.env("HOME", run::temporary()).env("XDG_CONFIG_HOME", run::temporary());
-        command.env("GIT_CONFIG_GLOBAL", "/dev/null").env("GIT_CONFIG_NOSYSTEM", "1");
-        for who in ["AUTHOR", "COMMITTER"] {
-            command
-                .env(format!("GIT_{who}_NAME"), "tester")
-                .env(format!("GIT_{who}_EMAIL"), "tester@example.com");
-        }
-        let ran = command.output().expect("sh");
+        let ran = shell(&line[2..], &folder);
         last = ran.status.code().unwrap_or(-1);
         for stream in [ran.stdout, ran.stderr] {
             out.extend(String::from_utf8(stream).unwrap().lines().map(|l| l.trim_end().to_owned()));
@@ -498,6 +528,25 @@ fn session(block: &Block, mut folder: PathBuf) -> (Vec<String>, PathBuf) {
         out.pop();
     }
     (out, folder)
+}
+
+/// Runs a line with kraftlint in `PATH`, and without the settings of the user.
+fn shell(line: &str, folder: &Path) -> Output {
+    let program = Path::new(env!("CARGO_BIN_EXE_kraftlint")).parent().unwrap();
+    let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap_or_default());
+    let mut command = Command::new("sh");
+    command.arg("-c").arg(line).current_dir(folder).env("PATH", &path);
+    for variable in ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TERM", "LC_ALL", "LANG"] {
+        command.env_remove(variable);
+    }
+    command.env("HOME", run::temporary()).env("XDG_CONFIG_HOME", run::temporary());
+    command.env("GIT_CONFIG_GLOBAL", "/dev/null").env("GIT_CONFIG_NOSYSTEM", "1");
+    for who in ["AUTHOR", "COMMITTER"] {
+        command
+            .env(format!("GIT_{who}_NAME"), "tester")
+            .env(format!("GIT_{who}_EMAIL"), "tester@example.com");
+    }
+    command.output().expect("sh")
 }
 
 /// Does `got` match the lines in the page? `...` stands for any lines.

@@ -168,7 +168,7 @@ impl Fence {
 }
 
 /// Applies a diff without line numbers, whose hunks are separated by `@@`. Fails with lines that it cannot place.
-fn patched(old: &str, diff: &str) -> Result<String, String> {
+pub(super) fn patched(old: &str, diff: &str) -> Result<String, String> {
     let mut text = format!("\n{old}");
     for hunk in diff.split("\n@@\n") {
         let without = |mark: char| {
