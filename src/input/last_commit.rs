@@ -1,4 +1,7 @@
 //! The hook for the files compares no revisions. But some of its findings are only faults if the last commit does not explain them.
+//!
+//! In a sparse checkout, it skips the old findings that a full checkout does not have. A partial clone cannot tell which those are,
+//! so there it only reports new findings.
 
 use std::sync::Arc;
 

@@ -1,6 +1,10 @@
 //! A file that could not be read never counts as absent. Without it, a cluster that runs would look new or deleted.
 //!
 //! So the comparison is refused: a plan that is only uncertain passes the hook.
+//!
+//! These only make it uncertain: source code that neither runs Compose, names a data directory nor has the path of a script; a
+//! file of more than 16 MiB that is not configuration, if its size has changed; and a changed submodule that is not checked out.
+//! With `--since`, data that is not in git does not count.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;

@@ -1,4 +1,6 @@
 //! Which of the format commands in a text are run on the nodes that are checked.
+//!
+//! One with neither an id nor a file only counts if it follows a prompt, and the text has no whole command.
 
 use super::lines::Line;
 use super::pattern::Pattern;

@@ -1,4 +1,7 @@
 //! The Kafka release that a text is about.
+//!
+//! An archive that it downloads comes first. Otherwise "Kafka 3.9.1" counts if the text names no other release. "Since Kafka 3.3"
+//! and "3.3 or later" do not count, but such words are only known in a few languages.
 
 use super::lines::Line;
 use super::pattern::Pattern;

@@ -1,4 +1,7 @@
 //! A document may offer several whole setups, each under its own heading. Nobody runs two of them at once.
+//!
+//! A setup is whole if it has a node for each voter. Two are steps instead if the second only corrects one line or adds nodes, if
+//! they share one env file, or if the text is about a migration.
 
 use super::caption::Caption;
 use super::excerpts;

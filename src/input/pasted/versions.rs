@@ -1,4 +1,7 @@
 //! Which pieces are nodes, and which only show a node again.
+//!
+//! Files with one id are separate nodes if they are identical, or as many as the voters. Otherwise the last whole version is
+//! checked, and one with the voters of the other nodes is preferred.
 
 use super::caption::hosts_in;
 use super::node::{Node, nodes};

@@ -1,4 +1,6 @@
 //! Which files may hide a node.
+//!
+//! Those of an unknown format are only searched if their name suggests settings, as `kafka.compose` or `start.ps1` does.
 
 use super::written::SIGNS;
 use crate::platform::ansible;

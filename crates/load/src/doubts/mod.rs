@@ -1,4 +1,7 @@
 //! Finds why the files may not show what runs. `platform`, `group` and `size_limits` add the doubts that only they see.
+//!
+//! Text without an effect raises no doubt: comments, descriptions, labels, annotations, schemas, and output to the terminal or a log.
+//! Output to another file, a pipe or a variable does. In YAML for unknown tools, only commands, variables and sections for Kafka count.
 
 mod assumed;
 mod code;

@@ -1,4 +1,7 @@
 //! The nodes and deployments that a doubt concerns.
+//!
+//! They are near its file, and of its kind: `kubectl scale` leaves Compose alone. If it names a port, host, path, key or workload, it
+//! only counts for that one.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,7 @@
 //! Works out what each Compose project with nodes is called where it runs, and whether that is a guess.
+//!
+//! It is a guess if no command shows the folder, if an env file could not be read, if the commands disagree, or if it comes from
+//! the `dest` of an Ansible template. No advice has such a name. A new `name:` that matches it makes the plan uncertain.
 
 mod scripts;
 mod sites;

@@ -1,4 +1,6 @@
 //! Which projects a command on a host starts: those that are copied to its folder, or that a checkout has there.
+//!
+//! Without a copy, the path on the host must end in the same folder as in git, unless a unit or a `git pull` shows a checkout.
 
 use super::scripts::{Scripts, Transfer, resolve};
 use crate::shared::prelude::*;

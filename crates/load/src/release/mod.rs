@@ -3,6 +3,8 @@
 //! `--kafka-version`, the image's tag, a Dockerfile and paths name the release directly. Only if all of these
 //! are missing, keys and values that not every release knows decide, and then the other nodes of the cluster. A
 //! key that contradicts a direct statement is a finding (KL502, KL504), not evidence.
+//!
+//! In paths, variables and tags of unknown images, an unknown patch release only counts from 3.9 on: `3.3.8` is probably another program.
 
 mod downloads;
 mod scripts;

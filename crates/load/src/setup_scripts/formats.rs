@@ -1,4 +1,7 @@
 //! The nodes of a format command that does not name one: `-c "$(hostname)/server.properties"`, or a path that each host has.
+//!
+//! A format command's options are not checked if another command may format the node, if the script chooses them
+//! by host, or if it is named like `format-first.sh`. A random cluster id is still reported, and the help mentions the name.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;

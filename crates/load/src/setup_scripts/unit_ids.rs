@@ -1,4 +1,7 @@
 //! The cluster id that the format command of a systemd unit takes from an `EnvironmentFile=`.
+//!
+//! For `/etc/default/kafka`, it tries `etc/default/kafka`, `default/kafka` and `kafka`: first in the folder of the node's settings
+//! and above it, then beside the unit.
 
 use crate::shared::commands::{id_variable, id_with_value};
 use crate::shared::prelude::*;

@@ -1,4 +1,24 @@
 //! The one walk through the build of an image and the start of its container, into each script that they call.
+//!
+//! - `COPY` leaves out what `.dockerignore` matches. A new volume starts with the copied files, as the build left them.
+//! - The cluster id of `RUN kafka-storage.sh format` counts, unless a mount hides the data directory.
+//! - A script gets its arguments and the exported variables. `source` also shares the other variables and the functions.
+//! - A loop over variables is followed if it uses `${!KAFKA_@}` or `${!KAFKA_*}`, but not if it reads the output of `env`.
+//! - On a vendor's image, its start script counts until a command may have changed it. Installing a package or adding a jar does not.
+//!   Nor does the usual way to run Confluent's image before 7.4 without ZooKeeper.
+//!
+//! These steps make values unknown:
+//!
+//! | step | unknown |
+//! |---|---|
+//! | an unknown argument of `kafka-server-start.sh` | each setting that it may override |
+//! | `export "$name=$value"` or `export $(…)`, with an unknown name | each variable that it may set |
+//! | `cp`, `mv` or `rsync` of a folder that is not among your files, or `COPY --from` of any folder | the files that it may replace |
+//! | `tar` or `unzip` at the start, or an archive of yours in the build | the files directly in the target folder |
+//! | `[[`, `==` or `source` in `sh`, where that may be dash | what depends on it |
+//!
+//! A program that you copy or mount is yours, whatever it is called. Only copies of Kafka's scripts, `wait-for-it.sh` and `wait-for` count as harmless.
+//! After a program that cannot be read, placeholders are not judged, nor is the id in a file that several nodes share.
 
 use super::contents::Contents;
 use super::copied_folders::{CopiedFolders, Source};

@@ -1,6 +1,9 @@
 //! Finds what went wrong in a log, and the rules behind it.
 //!
 //! The known lines come from the pages of the rules, where they are in double backticks or in `text` blocks, and from `signs`.
+//!
+//! A healthy cluster also logs some trouble. That only counts if it goes on for five seconds or a finding fits, and never if the
+//! node starts afterwards.
 
 mod entries;
 mod findings;

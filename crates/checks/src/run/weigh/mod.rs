@@ -1,4 +1,7 @@
 //! Decides how sure each finding is. A rule says how bad a fault is; with a doubt beneath it, it is a hint that says what it assumes.
+//!
+//! A founding fault stays a warning, and so does "too few brokers" if every node is a pod, or both broker and controller. These only
+//! become hints if their value may be replaced, or their command may not run.
 
 pub(crate) mod catching_up;
 pub(super) mod parked;

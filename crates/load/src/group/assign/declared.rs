@@ -1,4 +1,7 @@
 //! The cluster that `--one-cluster` or `[[cluster]]` gives to the file of a client or a topic.
+//!
+//! `--one-cluster` takes all but the clients of a hosted service. A `[[cluster]]` takes those in its `paths`, unless their address
+//! names another cluster.
 
 use crate::shared::prelude::*;
 use model::{ClusterRef, Clusters};

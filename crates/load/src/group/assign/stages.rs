@@ -1,4 +1,6 @@
 //! The stages of one base have the same addresses, so the search for a cluster only sees the first. This finds the ones that are meant.
+//!
+//! A container is only compared with the brokers that it is started with. A client's file is for the stage in its path, or else for all.
 
 use super::grouping;
 use crate::shared::prelude::*;

@@ -2,6 +2,9 @@
 //!
 //! `localhost:9092` is whichever broker runs at the time. Beside a broker's own files, it is that broker. From another module, test
 //! folder or profile it may be any other, so such a program joins no cluster, and no rule compares the two.
+//!
+//! A profile does count if `spring.profiles.active` turns it on, if it has a name such as `dev` or `local`, or if the broker's
+//! folder or file has its name.
 
 use crate::group::grouping;
 use crate::shared::prelude::*;

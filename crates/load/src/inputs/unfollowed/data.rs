@@ -1,4 +1,6 @@
 //! The words by which a line may name the data of a node.
+//!
+//! A common name such as `./data` only counts if the command deletes or moves it.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;

@@ -1,4 +1,7 @@
 //! Follows each task to the handlers that run if it changes something, so that a plan knows of their restarts.
+//!
+//! That includes `listen`, handlers that notify or include others, and tasks with `when: result is changed`. If the settings of a
+//! node notify an unknown script or service, the plan is uncertain.
 
 use super::config;
 use super::progress::Signal;

@@ -1,4 +1,6 @@
 //! Which files are one inventory.
+//!
+//! They are if `ansible.cfg` names them or their folder, or if they share an inventory folder and complement each other.
 
 use super::inventories::{self, FOLDERS, Found, KEYS_OF_GROUP};
 use super::inventory::{ALL, Inventory, UNGROUPED};

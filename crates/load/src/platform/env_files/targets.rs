@@ -1,4 +1,7 @@
 //! Which env files belong to a file with variables, and whether each of them is for a host or for a stage.
+//!
+//! A file that lacks the id still counts if it sets the other variables. That of a host also serves as
+//! `env_file: hosts/${HOST}.env`, or as `env_file: .env`.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,9 @@
 //! Kubernetes. Manifests are decoded into one list of objects (`objects`), also those of charts and overlays (`render`).
 //! Those that are applied together (`groups`) become a
 //! deployment with typed resources (`deployment`), with one file for each kind of them.
+//!
+//! A Service may be in the folder next to its pods, unless that is for another stage. A `ConfigMap` may be in any folder if only one
+//! has its name.
 
 mod applied;
 mod argo;

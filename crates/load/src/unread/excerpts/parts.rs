@@ -1,5 +1,7 @@
 //! Which settings of a file take effect together. A file has sections, such as services and here-documents,
 //! and branches of conditions.
+//!
+//! Lines in different parts are not compared, except for the size limits of one script. A key that may be set twice is unknown.
 
 use super::tags::{self, Covered, STATEMENT, Turn};
 use super::values::{self, Mention};

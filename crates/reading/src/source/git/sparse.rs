@@ -1,6 +1,8 @@
 //! The files that a sparse checkout leaves out. They are not deleted: the next commit has them as the index does.
 //!
 //! Discovery passes over them in both revisions. One that another file names is read from git.
+//!
+//! Any other makes the plan uncertain if it has changed and may configure Kafka.
 
 use super::files::GitFiles;
 use super::tree::{Found, Lacking};
