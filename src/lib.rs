@@ -20,7 +20,8 @@
 //! ```
 #![doc = include_str!("../examples/library.rs")]
 //! ```
-
+//!
+#![doc = include_str!("library/former.md")]
 #![cfg_attr(
     target_family = "wasm",
     allow(dead_code, unused_imports, reason = "only the command line uses these")

@@ -1,4 +1,4 @@
-//! Runs Helm and Kustomize for `--render`, each time in a new temporary folder. docs/src/render.md promises how.
+//! Runs Helm and Kustomize for `--render`, each time in a new temporary folder. docs/src/readers.md promises how.
 
 use std::ffi::OsString;
 use std::hash::BuildHasher as _;

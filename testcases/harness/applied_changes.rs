@@ -240,7 +240,7 @@ fn without_places(command: &str) -> String {
 
 fn page(c: &mut Complaints) {
     let mut table = String::from(
-        "| platform | changes | refused | agreed | uncertain | wrong | steps followed | claims kept |\n\
+        "| platform | changes | refused | agreed | unknown | wrong | steps followed | claims kept |\n\
          |---|---|---|---|---|---|---|---|\n",
     );
     for platform in PLATFORMS {
