@@ -3,7 +3,6 @@
 //! - `COPY` leaves out what `.dockerignore` matches. A new volume starts with the copied files, as the build left them.
 //! - The cluster id of `RUN kafka-storage.sh format` counts, unless a mount hides the data directory.
 //! - A script gets its arguments and the exported variables. `source` also shares the other variables and the functions.
-//! - A loop over variables is followed if it uses `${!KAFKA_@}` or `${!KAFKA_*}`, but not if it reads the output of `env`.
 //! - On a vendor's image, its start script counts until a command may have changed it. Installing a package or adding a jar does not.
 //!   Nor does the usual way to run Confluent's image before 7.4 without ZooKeeper.
 //!
