@@ -10,8 +10,8 @@ use reading::words::contains_any;
 
 /// Does a word of a command mention the entrypoint of an image?
 pub fn mentions_entrypoint(word: &str) -> bool {
-    let mut scripts = IMAGES.iter().flat_map(|image| image.entrypoint);
-    word.contains('/') && (scripts.any(|script| word.contains(script)) || word.trim() == "/run.sh")
+    word.contains('/')
+        && (IMAGES.iter().any(|image| contains_any(word, image.entrypoint)) || word.trim() == "/run.sh")
 }
 
 /// Does a script run the entrypoint of an image, or work with it?
