@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::fix;
 use crate::input::Input;
 use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit, layout};
+use engine::diagnostic::{Code, Diagnostic, Edit, layout, party};
 use engine::report::Report;
 use reading::by_name;
 use reading::comment_signs::{is_hcl, lines_covered};
@@ -73,16 +73,16 @@ pub(crate) fn one(
     let settings = engine::nested::at(&input.settings, [report.sources.name(finding.primary.span.file)]);
     let reason = if settings.require_reason { "TODO: why" } else { "" };
     let mut writer = Writer::new(report, input, files, reason);
-    let (file, line) = line_of(finding.primary.span, report);
+    let (file, line) = line_of(party::own_place(finding), report);
     writer.accept_one(&Group { file, line, findings: vec![finding] }, writer.unignored)?;
     Some(writer.edits.into_values().flatten().collect())
 }
 
-/// The findings by the line of their primary label.
+/// The findings by the line of their client, or else of their primary label.
 fn groups<'r>(wanted: &[&'r Diagnostic], report: &Report) -> Vec<Group<'r>> {
     let mut groups: BTreeMap<(FileId, usize), Group<'r>> = BTreeMap::new();
     for d in wanted {
-        let (file, line) = line_of(d.primary.span, report);
+        let (file, line) = line_of(party::own_place(d), report);
         let new = || Group { file, line, findings: Vec::new() };
         groups.entry((file, line)).or_insert_with(new).findings.push(*d);
     }
@@ -197,14 +197,14 @@ impl<'r> Writer<'r> {
             comments.iter().map(|(group, spot)| self.edit(group, *spot)).collect::<Option<_>>()?;
         let findings = comments.iter().flat_map(|(group, _)| &group.findings);
         let gone = distinct(findings.map(|d| d.fingerprint)).len();
-        let known: HashSet<u64> = self.report.diagnostics.iter().map(|d| d.fingerprint).collect();
+        let known = HashSet::from_iter(self.report.diagnostics.iter().map(party::identity));
         let report = self.found(&new);
         // Findings also disappear if a comment makes a file unreadable, as in a JAAS file.
         let total = |report: &Report| report.diagnostics.len() + report.suppressed.by_comments;
         let found = &report.diagnostics;
         if found.len() + gone > left
             || total(&report) < total(self.report)
-            || !found.iter().all(|d| known.contains(&d.fingerprint))
+            || !found.iter().all(|d| known.contains(&party::identity(d)))
         {
             return None;
         }

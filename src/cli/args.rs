@@ -88,6 +88,9 @@ pub(super) struct Check {
     /// Leave out the findings recorded in FILE; see `kraftlint baseline`
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Known findings")]
     pub(super) baseline: Option<String>,
+    /// Also report the findings that a baseline hides
+    #[arg(long, help_heading = "Known findings")]
+    pub(super) no_baseline: bool,
     /// Report only what is new since this git revision, and what the change does to a running cluster
     #[arg(long, value_name = "REV", help_heading = "Known findings")]
     pub(super) since: Option<String>,
@@ -166,6 +169,9 @@ pub(super) struct Changes {
     /// Leave out the findings recorded in FILE; see `kraftlint baseline`
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Known findings")]
     pub(super) baseline: Option<String>,
+    /// Also report the findings that a baseline hides
+    #[arg(long, help_heading = "Known findings")]
+    pub(super) no_baseline: bool,
 
     /// Output format; markdown is for a pull request
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]

@@ -18,7 +18,11 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    baseline::apply(&mut input, args.baseline.as_deref())?;
+    if args.no_baseline {
+        baseline::skip(&mut input, args.baseline.as_deref());
+    } else {
+        baseline::apply(&mut input, args.baseline.as_deref())?;
+    }
     input.settings.detail = Detail::Names;
     input.settings.is_for_plan = true;
     let progress = Progress::start(&input.reads, false);

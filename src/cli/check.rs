@@ -36,7 +36,11 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    baseline::apply(&mut input, args.baseline.as_deref())?;
+    if args.no_baseline {
+        baseline::skip(&mut input, args.baseline.as_deref());
+    } else {
+        baseline::apply(&mut input, args.baseline.as_deref())?;
+    }
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
 
@@ -90,8 +94,10 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if !args.quiet {
         explain_logs(&input, &report);
         notes.iter().for_each(|line| note(line));
-        let unmerged = unmerged::note(&input, &report);
-        for remark in input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown).chain(&unmerged) {
+        let ways_out = [unmerged::note(&input, &report), baseline::note_on_move(&input, &report)];
+        for remark in
+            input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown).chain(ways_out.iter().flatten())
+        {
             note(&output::plain(&format!("note: {remark}")));
         }
     }

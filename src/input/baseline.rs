@@ -3,7 +3,9 @@
 use super::Input;
 use crate::failure::Failure;
 use crate::invocation::{Invocation, Purpose, helps, typed_path};
-use engine::diagnostic::Baseline;
+use engine::diagnostic::{Baseline, files_with_alike};
+use engine::report::Report;
+use engine::rules::join_names;
 use engine::settings::Settings;
 use reading::source::{Untracked, fs, path};
 
@@ -34,6 +36,43 @@ pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failur
         }
     }
     Ok(())
+}
+
+/// Leaves out nothing. A command in the advice still updates the baseline that is there.
+pub(crate) fn skip(input: &mut Input, named: Option<&str>) {
+    input.invocation.add(Purpose::Rules, "--baseline", named);
+    input.invocation.has_baseline = named.is_some() || input.baseline_file.is_some();
+}
+
+/// The way out if findings may only be reported because their files have moved.
+pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
+    if report.diagnostics.is_empty() {
+        return None;
+    }
+
+    let note = |baseline: &Baseline, settings: &Settings, invocation: &Invocation| {
+        let base = &settings.path_base;
+        let mut gone = files_with_alike(baseline, &report.diagnostics);
+        gone.retain(|file| !fs::exists(&path::join(&base.folder, file)));
+        let (exist, them) = match gone.len() {
+            0 => return None,
+            1 => ("exists", "it"),
+            _ => ("exist", "them"),
+        };
+        Some(format!(
+            "the baseline has such findings for {}, which no longer {exist}. If you only moved {them}, run {}, \
+             which accepts all current findings.",
+            join_names(&gone),
+            invocation.command(&["baseline", "update"])
+        ))
+    };
+    let of_top = input.known.baseline.as_ref().and_then(|own| note(own, &input.settings, &input.invocation));
+    of_top.or_else(|| {
+        engine::nested::folders(&input.settings).values().iter().find_map(|folder| {
+            let of_folder = input.invocation.with_paths(&[folder_of(&folder.settings)]);
+            note(folder.baseline.as_ref()?, &folder.settings, &of_folder)
+        })
+    })
 }
 
 /// Reads a baseline, which the paths and options of `invocation` would create.

@@ -126,6 +126,9 @@ impl Input {
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
         });
+        for known in baseline.iter().chain([old]) {
+            report.diagnostics.iter_mut().for_each(|d| engine::diagnostic::keep_new_topics(d, known));
+        }
 
         for parent in &self.known.merged {
             self.leave_out_merged(parent, files, &mut now);

@@ -3,7 +3,7 @@
 
 use engine::change::compare;
 use engine::cluster::Node;
-use engine::diagnostic::Diagnostic;
+use engine::diagnostic::{Diagnostic, party};
 use engine::rules::Revision;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
@@ -34,13 +34,13 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
     for d in gone {
         let subject = nodes(d, |name| names.get(name).copied())
             .unwrap_or_else(|| Subject::File(files.new_name(old_files.name(d.primary.span.file))));
-        open.entry((d.rule(), d.keys.first(), subject)).or_default().push(d);
+        open.entry((d.rule(), d.keys.first(), party::names(d), subject)).or_default().push(d);
     }
     let mut moved = HashSet::default();
     for d in came {
         let subject = nodes(d, |name| kept.get(name).copied())
             .unwrap_or_else(|| Subject::File(new_files.name(d.primary.span.file).to_owned()));
-        let old = open.get_mut(&(d.rule(), d.keys.first(), subject)).and_then(Vec::pop);
+        let old = open.get_mut(&(d.rule(), d.keys.first(), party::names(d), subject)).and_then(Vec::pop);
         if old
             .is_some_and(|old| old.severity >= d.severity && d.keys.iter().all(|key| old.keys.contains(key)))
         {
@@ -51,8 +51,8 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
 }
 
 fn only_in<'r>(one: &'r Revision, other: &Revision) -> Vec<&'r Diagnostic> {
-    let known: HashSet<_> = other.report.diagnostics.iter().map(|d| (d.fingerprint, &d.nodes)).collect();
-    one.report.diagnostics.iter().filter(|d| !known.contains(&(d.fingerprint, &d.nodes))).collect()
+    let known: HashSet<_> = other.report.diagnostics.iter().map(|d| (party::identity(d), &d.nodes)).collect();
+    one.report.diagnostics.iter().filter(|d| !known.contains(&(party::identity(d), &d.nodes))).collect()
 }
 
 /// The nodes of a finding, if it has some and all of them are in both revisions.

@@ -1,14 +1,15 @@
-//! One line per finding, for editors, `grep` and people in a hurry. For help with fixing it, see `full`.
+//! One line per fault, for editors, `grep` and people in a hurry. For help with fixing it, see `full`.
 
 use std::io;
 
+use super::full::sections::by_place;
 use super::{BOLD, Options, RESET, Views, paint, plain};
 use engine::diagnostic::Diagnostic;
 use engine::report::Report;
 
 pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
-    report.diagnostics.iter().try_for_each(|d| line(d, &views, options, out))
+    by_place(report).iter().try_for_each(|fault| line(&fault.whole(), &views, options, out))
 }
 
 /// One finding.

@@ -5,11 +5,13 @@
 
 use std::io;
 
-use super::steps::{as_html, help_parts, how_to_accept};
+use super::full::sections::{Fault, by_place};
+use super::steps::{as_html, how_to_accept};
 use super::summary::{Depth, NOT_CHECKED, Summary};
 use super::{Views, count, noun, plain};
 use crate::invocation::Invocation;
-use engine::diagnostic::{Diagnostic, Severity};
+use crate::names::Names;
+use engine::diagnostic::Severity;
 use engine::report::Report;
 
 /// Characters that a comment on GitHub may have ("Body is too long (maximum is 65536 characters)"). Bytes are counted, of
@@ -20,9 +22,14 @@ pub(super) const LONGEST: usize = 65_536 - 200;
 const LONGEST_SUMMARY: usize = 16_000;
 const LONGEST_LINE: usize = 600;
 
+/// With more, one finding could fill the comment.
+const MOST_PLACES: usize = 50;
+
 pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
-    let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, report.count(s)));
+    let faults = by_place(report);
+    let with = |severity| faults.iter().filter(move |fault| fault.first.severity == severity);
+    let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, with(s).count()));
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
@@ -54,8 +61,8 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
             Severity::Info => "Hints",
         };
         let mut head = format!("\n#### {title}\n\n");
-        for d in report.diagnostics.iter().filter(|d| d.severity == severity) {
-            let item = head.clone() + &item(d, &views);
+        for fault in with(severity) {
+            let item = head.clone() + &item(fault, &views);
             if text.len() + item.len() + tail.len() > LONGEST {
                 left_out += 1;
             } else {
@@ -112,19 +119,23 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
     lines
 }
 
-/// One finding as a list item. It has no blank line, which would space out all items.
-pub(super) fn item(d: &Diagnostic, views: &Views<'_>) -> String {
+/// One fault as a list item. It has no blank line, which would space out all items.
+pub(super) fn item(fault: &Fault<'_>, views: &Views<'_>) -> String {
+    let d = fault.whole();
     let meta = d.code.meta();
     let message = plain(&d.message);
     let mut out = format!("- **{}** {}: {}\n", meta.id, d.rule_name(), inline(&message));
-    for (label, _) in d.labels() {
+    for (label, _) in d.labels().take(MOST_PLACES) {
         let text = plain(&label.message);
         let colon = if text.is_empty() { "" } else { ": " };
         out.push_str(&format!("  - {}{colon}{}\n", code(&views.place(label.span)), inline(&text)));
     }
+    if let more @ 1.. = d.labels().skip(MOST_PLACES).count() {
+        out.push_str(&format!("  - and {}\n", count(more, "more place")));
+    }
     if !d.help.is_empty() {
         // A line that begins with this element is not read as Markdown (CommonMark, "HTML blocks", kind 6).
-        let help = as_html(&help_parts(d), "<br>", html, html);
+        let help = as_html(&fault.help(&Names::default()), "<br>", html, html);
         out.push_str(&format!("  <details><summary>What to do</summary>{help}</details>\n"));
     }
     out

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use engine::diagnostic::{Code, Diagnostic, Severity};
+use engine::diagnostic::{Code, Diagnostic, Severity, layout};
 use engine::kafka::catalog::{self, Scope};
 use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::HashMap;
@@ -88,15 +88,15 @@ impl<'r> Marks<'r> {
             let Some(place) = place else { return finding.keys.first().is_some_and(|own| own == key) };
             let marked = finding.primary.span;
             let is_in_line = |span| self.sources.line(span) == self.sources.line(place);
-            // Only one of several nodes has the first label.
-            let is_further_node = || {
-                finding.at_fault().next() != Some(node)
+            // The first label may be on another node, or on the line that picks the file.
+            let has_other_label = || {
+                (finding.at_fault().next() != Some(node) || layout::is_marked_elsewhere(finding, place))
                     && finding.labels().any(|(label, _)| is_in_line(label.span))
             };
 
             marked.contains(place)
                 || place.contains(marked)
-                || finding.keys.iter().any(|own| own == key) && (is_in_line(marked) || is_further_node())
+                || finding.keys.iter().any(|own| own == key) && (is_in_line(marked) || has_other_label())
         };
         Mark::of(self.nodes.get(node)?.iter().copied().filter(is_about_it))
     }

@@ -8,15 +8,6 @@ use reading::comments::template;
 use reading::sort::distinct;
 use reading::source::Sources;
 
-/// The help of a finding, without control characters.
-pub(super) fn help_parts(finding: &Diagnostic) -> Vec<HelpPart> {
-    let mut parts = finding.help_parts();
-    for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
-        *text = plain(text).into_owned();
-    }
-    parts
-}
-
 /// `parts` as HTML: `escape` writes the lines and commands to paste, and `prose` the rest.
 pub(super) fn as_html(
     parts: &[HelpPart],

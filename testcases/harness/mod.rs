@@ -45,6 +45,7 @@ mod names;
 mod node_verdicts;
 mod noise;
 mod one_answer;
+mod one_count;
 mod order;
 #[cfg(target_os = "linux")]
 mod own_images;
@@ -172,6 +173,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(accounted::trials(&subjects));
     trials.extend(misleading_names::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));
+    trials.extend(one_count::trials(&subjects));
     trials.extend(hidden_variables::trials(&subjects));
     trials.extend(harmless_additions::trials(&subjects));
     trials.extend(saved_twins::trials(&subjects));

@@ -90,7 +90,9 @@ fn servers(report: &Report, view: &View, c: &mut Complaints) {
 }
 
 fn people(report: &Report, view: &View, c: &mut Complaints) {
-    markdown(&run::render(report, Format::Markdown), view, c);
+    let faults = run::render(report, Format::Concise).lines().count();
+    c.check(faults <= view.diagnostics().len(), || format!("concise has {faults} lines"));
+    markdown(&run::render(report, Format::Markdown), faults, c);
     markup("html", &run::render(report, Format::Html), c);
     let mut picture = Vec::new();
     output::picture::svg(report, &mut picture).unwrap();
@@ -268,13 +270,13 @@ fn github(log: &str, json: &View, c: &mut Complaints) {
 }
 
 /// GitHub accepts it as a comment, and each finding is either an item in it or counted.
-fn markdown(comment: &str, json: &View, c: &mut Complaints) {
+fn markdown(comment: &str, faults: usize, c: &mut Complaints) {
     c.check(comment.chars().count() <= 65_536, || {
         format!("markdown: {} characters", comment.chars().count())
     });
     let items = comment.lines().filter(|l| l.starts_with("- **KL")).count();
     if !comment.contains("left out here") {
-        c.equal("markdown items", &json.diagnostics().len(), &items);
+        c.equal("markdown items", &faults, &items);
     }
     c.equal(
         "markdown says that there are no findings",

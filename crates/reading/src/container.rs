@@ -53,6 +53,15 @@ pub struct OtherOption {
 /// The name of an [`OtherOption`] starts with this if it only says how something is written.
 pub const FORM_OF: &str = "form of ";
 
+/// The name of an [`OtherOption`] that names an env file. The container only gets the variables, so a plan does not compare it.
+pub const ENV_FILE: &str = "variables from";
+
+/// The option for an env file whose path is `written` in `folder`.
+pub fn env_file_option(written: &Text, folder: &str) -> OtherOption {
+    let file = written.known().map(|known| crate::source::path::join(folder, known));
+    OtherOption { file, ..OtherOption::new(ENV_FILE, written.clone()) }
+}
+
 impl OtherOption {
     /// One that names no file.
     pub fn new(name: impl Into<String>, value: Text) -> OtherOption {

@@ -57,7 +57,7 @@ impl<'v, 'r> Page<'v, 'r> {
     }
 
     pub(in crate::output) fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-        let finding = fault.first;
+        let finding = &*fault.shown();
         let names = self.members.short_names(finding, self.report);
         let places = Places::of(finding, self.views.sources, self.members);
 
@@ -194,7 +194,7 @@ impl<'v, 'r> Page<'v, 'r> {
 
     /// The other nodes that have the same fault, each with its place, and the value there if it is another one.
     fn others(&self, fault: &Fault<'_>, names: &Names<'_>) -> Option<String> {
-        if fault.others.is_empty() {
+        if fault.others.iter().all(|other| fault.is_on_same_client(other)) {
             return None;
         }
 

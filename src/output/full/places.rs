@@ -49,13 +49,10 @@ impl<'d> Places<'d> {
         };
         let (_, agreeing) = groups.remove(0);
 
-        // A listener may show the fault, while the fix is in the protocol map. And several nodes may share a wrong value.
-        let is_fixed = is_changed_by_fix(finding, evidence);
-        let drawn = if is_fixed && !is_changed_by_fix(finding, primary) && agreeing.is_empty() {
-            vec![(evidence, true), (primary, false)]
-        } else {
-            vec![(primary, true), (evidence, is_fixed && value(evidence, sources) == value(primary, sources))]
-        };
+        // Several nodes may share a wrong value.
+        let is_wrong =
+            is_changed_by_fix(finding, evidence) && value(evidence, sources) == value(primary, sources);
+        let drawn = vec![(primary, true), (evidence, is_wrong)];
         Places { drawn, agreeing, notes: groups }
     }
 }

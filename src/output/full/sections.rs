@@ -1,6 +1,7 @@
-//! Puts findings in the order in which people read them: by cluster, the worst first. A fault that several nodes share becomes one.
-//! `concise` and the formats for machines list every finding separately.
+//! Puts findings in the order in which people read them: by cluster, the worst first. A fault that several nodes, topics or clients share
+//! becomes one. The formats for machines list every finding separately.
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,9 +10,10 @@ use super::likeness::own_help;
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, layout, paragraphs};
+use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, layout, paragraphs, party};
 use engine::report::Report;
-use reading::hash::HashMap;
+use engine::rules::join_names;
+use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 
 /// The other nodes of a fault whose advice is shown.
@@ -25,21 +27,64 @@ pub(in crate::output) struct Section<'r> {
     pub(in crate::output) faults: Vec<Fault<'r>>,
 }
 
-/// Findings that are one to a reader: they differ only in the node and the place.
+/// Findings that are one to a reader: they differ only in the node and the place, or have one cause.
 #[derive(Clone)]
 pub(in crate::output) struct Fault<'r> {
     pub(in crate::output) first: &'r Diagnostic,
+    /// Those of other nodes or files.
     pub(in crate::output) others: Vec<&'r Diagnostic>,
+    /// Those of further topics or clients.
+    further: Vec<&'r Diagnostic>,
 }
 
 impl<'r> Fault<'r> {
     pub(in crate::output) fn all(&self) -> impl Iterator<Item = &'r Diagnostic> {
-        [self.first].into_iter().chain(self.others.iter().copied())
+        [self.first].into_iter().chain(self.others.iter().chain(&self.further).copied())
+    }
+
+    /// The first finding, with the names and places of the further topics or clients.
+    pub(in crate::output) fn shown(&self) -> Cow<'r, Diagnostic> {
+        if self.further.is_empty() {
+            return Cow::Borrowed(self.first);
+        }
+
+        let mut all = party::together(self.first, &self.further);
+        let of_others = HashSet::from_iter(self.others.iter().map(|other| other.primary.span));
+        all.related.retain(|label| !of_others.contains(&label.span));
+        Cow::Owned(all)
+    }
+
+    /// The same with those of the other nodes, for a format that does not list these by themselves.
+    pub(in crate::output) fn whole(&self) -> Cow<'r, Diagnostic> {
+        if self.others.is_empty() {
+            return self.shown();
+        }
+
+        let mut whole = self.shown().into_owned();
+        let mut places = HashSet::from_iter(whole.labels().map(|(label, _)| label.span));
+        let labels = self.others.iter().map(|other| &other.primary);
+        whole.related.extend(labels.filter(|label| places.insert(label.span)).cloned());
+
+        let mut named = HashSet::from_iter(self.first.nodes.first());
+        let elsewhere = self.others.iter().filter(|other| !self.is_on_same_client(other));
+        let nodes = Vec::from_iter(
+            elsewhere.filter_map(|other| other.nodes.first()).filter(|node| named.insert(*node)),
+        );
+        if !nodes.is_empty() {
+            let have = if nodes.len() == 1 { "has" } else { "have" };
+            whole.message += &format!("; {} {have} the same problem", join_names(&nodes));
+        }
+        Cow::Owned(whole)
+    }
+
+    /// Does `other` only repeat the first finding about a client, for a further broker?
+    pub(in crate::output) fn is_on_same_client(&self, other: &Diagnostic) -> bool {
+        other.primary.span == self.first.primary.span && party::cause(other).is_some()
     }
 
     /// The help of the first node, then what differs for each of the others.
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
-        let mut parts = paragraphs(layout::advice(self.first));
+        let mut parts = paragraphs(layout::advice(&self.shown()));
         let mut differing = self.others.iter().filter(|other| other.help != self.first.help);
         for other in differing.by_ref().take(MOST_HELPS) {
             let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
@@ -62,7 +107,7 @@ impl<'r> Fault<'r> {
     /// The least that must be allowed to fix it in every place; `None` if it cannot be fixed everywhere.
     pub(in crate::output) fn fix(&self) -> Option<Safety> {
         let one = |d: &Diagnostic| d.fixes.iter().map(|f| f.safety).min();
-        self.others.iter().try_fold(one(self.first)?, |most, d| Some(most.max(one(d)?)))
+        self.all().try_fold(one(self.first)?, |most, d| Some(most.max(one(d)?)))
     }
 }
 
@@ -73,10 +118,35 @@ struct Faults<'r> {
     known: HashMap<String, usize>,
     /// How often each node has each kind.
     times: HashMap<String, usize>,
+    /// Where in the list each cause is, and the topics or clients that it has so far.
+    causes: HashMap<Cause<'r>, (usize, HashSet<Vec<&'r str>>)>,
 }
+
+/// With the rule, the severity, the cluster and the node.
+type Cause<'r> = (party::Cause<'r>, &'r str, Severity, Option<ClusterRef>, Option<&'r String>);
 
 impl<'r> Faults<'r> {
     fn push(&mut self, d: &'r Diagnostic, kind: &str) {
+        let Some(cause) = party::cause(d) else {
+            self.push_alike(d, kind);
+            return;
+        };
+
+        let (cause, (_, parties)) =
+            ((cause, d.rule(), d.severity, d.cluster, d.nodes.first()), party::identity(d));
+        if let Some((at, known)) = self.causes.get_mut(&cause)
+            && known.insert(parties.clone())
+            && let Some(fault) = self.list.get_mut(*at)
+        {
+            fault.further.push(d);
+            return;
+        }
+        let at = self.push_alike(d, kind);
+        self.causes.entry(cause).or_insert_with(|| (at, HashSet::from_iter([parties])));
+    }
+
+    /// Returns the position of its fault.
+    fn push_alike(&mut self, d: &'r Diagnostic, kind: &str) -> usize {
         // If one node has it twice, these are two faults, and other nodes may share each. Without a node, the file counts as one.
         let file = || format!("{:?}", d.primary.span.file);
         let node = d.nodes.first().cloned().unwrap_or_else(file);
@@ -85,8 +155,9 @@ impl<'r> Faults<'r> {
         let at = *self.known.entry(format!("{times}\n{kind}")).or_insert(self.list.len());
         match self.list.get_mut(at) {
             Some(fault) => fault.others.push(d),
-            None => self.list.push(Fault { first: d, others: Vec::new() }),
+            None => self.list.push(Fault { first: d, others: Vec::new(), further: Vec::new() }),
         }
+        at
     }
 }
 
@@ -109,6 +180,14 @@ pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'
     // A file that cannot be read explains what is missing elsewhere, so what belongs to no cluster comes first.
     sections.order_by_key(|s| Reverse(s.faults.first().map(|f| f.first.severity)));
     sections
+}
+
+/// All faults in the order of the report.
+pub(in crate::output) fn by_place(report: &Report) -> Vec<Fault<'_>> {
+    let mut faults = Vec::from_iter(sections(report, true).into_iter().flat_map(|section| section.faults));
+    // They all point into one list.
+    faults.order_by_key(|fault| std::ptr::from_ref(fault.first).addr());
+    faults
 }
 
 /// All faults of each cluster, errors first.
@@ -136,6 +215,13 @@ pub(in crate::output) fn alike_among<'r>(
 ) -> Vec<Fault<'r>> {
     let mut faults = Faults::default();
     findings.into_iter().for_each(|d| faults.push(d, &members.kind_in_cluster(d, report)));
+    faults.list
+}
+
+/// The `findings` in their order, those of topics or clients with one cause as one.
+pub(in crate::output) fn by_cause<'r>(findings: impl IntoIterator<Item = &'r Diagnostic>) -> Vec<Fault<'r>> {
+    let mut faults = Faults::default();
+    findings.into_iter().enumerate().for_each(|(position, d)| faults.push(d, &position.to_string()));
     faults.list
 }
 

@@ -197,15 +197,19 @@ impl<'r> Page<'r> {
     fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
         let (severity, body) = (noun(fault.first.severity), written(|out| self.explain(fault, out)));
         write!(out, "<article class=\"{severity}\"{id}>\n{}", self.controls.advice(body))?;
-        writeln!(out, "{}\n</article>", self.controls.footer(fault.first, &fault.others))
+        writeln!(
+            out,
+            "{}\n</article>",
+            self.controls.footer(fault.first, &Vec::from_iter(fault.all().skip(1)))
+        )
     }
 
     fn explain(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-        let d = fault.first;
+        let d = &*fault.shown();
         let (severity, names) = (noun(d.severity), self.members.short_names(d, self.report));
         writeln!(out, "<h4><b>{severity}</b> {}</h4>", prose(&names.in_finding(d, &d.message)))?;
         source::write(d, &self.views, names, self.controls, out)?;
-        if !fault.others.is_empty() {
+        if !fault.others.iter().all(|other| fault.is_on_same_client(other)) {
             let spans = fault.others.iter().take(MOST_PLACES).map(|d| d.primary.span);
             let places = spans.map(|span| self.controls.place(text(&self.views.place(span)), span));
             let more = fault.others.len().saturating_sub(MOST_PLACES);

@@ -3,6 +3,7 @@
 use std::io;
 
 use super::{shortened, verdict};
+use crate::output::full::sections::by_cause;
 use crate::output::text::{Audience, tamed};
 use crate::output::{Options, Views, concise, plain};
 use crate::plan::{Plan, Verdict};
@@ -14,7 +15,9 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
     let (printed, named) = shortened(plan.all_findings(), plan);
 
     tamed(Audience::People, out, |out| {
-        printed.iter().try_for_each(|finding| concise::line(finding, &views, options, out))?;
+        by_cause(printed.iter().copied())
+            .iter()
+            .try_for_each(|fault| concise::line(&fault.shown(), &views, options, out))?;
         named.iter().try_for_each(|named| writeln!(out, "{named}"))?;
         plan.notes.iter().try_for_each(|note| writeln!(out, "note: {}", plain(note)))?;
         writeln!(out, "Verdict: {}{more}", verdict(plan.verdict(), plan.is_certain()))

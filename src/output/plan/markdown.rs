@@ -4,6 +4,7 @@ use std::io;
 
 use super::{SECTIONS, heading, node_lists, on, quiet, remark, value, verdict};
 use crate::output::commands::{Block, blocks};
+use crate::output::full::sections::by_cause;
 use crate::output::markdown::{LONGEST, code, inline, item};
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tame};
@@ -18,7 +19,11 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
     shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
     shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
-    list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
+    list(
+        "Findings in other files",
+        by_cause(plan.findings.iter().copied()).iter().map(|fault| item(fault, &views)),
+        &mut text,
+    );
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
     for line in quiet(plan).into_iter().chain(how_to_accept(
         plan.all_findings(),
@@ -51,7 +56,11 @@ fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
     {
         out.push_str(&format!("\n{}\n", block.trim_end()));
     }
-    list("Findings", cluster.findings.reported.iter().map(|d| item(d, views)), out);
+    list(
+        "Findings",
+        by_cause(cluster.findings.reported.iter().copied()).iter().map(|fault| item(fault, views)),
+        out,
+    );
     list(
         "Accepted by a comment",
         cluster.findings.accepted.iter().map(|d| bullet(&format!("{}: {}", d.code.id(), d.message))),

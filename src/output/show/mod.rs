@@ -156,7 +156,10 @@ impl Page<'_, '_> {
             self.sheet.heading("Connections");
         }
         for ((_, route), callers) in routes {
-            let from = origins::nodes(callers.iter().map(|(node, _)| *node));
+            // Two peers may have one address.
+            let mut from = Vec::from_iter(callers.iter().map(|(node, _)| *node));
+            from.dedup();
+            let from = origins::nodes(from.into_iter());
             let places = origins::places(callers.iter().map(|(_, place)| *place), &self.views);
             self.sheet.row(4, &route, &format!("from {from} ({places})"));
         }

@@ -17,13 +17,19 @@ const FILES: usize = 4;
 
 /// What was found and what was read, in one line without its end.
 pub fn summary(report: &Report) -> String {
-    line(&Summary::of(report, Depth::Glance, Some(Severity::Info)), report)
+    // The formats for programs have a result for each finding.
+    line(
+        found(&|severity| report.count(severity)),
+        &Summary::of(report, Depth::Glance, Some(Severity::Info)),
+        report,
+    )
 }
 
 /// That line, and one for each cluster and each note.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
-    let mut lines = vec![line(&summary, report)];
+    let faults = found(&|severity| summary.faults().filter(|fault| fault.first.severity == severity).count());
+    let mut lines = vec![line(faults, &summary, report)];
     lines.extend(summary.clusters.iter().map(Checklist::headline));
     lines.extend(summary.rest.iter().map(Row::with_rules));
 
@@ -33,9 +39,9 @@ pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
     lines
 }
 
-fn line(summary: &Summary<'_>, report: &Report) -> String {
+fn line(found: String, summary: &Summary<'_>, report: &Report) -> String {
     let (totals, names) = (&summary.totals, ClusterNames::new(report));
-    let mut line = found(report);
+    let mut line = found;
     if !totals.hidden.is_empty() {
         line += &format!(" ({})", totals.hidden.join(", "));
     }
@@ -54,13 +60,12 @@ fn line(summary: &Summary<'_>, report: &Report) -> String {
     plain(&line).into_owned()
 }
 
-/// Here each finding counts, because each has a line.
-fn found(report: &Report) -> String {
+fn found(number_of: &dyn Fn(Severity) -> usize) -> String {
     let mut found = Vec::new();
     for severity in [Severity::Error, Severity::Warning, Severity::Info] {
         // The lines of `concise` and JSON have the severity's name.
         let name = if severity == Severity::Info { " (info)" } else { "" };
-        let number = report.count(severity);
+        let number = number_of(severity);
         found.extend((number > 0).then(|| count(number, noun(severity)) + name));
     }
     if found.is_empty() { "no findings".to_owned() } else { found.join(", ") }

@@ -10,6 +10,7 @@ mod deployed;
 mod differences;
 mod first_week;
 mod further_nodes;
+mod further_parties;
 mod handlers;
 mod hooks;
 mod hosts;
@@ -50,6 +51,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         changes::TESTS,
         chart_updates::TESTS,
         further_nodes::TESTS,
+        further_parties::TESTS,
         handlers::TESTS,
         hooks::TESTS,
         releases::TESTS,

@@ -5,12 +5,13 @@
 use std::sync::Arc;
 
 use crate::base::diagnostic::layout::with_notes;
-use crate::base::diagnostic::{Diagnostic, Fingerprints};
+use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
 pub use crate::base::settings::{Extended, Folder, Surroundings};
 use crate::base::settings::{Settings, SettingsFile};
 use knowledge::kafka::version::VersionSet;
 use model::{Model, Node, homes};
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::{FileId, Nearest, Sources, path};
 
 /// The folders with settings of their own.
@@ -124,7 +125,7 @@ impl<'r> Owners<'r> {
 
     pub(crate) fn folder(&self, finding: &Diagnostic) -> Option<&'r Folder> {
         let nodes = finding.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied());
-        of_finding(self.top, self.sources, finding.primary.span.file, nodes)
+        of_finding(self.top, self.sources, finding.found_at().file, nodes)
     }
 
     /// The fingerprints of the `findings` that the baseline of their own folder knows, or that of one above it. Each has paths relative
@@ -141,17 +142,14 @@ impl<'r> Owners<'r> {
         if by_folder.is_empty() {
             return known;
         }
+        let mut findings = Vec::from_iter(findings);
+        findings.order_by(|a, b| order(a, b, Diagnostic::found_at, self.sources));
         for finding in findings {
             for folder in path::upwards(&self.settings(finding).path_base.folder) {
                 for (baseline, base, fingerprints) in by_folder.get_mut(folder).into_iter().flatten() {
-                    for one in with_notes(finding) {
-                        let path = Fingerprints::path(one, self.sources, base);
-                        let former_fingerprint =
-                            fingerprints.with_former_key(one, &path).or(one.former_fingerprint);
-                        let fingerprint = fingerprints.next(one, &path, &one.keys);
-                        if one.severity >= finding.severity
-                            && baseline.has(&Diagnostic { fingerprint, former_fingerprint, ..one.clone() })
-                        {
+                    for mut one in with_notes(finding).cloned() {
+                        fingerprints.number(&mut one, self.sources, base);
+                        if one.severity >= finding.severity && baseline.has(&one) {
                             known.push(finding.fingerprint);
                         }
                     }

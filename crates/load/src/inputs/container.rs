@@ -10,7 +10,7 @@ use model::inferred::Inferred;
 use model::inputs::{self, Content, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 use reading::compose::Build;
-use reading::container::{FORM_OF, OtherOption};
+use reading::container::{ENV_FILE, FORM_OF, OtherOption};
 
 /// Source: `ServiceHash` in Compose's `pkg/compose/hash.go`.
 const OPTIONS: Exceptions = Exceptions {
@@ -35,7 +35,7 @@ const OPTIONS: Exceptions = Exceptions {
 const BUILD_PATHS: [&str; 3] = ["build", "build.context", "build.dockerfile"];
 
 pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Process, parts: &mut Parts) {
-    let mut options = Vec::from_iter(&process.other_options);
+    let mut options = Vec::from_iter(process.other_options.iter().filter(|option| option.name != ENV_FILE));
     options.retain(|option| node.built.is_none() || !BUILD_PATHS.contains(&option.name.as_str()));
     for option in options.iter().filter(|option| !option.name.starts_with(FORM_OF)) {
         add_option(opener, option, parts);

@@ -16,7 +16,7 @@ use knowledge::{image, neighbour};
 use memchr::memmem;
 use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use reading::container::{OtherOption, Words};
+use reading::container::{OtherOption, Words, env_file_option};
 use reading::source::Kind;
 use reading::text::HOLE;
 
@@ -252,6 +252,7 @@ fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun) {
     all.reverse();
     all.retain(|entry| seen.insert(entry.as_str().split('=').next().map(str::to_owned)));
     all.reverse();
+    run.other_options.extend(run.env_files.iter().map(|name| env_file_option(name, folder)));
     (run.env, run.env_files) = (all, Vec::new());
 }
 

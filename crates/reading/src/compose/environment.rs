@@ -12,11 +12,11 @@ use super::loading::{Loading, Stage, TOO_LARGE};
 use super::model::RawService;
 use super::problem::{Problem, Problems};
 use super::scalar;
-use super::service_env_files::{files, one_file};
+use super::service_env_files::{EnvFile, files, one_file};
 use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
-use crate::container::{Gap, Variable};
+use crate::container::{Gap, OtherOption, Variable};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
 use crate::sort::Order as _;
@@ -24,13 +24,13 @@ use crate::source::Span;
 use crate::text::{Slice, Text, Use};
 use crate::yaml::{NodeId, Plain, Style};
 
-/// The merged result of a service's `environment` and `env_file`.
+/// The merged result of a service's `environment` and `env_file`, and the entries of the latter.
 pub(super) fn read(
     state: &mut Loading<'_, '_>,
     name: &str,
     service: &RawService,
     is_on: bool,
-) -> (Vec<Variable>, Option<Gap>) {
+) -> (Vec<Variable>, Option<Gap>, Vec<OtherOption>) {
     let mut incomplete = None;
     let inline = inline(state, name, service, &mut incomplete);
     let mut files = files(state, name, service);
@@ -38,8 +38,9 @@ pub(super) fn read(
         files.clear();
     }
     if files.is_empty() {
-        return (inline.into_list(), incomplete);
+        return (inline.into_list(), incomplete, Vec::new());
     }
+    let entries = files.iter().map(EnvFile::as_option).collect();
     let mut all = Table::default();
     for file in files {
         one_file(state, file, &inline, &mut all, &mut incomplete);
@@ -47,7 +48,7 @@ pub(super) fn read(
     for variable in inline.into_list() {
         all.set(variable);
     }
-    (all.into_list(), incomplete)
+    (all.into_list(), incomplete, entries)
 }
 
 fn inline(

@@ -76,11 +76,12 @@ pub(super) fn load(
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
         let Some(mut read) = service::read(&mut state, &model, name, raw) else { continue };
-        read.service.other_options = if options.keeps_other_options {
+        let others = if options.keeps_other_options {
             other_options::read(&mut state, &model, raw, &read)
         } else {
             other_options::for_rules(&mut state, raw, &read)
         };
+        read.service.other_options.extend(others);
         services.push(read);
     }
 

@@ -60,7 +60,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     let profiles = strings(state, name, raw, Field::Profiles);
     // A disabled service does not need its env files (`types/project.go`, `WithServicesEnvironmentResolved`).
     let is_on = state.is_on(&profiles);
-    let (environment, mut environment_incomplete) =
+    let (environment, mut environment_incomplete, env_files) =
         environment::read(state, name, raw, is_on && !state.is_draft());
     if let Some(span) = raw.unread_base {
         environment_incomplete
@@ -124,7 +124,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
             .or_else(|| plain(state, raw, "mem_limit")),
         is_prepared: raw.named("pre_start").next().is_some(),
         switches: switches(state, raw),
-        other_options: Vec::new(),
+        other_options: env_files,
         swarm: swarm(state, raw),
         needs: needs(state, raw),
         template: false,

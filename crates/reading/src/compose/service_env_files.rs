@@ -10,7 +10,7 @@ use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
 use super::{canonical, scalar, windows_paths};
-use crate::container::{Gap, Variable};
+use crate::container::{Gap, OtherOption, Variable, env_file_option};
 use crate::dotenv;
 use crate::hash::HashMap;
 use crate::interpolate::Value;
@@ -119,6 +119,12 @@ pub(super) struct EnvFile {
     required: bool,
     /// Its format, if it is given.
     format: Option<Text>,
+}
+
+impl EnvFile {
+    pub(super) fn as_option(&self) -> OtherOption {
+        env_file_option(&self.path, &self.folder)
+    }
 }
 
 /// An entry of `env_file`; `None` if it has no path.

@@ -2,14 +2,19 @@
 //!
 //! The fingerprint identifies a finding. Its severity, keys and nodes show whether it got worse since; the rest of an entry is for people who
 //! read the file. It contains no values, because they may be secrets.
+//!
+//! Fingerprints number the findings of one rule in one file, so a new topic or client may take that of a known one. Such an entry is
+//! identified by their names and its series instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::concerned::{Kind, Party};
 use super::layout::with_notes;
 use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
-use super::{Code, Diagnostic, Effect, Severity};
+use super::{Code, Diagnostic, Effect, Severity, party};
 use crate::base::path_base::PathBase;
+use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::{Sources, path};
 use serde::{Deserialize, Serialize};
@@ -22,8 +27,13 @@ const VERSION: u64 = 1;
 pub struct Baseline {
     known: BTreeMap<u64, Known>,
     /// Former fingerprints of findings, with their current ones. Not written to the file.
-    former: BTreeMap<u64, u64>,
+    former: HashMap<u64, Vec<u64>>,
+    /// The fingerprint of the entry for each topic or client.
+    by_party: HashMap<PartyKey, u64>,
 }
+
+/// A series, and a topic or client in it.
+type PartyKey = (String, Kind, String);
 
 /// An entry of the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,6 +49,13 @@ struct Known {
     /// Sorted; nodes on several hosts may have one name. An entry without it hides any further node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     nodes: Option<Vec<String>>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    topics: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    clients: BTreeSet<String>,
+    /// An entry without it hides the finding with its fingerprint, whichever topic or client that is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    series: Option<String>,
     /// An entry without it hides its finding, whatever becomes of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     severity: Option<String>,
@@ -46,6 +63,16 @@ struct Known {
 }
 
 impl Known {
+    fn parties(&self) -> impl Iterator<Item = PartyKey> {
+        let topics = self.topics.iter().map(|name| (Kind::Topic, name));
+        let all = topics.chain(self.clients.iter().map(|name| (Kind::Client, name)));
+        all.filter_map(|(kind, name)| Some((self.series.clone()?, kind, name.clone())))
+    }
+
+    fn names(&self, party: &Party) -> bool {
+        if party.kind == Kind::Topic { &self.topics } else { &self.clients }.contains(&party.name)
+    }
+
     /// Hints of KL226, and of KL401 for a producer that compresses, have become warnings, although the user's
     /// files are no worse.
     fn with_todays_severity(mut self) -> Known {
@@ -100,6 +127,29 @@ fn nodes_of(finding: &Diagnostic) -> Vec<String> {
     names
 }
 
+fn names_of(finding: &Diagnostic, kind: Kind) -> BTreeSet<String> {
+    party::of(finding).iter().filter(|party| party.kind == kind).map(|party| party.name.clone()).collect()
+}
+
+fn hex(hash: u64) -> String {
+    format!("{hash:016x}")
+}
+
+/// Takes the topics that `baseline` knows out of a finding that lists several.
+pub fn keep_new_topics(finding: &mut Diagnostic, baseline: &Baseline) {
+    let known = party::of(finding).iter().filter(|party| baseline.has_party(finding, party));
+    let known = known.map(|party| party.name.clone()).collect();
+    party::leave_out(finding, &known);
+}
+
+/// The files for which `baseline` has the rule and the key of one of `findings`.
+pub fn files_with_alike<'b>(baseline: &'b Baseline, findings: &[Diagnostic]) -> Vec<&'b str> {
+    let reported = HashSet::from_iter(findings.iter().map(|d| (d.rule(), d.keys.first())));
+    let alike =
+        baseline.known.values().filter(|entry| reported.contains(&(entry.code.as_str(), entry.key.as_ref())));
+    distinct(alike.map(|entry| entry.file.as_str()))
+}
+
 #[derive(Deserialize)]
 struct Version {
     version: u64,
@@ -111,6 +161,19 @@ struct Written {
 }
 
 impl Baseline {
+    fn new(known: BTreeMap<u64, Known>) -> Baseline {
+        let mut baseline = Baseline { known, ..Baseline::default() };
+        baseline.index_parties();
+        baseline
+    }
+
+    fn index_parties(&mut self) {
+        self.by_party.clear();
+        for (fingerprint, entry) in &self.known {
+            self.by_party.extend(entry.parties().map(|key| (key, *fingerprint)));
+        }
+    }
+
     /// Parses a file that [`Baseline::text`] created.
     ///
     /// # Errors
@@ -130,24 +193,32 @@ impl Baseline {
                 Ok(fingerprint) => Ok((fingerprint, known.with_todays_severity())),
                 Err(_) => Err(format!("`{}` is not a fingerprint", known.fingerprint)),
             });
-        Ok(Baseline { known: known.collect::<Result<_, _>>()?, former: BTreeMap::new() })
+        Ok(Baseline::new(known.collect::<Result<_, _>>()?))
     }
 
     /// A baseline with all of `findings`.
     pub fn of(findings: &[Diagnostic], sources: &Sources, path_base: &PathBase) -> Baseline {
         let known = |d: &Diagnostic| Known {
             code: d.rule().to_owned(),
-            file: path_base.path(sources.name(d.primary.span.file)).into_owned(),
+            file: path_base.path(sources.name(d.found_at().file)).into_owned(),
             node: d.owner().map(str::to_owned),
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
             nodes: d.owner().map(|_| nodes_of(d)),
             severity: Some(d.severity.name().to_owned()),
-            fingerprint: format!("{:016x}", d.fingerprint),
+            topics: names_of(d, Kind::Topic),
+            clients: names_of(d, Kind::Client),
+            series: d.help_layout.series.map(hex),
+            fingerprint: hex(d.fingerprint),
         };
         let all = || findings.iter().flat_map(with_notes);
-        let former = all().filter_map(|d| Some((d.former_fingerprint?, d.fingerprint)));
-        Baseline { known: all().map(|d| (d.fingerprint, known(d))).collect(), former: former.collect() }
+        let mut baseline = Baseline::new(all().map(|d| (d.fingerprint, known(d))).collect());
+        for d in all() {
+            for former in d.former_fingerprint.into_iter().chain(d.help_layout.split_from) {
+                baseline.former.entry(former).or_default().push(d.fingerprint);
+            }
+        }
+        baseline
     }
 
     /// True if the finding is known, and has not become worse.
@@ -157,9 +228,35 @@ impl Baseline {
     }
 
     pub(crate) fn has(&self, finding: &Diagnostic) -> bool {
-        let known =
-            self.known.get(&finding.fingerprint).or_else(|| self.known.get(&finding.former_fingerprint?));
-        known.is_some_and(|known| known.covers(finding))
+        let parties = party::of(finding);
+        if !parties.is_empty() && parties.iter().all(|party| self.has_party(finding, party)) {
+            return true;
+        }
+
+        let entry = |fingerprint: Option<u64>| self.known.get(&fingerprint?);
+        let is_for_any = |known: &&Known| known.series.is_none() || parties.is_empty();
+        let is_for_these =
+            |known: &&Known| is_for_any(known) || parties.iter().all(|party| known.names(party));
+        let own =
+            entry(Some(finding.fingerprint)).or(entry(finding.help_layout.split_from)).filter(is_for_any);
+        let former = entry(finding.former_fingerprint).filter(is_for_these);
+        own.or(former).is_some_and(|known| known.covers(finding))
+    }
+
+    fn has_party(&self, finding: &Diagnostic, party: &Party) -> bool {
+        let Some(series) = finding.help_layout.series else { return false };
+        let fingerprint = self.by_party.get(&(hex(series), party.kind, party.name.clone()));
+        fingerprint.and_then(|own| self.known.get(own)).is_some_and(|known| known.covers(finding))
+    }
+
+    /// Its own entry for the same finding as an `entry` of another baseline.
+    fn counterpart(&self, fingerprint: u64, entry: &Known) -> Option<(&u64, &Known)> {
+        if let Some(own) = entry.parties().find_map(|key| self.by_party.get(&key)) {
+            return self.known.get_key_value(own);
+        }
+        self.known
+            .get_key_value(&fingerprint)
+            .filter(|(_, own)| own.series.is_none() || entry.series.is_none())
     }
 
     /// The number of known findings.
@@ -174,29 +271,43 @@ impl Baseline {
 
     /// The number of findings that it has and `other` does not.
     pub fn more_than(&self, other: &Baseline) -> usize {
-        self.known.keys().filter(|f| !other.known.contains_key(f)).count()
+        self.known
+            .iter()
+            .filter(|(fingerprint, entry)| other.counterpart(**fingerprint, entry).is_none())
+            .count()
     }
 
     /// The findings of `self` that are also in `found`, and those in files outside `folders`, which were not
     /// checked.
     pub fn pruned(&self, found: &Baseline, folders: &[String]) -> Baseline {
         let outside = |file: &str| !folders.iter().any(|folder| path::is_below(file, folder));
-        let kept = |(fingerprint, entry): (&u64, &Known)| {
-            if found.known.contains_key(fingerprint) {
-                return Some((*fingerprint, entry.clone()));
+        let mut kept = BTreeMap::new();
+        for (fingerprint, entry) in &self.known {
+            if let Some((now, current)) = found.counterpart(*fingerprint, entry) {
+                let (topics, clients) = (&entry.topics & &current.topics, &entry.clients & &current.clients);
+                kept.insert(*now, Known { topics, clients, fingerprint: hex(*now), ..entry.clone() });
+                continue;
             }
-            // A fingerprint that depended on part of a secret is replaced.
-            match found.former.get(fingerprint).and_then(|now| found.known.get_key_value(now)) {
-                Some((now, found)) => Some((*now, found.clone())),
-                None => outside(&entry.file).then(|| (*fingerprint, entry.clone())),
+
+            // A former fingerprint is replaced, because it may depend on part of a secret.
+            let successors = found.former.get(fingerprint).into_iter().flatten();
+            let mut successors =
+                Vec::from_iter(successors.filter_map(|now| Some((*now, found.known.get(now)?.clone()))));
+            successors.retain(|(_, new)| {
+                entry.series.is_none() || (&new.topics, &new.clients) == (&entry.topics, &entry.clients)
+            });
+            if successors.is_empty() && outside(&entry.file) {
+                kept.entry(*fingerprint).or_insert_with(|| entry.clone());
             }
-        };
-        Baseline { known: self.known.iter().filter_map(kept).collect(), former: BTreeMap::new() }
+            kept.extend(successors);
+        }
+        Baseline::new(kept)
     }
 
     /// Adds the findings of `other`.
     pub fn extend(&mut self, other: Baseline) {
         self.known.extend(other.known);
+        self.index_parties();
     }
 
     /// The contents of the file: one finding per line, sorted by place, so that changes are easy to review.

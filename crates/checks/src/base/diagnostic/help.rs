@@ -72,6 +72,13 @@ pub struct HelpLayout {
     pub(crate) former_key: Option<String>,
     /// Those of its nodes that only repeat the others, in further stages.
     pub(crate) in_other_stages: Vec<String>,
+    pub(crate) parties: super::concerned::Parties,
+    /// With parties: a fingerprint for which only their own findings are numbered.
+    pub(crate) series: Option<u64>,
+    /// The fingerprint of the finding from which it was split off.
+    pub(crate) split_from: Option<u64>,
+    /// Where the rule had the primary label, if that has moved to the line to change.
+    pub(crate) found_at: Option<Span>,
     /// The other findings of the same slip.
     pub(crate) notes: Vec<super::Diagnostic>,
 }

@@ -71,6 +71,8 @@ pub fn move_places(d: &mut Diagnostic, new: &dyn Fn(Span) -> Span) {
         *span = new(*span);
     }
 
+    layout.parties.move_places(new);
+    layout.found_at = layout.found_at.map(new);
     layout.trail = layout.trail.iter().copied().map(new).collect();
     layout.notes.iter_mut().for_each(|note| move_places(note, new));
 }
@@ -118,4 +120,10 @@ pub fn lets_nodes_run(rule: Code) -> bool {
 /// Its nodes, without those that only repeat them in further stages.
 pub fn own_nodes(d: &Diagnostic) -> &[String] {
     d.nodes.get(..d.nodes.len().saturating_sub(d.help_layout.in_other_stages.len())).unwrap_or_default()
+}
+
+/// Does the value at `place` show the fault, while the line to change is in a client or picks its file?
+pub fn is_marked_elsewhere(d: &Diagnostic, place: Span) -> bool {
+    let is_picked = d.help_layout.blamed.is_some() && d.primary.span.file != place.file;
+    is_picked || d.help_layout.found_at.is_some_and(|found| place.contains(found))
 }

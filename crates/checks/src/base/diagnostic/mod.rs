@@ -4,22 +4,27 @@
 
 mod baseline;
 pub mod code;
+pub(crate) mod concerned;
 pub(crate) mod deletion;
+mod fingerprints;
 pub(crate) mod grades;
 mod help;
 pub mod layout;
 pub mod mask;
 pub mod own_commands;
+pub mod party;
 mod secrets;
 pub(crate) mod trace;
 pub(crate) mod traits;
 
 use std::borrow::Cow;
+use std::cmp::Ordering;
 
 use crate::base::path_base::PathBase;
-pub use baseline::Baseline;
+pub use baseline::{Baseline, files_with_alike, keep_new_topics};
 pub use code::{Code, Meta};
 pub use deletion::{Deletion, real_name};
+pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
 pub(crate) use help::Blamed;
 pub use help::{HelpLayout, HelpPart, ProgramOption, Remedy, paragraphs};
@@ -149,7 +154,7 @@ pub struct Diagnostic {
     pub policy: Option<String>,
     /// Ways to fix it.
     pub fixes: Vec<Fix>,
-    /// A stable identity: see [`fingerprint`].
+    /// A stable identity: a hash of its rule, file, node and key.
     pub fingerprint: u64,
     /// Its fingerprint in older baselines, if these differ in whether its key is part of a secret, or know it
     /// together with another finding.
@@ -236,6 +241,11 @@ impl Diagnostic {
     /// What a change does to one cluster is never merged with what it does to another: each has its own steps.
     pub(crate) fn changed_cluster(&self) -> Option<ClusterRef> {
         if self.code.is_about_change() { self.cluster } else { None }
+    }
+
+    /// The place by which baselines and the settings of folders know it.
+    pub(crate) fn found_at(&self) -> Span {
+        self.help_layout.found_at.unwrap_or(self.primary.span)
     }
 
     fn add_uses(&mut self, value: Slice<'_>) {
@@ -405,23 +415,15 @@ impl Diagnostic {
 /// Sorts findings into the order that all outputs use (file, place, code, message), removes duplicates, hides
 /// secrets in their texts, and sets their fingerprints.
 pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &PathBase) {
-    diagnostics.order_by(|a, b| {
-        let place = |d: &Diagnostic| (d.primary.span.start, d.primary.span.end);
-        sources
-            .name(a.primary.span.file)
-            .cmp(sources.name(b.primary.span.file))
-            .then_with(|| place(a).cmp(&place(b)))
-            .then_with(|| a.code.cmp(&b.code))
-            .then_with(|| unmarked(&a.message).cmp(&unmarked(&b.message)))
-            .then_with(|| b.severity.cmp(&a.severity))
-    });
+    diagnostics.order_by(|a, b| order(a, b, Diagnostic::found_at, sources));
     // Nodes that share a value (through an anchor or a variable) share the finding about it.
     diagnostics.dedup_by(|a, b| {
         let same = a.rule() == b.rule()
-            && a.primary.span == b.primary.span
+            && a.found_at() == b.found_at()
             && a.changed_cluster() == b.changed_cluster()
             && unmarked(&a.message) == unmarked(&b.message);
         if same {
+            b.help_layout.parties.absorb(&mut a.help_layout.parties);
             for node in a.nodes.drain(..) {
                 if !b.nodes.contains(&node) {
                     b.nodes.push(node);
@@ -432,61 +434,26 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     });
     let secrets = Secrets::new(sources);
     let mut fingerprints = Fingerprints::default();
-    for d in diagnostics {
+    for d in diagnostics.iter_mut() {
         fingerprints.give(d, &secrets, sources, path_base);
     }
-}
-
-/// Counts the findings that have the same rule, path, node and key.
-#[derive(Default)]
-pub(crate) struct Fingerprints(reading::hash::HashMap<u64, u64>);
-
-impl Fingerprints {
-    /// Also hides the secrets, because a key may be part of one.
-    fn give(&mut self, d: &mut Diagnostic, secrets: &Secrets<'_>, sources: &Sources, path_base: &PathBase) {
-        let path = Fingerprints::path(d, sources, path_base);
-        d.help_layout.former_key = secrets::clean(d, secrets);
-        d.former_fingerprint = self.with_former_key(d, &path);
-        if let Some((owner, file)) = &d.help_layout.former_owner {
-            let base = fingerprint(d.rule(), &path_base.path(sources.name(*file)), Some(owner), &d.keys);
-            d.former_fingerprint = Some(mix(base, &0u64.to_le_bytes()));
-        }
-        d.fingerprint = self.next(d, &path, &d.keys);
-        for note in &mut d.help_layout.notes {
-            self.give(note, secrets, sources, path_base);
-        }
-    }
-
-    pub(crate) fn path<'s>(d: &Diagnostic, sources: &'s Sources, path_base: &PathBase) -> Cow<'s, str> {
-        path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)))
-    }
-
-    pub(crate) fn with_former_key(&mut self, d: &Diagnostic, path: &str) -> Option<u64> {
-        Some(self.next(d, path, std::slice::from_ref(d.help_layout.former_key.as_ref()?)))
-    }
-
-    pub(crate) fn next(&mut self, d: &Diagnostic, path: &str, keys: &[String]) -> u64 {
-        let base = fingerprint(d.rule(), path, d.owner(), keys);
-        let ordinal = self.0.entry(base).or_insert(0);
-        *ordinal += 1;
-        mix(base, &(*ordinal - 1).to_le_bytes())
+    if diagnostics.iter().any(|d| d.help_layout.found_at.is_some()) {
+        diagnostics.order_by(|a, b| order(a, b, |d| d.primary.span, sources));
     }
 }
 
-/// A hash of rule, path, node and key, never of a value, which may be a secret. FNV-1a, because it must not
-/// change.
-fn fingerprint(rule: &str, path: &str, node: Option<&str>, keys: &[String]) -> u64 {
-    let mut hash = mix(0xcbf2_9ce4_8422_2325, rule.as_bytes());
-    hash = mix(hash, path.as_bytes());
-    for part in node.into_iter().chain(keys.first().map(String::as_str)) {
-        hash = mix(mix(hash, b"\0"), part.as_bytes());
-    }
-    hash
-}
-
-fn mix(mut hash: u64, bytes: &[u8]) -> u64 {
-    for b in bytes {
-        hash = (hash ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3);
-    }
-    hash
+/// By the file and the bytes of a `place`, then by rule and message.
+pub(crate) fn order(
+    a: &Diagnostic,
+    b: &Diagnostic,
+    place: fn(&Diagnostic) -> Span,
+    sources: &Sources,
+) -> Ordering {
+    let key = |span: Span| (sources.name(span.file), span.start, span.end);
+    let rule = |d: &Diagnostic| (d.code, d.help_layout.parties.is_split_off);
+    key(place(a))
+        .cmp(&key(place(b)))
+        .then_with(|| rule(a).cmp(&rule(b)))
+        .then_with(|| unmarked(&a.message).cmp(&unmarked(&b.message)))
+        .then_with(|| b.severity.cmp(&a.severity))
 }

@@ -317,6 +317,11 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
         let key = std::mem::replace(key, mask::HIDDEN.to_owned());
         former = (i == 0).then_some(key).or(former);
     }
+    for party in &mut d.help_layout.parties.all {
+        if let Some(masked) = near.clean_marked(&party.name, &[], mask::HIDDEN) {
+            party.name = masked;
+        }
+    }
     clean_texts(d, &near);
     former
 }

@@ -3,6 +3,7 @@
 pub(crate) mod advice;
 pub(crate) mod alike;
 mod blame;
+mod caller;
 mod correction;
 mod damage;
 mod message;
@@ -11,6 +12,7 @@ pub(crate) mod task;
 
 use std::borrow::Cow;
 
+use crate::base::diagnostic::concerned::{Kind, Parties, Party, SharedCause};
 use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 use crate::base::diagnostic::{
     Code, Deletion, Effect, Fix, Label, MOST_COMPARED, ProgramOption, RefusedBy, Remedy, Severity, add_label,
@@ -18,6 +20,7 @@ use crate::base::diagnostic::{
 };
 pub(crate) use advice::Advice;
 pub(crate) use blame::Blame;
+pub(crate) use caller::Caller;
 pub(crate) use correction::{Correction, Meant};
 pub(crate) use damage::Damage;
 use knowledge::kafka::placeholder;
@@ -28,7 +31,7 @@ use model::connections::audience::Audience;
 use model::{ClusterRef, Node, NodeRef};
 use reading::hash::HashSet;
 use reading::source::{FileId, Span};
-use reading::text::{Slice, Text};
+use reading::text::{HOLE, Slice, Text};
 
 /// Where checks put their findings.
 pub(crate) type Sink = Vec<Finding>;
@@ -83,6 +86,11 @@ pub(crate) struct Finding {
     pub(crate) nodes: Vec<NodeRef>,
     /// A name that settings and baselines know in place of a node: a client, or a node that was removed.
     pub(crate) program: Option<String>,
+    pub(crate) parties: Parties,
+    /// They become parties in printing.
+    pub(crate) callers: Vec<Caller>,
+    /// The related label on the line to change, if no fix shows that.
+    pub(crate) to_change: Option<Span>,
     pub(crate) compared: Vec<(NodeRef, Span)>,
     pub(crate) keys: Vec<String>,
     pub(crate) policy: Option<String>,
@@ -171,6 +179,9 @@ impl Finding {
             client: None,
             nodes: Vec::new(),
             program: None,
+            parties: Parties::default(),
+            callers: Vec::new(),
+            to_change: None,
             compared: Vec::new(),
             keys: Vec::new(),
             policy: None,
@@ -419,6 +430,36 @@ impl Finding {
         if !self.nodes.iter().rev().take(MOST_COMPARED).any(|known| *known == node) {
             self.nodes.push(node);
         }
+    }
+
+    /// Says that it is about this topic, so that a baseline does not take it for another.
+    pub(crate) fn topic(self, name: &str) -> Finding {
+        let place = self.primary.span;
+        self.topics([(name, place)])
+    }
+
+    /// The same for several, each with the place of its fault.
+    pub(crate) fn topics<'n>(mut self, all: impl IntoIterator<Item = (&'n str, Span)>) -> Finding {
+        for (name, place) in all {
+            self.parties.all.push(Party {
+                kind: Kind::Topic,
+                name: name.replace(HOLE, "*"),
+                place: Some(place),
+            });
+        }
+        self
+    }
+
+    /// The same for a client. A finding on a client's own line does not need it.
+    pub(crate) fn caller(mut self, caller: Caller) -> Finding {
+        self.callers.push(caller);
+        self
+    }
+
+    /// See [`SharedCause`]. People see the findings with the same one together.
+    pub(crate) fn shared_cause(mut self, message: String, setting: Option<(Span, String)>) -> Finding {
+        self.parties.cause = Some(Box::new(SharedCause { message, setting }));
+        self
     }
 
     /// Sets the cluster.

@@ -1,6 +1,6 @@
 //! KL221, KL226, KL227, KL228, KL241: the addresses that a broker advertises, and where they lead.
 //!
-//! Each advertised broker listener is checked once and gets at most one of these findings.
+//! Each advertised broker listener is checked once and gets at most one of these findings, or one for each program that it misleads.
 
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, only_inner_published, publish_fix};
@@ -28,11 +28,17 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
         for advertised in node.advertised_listeners() {
             let between = is_between_brokers(node, advertised.listener.name);
-            let found = look.listener(node, &advertised, between).or_else(|| {
-                misspelt_host::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
-            });
-            let Some(finding) = found else { continue };
-            out.push(finding.node(node).key(advertised.setting.key()));
+            let mut found = look.listener(node, &advertised, between);
+            if found.is_empty() {
+                found.extend(misspelt_host::judge(
+                    cx,
+                    Code::KL227,
+                    node,
+                    advertised.listener.host,
+                    look.in_one_project,
+                ));
+            }
+            out.extend(found.into_iter().map(|finding| finding.node(node).key(advertised.setting.key())));
         }
     }
 }
@@ -58,19 +64,17 @@ struct Look<'c, 'm> {
 }
 
 impl<'m> Look<'_, 'm> {
-    fn listener(
-        &self,
-        node: &'m Node,
-        advertised: &AdvertisedListener<'m>,
-        between: bool,
-    ) -> Option<Finding> {
-        let (host, port, own) =
-            (advertised.listener.host()?, advertised.listener.port()?, advertised.opened.port()?);
+    fn listener(&self, node: &'m Node, advertised: &AdvertisedListener<'m>, between: bool) -> Vec<Finding> {
+        let (Some(host), Some(port), Some(own)) =
+            (advertised.listener.host(), advertised.listener.port(), advertised.opened.port())
+        else {
+            return Vec::new();
+        };
         if host.is_empty() {
-            return self.no_host(node, advertised, between, own);
+            return Vec::from_iter(self.no_host(node, advertised, between, own));
         }
         if address::is_wildcard(host) || own == 0 {
-            return None;
+            return Vec::new();
         }
 
         // Reserved, so that no name server ever knows such a name (RFC 2606).
@@ -83,23 +87,38 @@ impl<'m> Look<'_, 'm> {
              (UnknownHostException).",
                 )
                 .advise("Advertise the name of the machine.");
-            return Some(finding);
+            return vec![finding];
+        }
+        if address::is_loopback(host)
+            && let Some(finding) = self.loopback(node, advertised, between)
+        {
+            return vec![finding];
         }
 
+        let mut found = self.callers.sent_astray(self.cx, node, advertised);
+        if found.is_empty() {
+            found.extend(self.address(node, advertised, between, (port, own)));
+        }
+        found
+    }
+
+    /// What is wrong with an address that misleads no known program.
+    fn address(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        (port, own): (u16, u16),
+    ) -> Option<Finding> {
+        let host = advertised.listener.host()?;
         if address::is_loopback(host) {
-            let found = self
-                .loopback(node, advertised, between)
-                .or_else(|| self.callers.sent_astray(self.cx, node, advertised))
-                .or_else(|| self.machine(node, advertised, false, (port, own)));
+            let found = self.machine(node, advertised, false, (port, own));
             if found.is_none() && between {
                 return unopened_port(node, advertised, (port, own), between && self.has_no_forwarding);
             }
             return found;
         }
 
-        if let Some(finding) = self.callers.sent_astray(self.cx, node, advertised) {
-            return Some(finding);
-        }
         if let Some(finding) = unopened_port(node, advertised, (port, own), between && self.has_no_forwarding)
         {
             return Some(finding);

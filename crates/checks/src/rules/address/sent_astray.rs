@@ -1,16 +1,30 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
 use super::for_others;
+use crate::base::finding::Caller;
 use crate::base::prelude::*;
 use model::connections::{Onward, Place, default_host};
 
 const ONLY_FIRST: &str =
     "Only the first connection works: after that, a client uses the address that the listener advertises.";
 
+/// The programs that get a finding of their own for one listener. Each broker repeats them.
+const MOST_PROGRAMS: usize = 100;
+/// How many of the other programs the first finding shows.
+const MOST_LABELS: usize = 3;
+
 /// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
 pub(super) struct Callers<'c, 'm> {
     by_listener: HashMap<&'m str, Vec<&'c Connection<'m>>>,
     all: &'c [Connection<'m>],
+}
+
+/// A program that is sent to an address which does not work for it.
+struct Astray<'c, 'm> {
+    caller: &'c Connection<'m>,
+    onward: Onward,
+    /// It has further addresses for this listener.
+    asks_again: bool,
 }
 
 impl<'c, 'm> Callers<'c, 'm> {
@@ -63,25 +77,75 @@ impl<'c, 'm> Callers<'c, 'm> {
         })
     }
 
-    /// Reports a program that is sent to this address, but cannot reach the broker there.
+    /// Reports each program that is sent to this address, but cannot reach the broker there.
     pub(super) fn sent_astray(
         &self,
         cx: &Context<'m>,
         broker: &'m Node,
         advertised: &AdvertisedListener<'m>,
-    ) -> Option<Finding> {
-        let callers = self.by_listener.get(advertised.listener.name)?;
+    ) -> Vec<Finding> {
+        let mut found: Vec<Finding> = Vec::new();
+        for program in self.astray(cx, broker, advertised) {
+            let has_room = found.len() < MOST_PROGRAMS;
+            let own = has_room.then(|| self.finding(cx, broker, advertised, &program));
+            let Some(first) = found.first_mut() else {
+                found.extend(own);
+                continue;
+            };
+
+            // Comments and older baselines only know the rule and the severity of the first.
+            if let Some(mut own) = own.filter(|own| (own.code, own.severity) == (first.code, first.severity))
+            {
+                own.parties.is_split_off = true;
+                found.push(own);
+                continue;
+            }
+            if first.callers.len() <= MOST_LABELS {
+                let label = format!("{} is sent there, too", caller_of(program.caller));
+                first.push_related(program.caller.asked.span(), label);
+            }
+            first.callers.push(Caller::of(program.caller));
+        }
+        found
+    }
+
+    fn astray(
+        &self,
+        cx: &Context<'m>,
+        broker: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+    ) -> Vec<Astray<'c, 'm>> {
+        let (mut all, mut positions) = (Vec::<Astray<'_, '_>>::new(), HashMap::default());
         // The servers of one list are next to each other, and end up in the same place.
         let mut last = None;
-        let mut astray = callers.iter().filter_map(|caller| {
+        for caller in self.by_listener.get(advertised.listener.name).into_iter().flatten() {
             last.take_if(|(place, _)| *place != caller.place);
             let follow = || (caller.place, caller.onward(cx.model, broker, &advertised.listener));
             let (_, onward) = *last.get_or_insert_with(follow);
-            matches!(onward, Onward::Itself | Onward::UnknownName | Onward::OutOfReach | Onward::NoListener)
-                .then_some((caller, onward))
-        });
-        let (caller, onward) = astray.next()?;
+            if !matches!(
+                onward,
+                Onward::Itself | Onward::UnknownName | Onward::OutOfReach | Onward::NoListener
+            ) {
+                continue;
+            }
 
+            let position = *positions.entry(caller.caller).or_insert(all.len());
+            match all.get_mut(position) {
+                Some(known) => known.asks_again = true,
+                None => all.push(Astray { caller, onward, asks_again: false }),
+            }
+        }
+        all
+    }
+
+    fn finding(
+        &self,
+        cx: &Context<'m>,
+        broker: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        program: &Astray<'c, 'm>,
+    ) -> Finding {
+        let &Astray { caller, onward, asks_again } = program;
         let (name, told) = (&caller_of(caller), advertised.listener.entry.as_str());
         let address = told.split_once("://").map_or(told, |(_, address)| address);
         let host = advertised.listener.host.as_str();
@@ -123,17 +187,13 @@ impl<'c, 'm> Callers<'c, 'm> {
         let mut finding = Finding::at(code, advertised.listener.entry, message)
             .label(label)
             .related_value(caller.asked, format!("{name} connects here first"))
-            .related_value(advertised.opened.entry, "the listener that answers");
-        let mut astray = astray.peekable();
-        let has_others = astray.peek().is_some();
-        for (other, _) in astray.filter(|(other, _)| other.caller != caller.caller).take(3) {
-            finding = finding.related_value(other.asked, format!("{} is sent there, too", caller_of(other)));
-        }
+            .related_value(advertised.opened.entry, "the listener that answers")
+            .caller(Caller::of(caller));
 
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
         let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
-        if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.iter().all(is_far))
-        {
+        let mut callers = self.by_listener.get(advertised.listener.name).into_iter().flatten();
+        if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.all(is_far)) {
             finding = finding.severity(Severity::Info);
         }
 
@@ -141,29 +201,28 @@ impl<'c, 'm> Callers<'c, 'm> {
             && onward == Onward::UnknownName
             && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
-            return Some(
-                finding
-                    .help("A short name only counts in its own namespace.")
-                    .advise(format!("Advertise {host}.{space} instead.")),
-            );
+            return finding
+                .help("A short name only counts in its own namespace.")
+                .advise(format!("Advertise {host}.{space} instead."));
         }
         if onward == Onward::OutOfReach {
-            return Some(finding.help(ONLY_FIRST).advise(format!(
+            return finding.help(ONLY_FIRST).advise(format!(
                 "Put {} on a network on which {broker} has the name {host}.",
                 runner.unwrap_or(name)
-            )));
+            ));
         }
 
         let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
         if let Some(other) = self.better_address(cx, broker, caller) {
-            // The finding stays as long as another program is sent there, and becomes KL226 if the listener is of no use on the host either.
+            // The finding stays as long as another of its addresses leads there, and becomes KL226 if the listener is of no use on the host either.
             let is_published = |port| matches!(cx.model.through(broker, port), Through::To(_, target) if Some(target) == advertised.opened.port());
-            let is_enough = !has_others
+            let is_enough = !asks_again
                 && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
             let can_fix = is_enough && !caller.asked.as_str().contains('/');
             let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
+            finding.to_change = Some(caller.asked.span());
             let advice = format!("Connect to another listener, such as {other}.");
-            return Some(finding.help(ONLY_FIRST).advise(advice).fix_if(fix));
+            return finding.help(ONLY_FIRST).advise(advice).fix_if(fix);
         }
 
         if let Place::Container(at) = caller.place
@@ -182,7 +241,7 @@ impl<'c, 'm> Callers<'c, 'm> {
             let then =
                 if is_direct { String::new() } else { format!("Then point {name} at {service}:{own}.") };
             let fix = if is_direct && is_alone { fix } else { None };
-            return Some(finding.help(ONLY_FIRST).advise(lines).advise(then).fix_if(fix));
+            return finding.help(ONLY_FIRST).advise(lines).advise(then).fix_if(fix);
         }
 
         let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
@@ -190,17 +249,15 @@ impl<'c, 'm> Callers<'c, 'm> {
             if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
         if is_shut && asks_it && onward == Onward::Itself {
             let listener = advertised.listener.name;
-            return Some(
-                finding
-                    .help("The listener is also bound to loopback, so even the first connection is refused.")
-                    .advise(format!(
-                        "Write {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
-                        address::host_of(caller.asked.as_str())
-                    )),
-            );
+            return finding
+                .help("The listener is also bound to loopback, so even the first connection is refused.")
+                .advise(format!(
+                    "Write {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
+                    address::host_of(caller.asked.as_str())
+                ));
         }
 
-        Some(finding.help(ONLY_FIRST).advise(match caller.place {
+        finding.help(ONLY_FIRST).advise(match caller.place {
             Place::Container(_) => format!(
                 "Give the broker a listener that advertises {} and the port that it opens, \
                  and point {name} at it.",
@@ -211,6 +268,6 @@ impl<'c, 'm> Callers<'c, 'm> {
                 "Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
                  containers."
             ),
-        }))
+        })
     }
 }

@@ -92,7 +92,8 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
         .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
         .help(format!("Brokers with {AUTOMATIC}=false do not create it either."))
         .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", create)))
-        .key("--topic");
+        .key("--topic")
+        .topic(topic.as_str());
     Some(finding)
 }
 

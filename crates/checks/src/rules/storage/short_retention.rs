@@ -25,7 +25,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         // Any other short time may be deliberate: it is the usual way to empty a topic.
         if let Some(days) = days_in_seconds(ms) {
             let name = format!("retention.ms of topic {}", topic.name);
-            out.push(finding(&name, ms, Some(days), value.slice().trim()).key("retention.ms"));
+            out.push(
+                finding(&name, ms, Some(days), value.slice().trim())
+                    .key("retention.ms")
+                    .topic(topic.name.as_str()),
+            );
         }
     }
 }

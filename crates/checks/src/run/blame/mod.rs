@@ -7,6 +7,7 @@
 pub(crate) mod fold;
 mod matching;
 mod repair;
+mod wrong_file;
 
 use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS, OLD_FIRST_VOTERS};
 use crate::base::context::revision::Revision;
@@ -17,7 +18,8 @@ use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
 use model::{Clusters, change};
-use repair::{Repair, SharedLines};
+use repair::{Repair, SharedLines, without_derived};
+use wrong_file::Files;
 
 /// How many nodes one help has advice for.
 const MOST_ADVISED: usize = 8;
@@ -69,8 +71,12 @@ fn assign_in<'m>(
         return;
     }
 
-    let shared = SharedLines::new(cx, cluster, &outliers);
-    let repairs = Vec::from_iter(outliers.iter().map(|outlier| Repair::new(cx, outlier, &shared)));
+    let to_repair = Vec::from_iter(outliers.iter().map(without_derived));
+    let (shared, files) = (SharedLines::new(cx, cluster, &to_repair), Files::new(cx, cluster, &to_repair));
+    let repairs = Vec::from_iter(to_repair.iter().map(|outlier| match files.wrong_one(outlier) {
+        Some(wrong) => Repair::of_file(outlier, wrong),
+        None => Repair::new(cx, outlier, &shared),
+    }));
     let causes = matching::causes(found, &outliers, cx.sources);
     for (finding, causes) in found.iter_mut().zip(causes) {
         blame(finding, &Vec::from_iter(causes.iter().filter_map(|at| repairs.get(*at))));

@@ -1,5 +1,6 @@
 //! The labels, the advice and the edits that correct one outlier.
 
+use super::wrong_file::WrongFile;
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{variable_line, written};
@@ -25,6 +26,8 @@ enum Action<'m> {
     Paste(Assignments<'m>),
     /// A pasted line would replace variables, or change other nodes too. This says what to do instead.
     Say(String),
+    /// The values are right for the node whose file this is.
+    Pick(WrongFile),
 }
 
 impl<'m> Repair<'m> {
@@ -43,7 +46,7 @@ impl<'m> Repair<'m> {
         let can_paste = is_missing || has_lines && whole_lines.is_some();
         let action = match assignments {
             Some(all) if !is_shared && !is_template && can_paste => Action::Paste(all),
-            _ if is_shared => Action::Say(for_one_node(outlier)),
+            _ if is_shared => Action::Say(format!("{} for {node} alone", set_all(outlier))),
             _ => Action::Say(in_words(cx, outlier)),
         };
 
@@ -56,6 +59,16 @@ impl<'m> Repair<'m> {
         };
         let labels = outlier.changes.iter().filter_map(|change| label(node, change, is_shared)).collect();
         Repair { outlier, labels, edits, action, is_shared }
+    }
+
+    pub(super) fn of_file(outlier: &'m Outlier<'m>, wrong: WrongFile) -> Repair<'m> {
+        let mut labels = vec![wrong.label.clone()];
+        for part in outlier.changes.iter().filter_map(|change| change.written) {
+            labels
+                .push(Label { span: part.span(), message: format!("not meant for {}", outlier.node).into() });
+        }
+        let edits = wrong.fix.as_ref().map(|fix| fix.edits.clone());
+        Repair { outlier, labels, edits, action: Action::Pick(wrong), is_shared: false }
     }
 
     /// The findings with the same cause are one slip.
@@ -78,6 +91,10 @@ impl<'m> Repair<'m> {
 
         match &self.action {
             Action::Paste(assignments) => assignments.advice_after(lead),
+            Action::Pick(wrong) if wrong.is_missing => {
+                format!("{reason}. {} {}.", wrong.advice, set_all(self.outlier)).into()
+            }
+            Action::Pick(wrong) => format!("{reason}. {}", wrong.advice).into(),
             Action::Say(action) => format!("{lead} {action}.").into(),
         }
     }
@@ -85,6 +102,10 @@ impl<'m> Repair<'m> {
 
 /// One fix for all `repairs`, because the finding stays without any one of them.
 pub(super) fn fix(repairs: &[&Repair<'_>]) -> Option<Fix> {
+    if let [Repair { action: Action::Pick(wrong), .. }] = repairs {
+        return wrong.fix.clone();
+    }
+
     let edits: Vec<Vec<Edit>> = repairs.iter().map(|repair| repair.edits.clone()).collect::<Option<_>>()?;
     let changes = Vec::from_iter(repairs.iter().flat_map(|repair| &repair.outlier.changes));
     let nodes = join_nodes(repairs.iter().map(|repair| repair.outlier.node));
@@ -95,6 +116,26 @@ pub(super) fn fix(repairs: &[&Repair<'_>]) -> Option<Fix> {
         _ => format!("correct {} of {nodes}", join_names(&distinct(changes.iter().map(|change| change.key)))),
     };
     Fix::of(message, edits.into_iter().flatten())
+}
+
+/// `outlier` without the changes that its first one brings about, as `kafka${ID}` follows from `ID`.
+pub(super) fn without_derived<'m>(outlier: &Outlier<'m>) -> Outlier<'m> {
+    let mut rest = outlier.clone();
+    if let Some(first) = outlier.changes.first() {
+        rest.changes.retain(|change| change.mistake == first.mistake || !follows_from(change, first));
+    }
+    rest
+}
+
+fn follows_from(change: &Change<'_>, first: &Change<'_>) -> bool {
+    let (Some(value), Some(source)) = (change.written, first.written) else { return false };
+    let mut then = value.as_str().to_owned();
+    for (start, old) in value.as_str().rmatch_indices(source.as_str()) {
+        if value.range(start..start + old.len()).span() == source.span() {
+            then.replace_range(start..start + old.len(), &first.meant);
+        }
+    }
+    then == change.meant
 }
 
 fn is_short(change: &Change<'_>) -> bool {
@@ -158,7 +199,7 @@ fn new_value(outlier: &Outlier<'_>, change: &Change<'_>) -> Option<String> {
     Some(new.trim().to_owned())
 }
 
-fn for_one_node(outlier: &Outlier<'_>) -> String {
+fn set_all(outlier: &Outlier<'_>) -> String {
     let mut settings = Vec::new();
     for change in &outlier.changes {
         let name = spelled(outlier.node, change.key);
@@ -168,7 +209,7 @@ fn for_one_node(outlier: &Outlier<'_>) -> String {
         });
     }
     settings.dedup();
-    format!("set {} for {} alone", settings.join(" and "), outlier.node)
+    format!("set {}", settings.join(" and "))
 }
 
 fn in_words(cx: &Context<'_>, outlier: &Outlier<'_>) -> String {

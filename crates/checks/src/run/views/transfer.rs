@@ -41,6 +41,9 @@ impl<'m> Transfer<'m> {
             label.span = self.place(label.span);
         }
 
+        let mut parties = std::mem::take(&mut printed.help_layout.parties);
+        parties.move_places(|place| self.place(place));
+
         let (mut nodes, mut program) = (Vec::new(), None);
         for name in &printed.nodes {
             match self.nodes.get(name.as_str()) {
@@ -60,6 +63,7 @@ impl<'m> Transfer<'m> {
             cluster: self.cluster(&printed),
             nodes,
             blame,
+            parties,
             program: program.cloned(),
             advice: layout::advice(&printed).into_iter().map(advice).collect(),
             // The help already has it.

@@ -8,6 +8,7 @@ pub(super) const LISTENERS: &str = "listeners";
 pub(super) const ADVERTISED: &str = "advertised.listeners";
 
 /// A value of one node that the rest of its cluster speaks against. By itself, it is never a finding.
+#[derive(Clone)]
 pub(crate) struct Outlier<'m> {
     pub(crate) node: &'m Node,
     /// They only work together. The first one gets the label.
@@ -21,6 +22,7 @@ pub(crate) struct Outlier<'m> {
 }
 
 /// What a part of a setting should be.
+#[derive(Clone)]
 pub(crate) struct Change<'m> {
     pub(crate) mistake: Mistake,
     pub(crate) key: &'static str,

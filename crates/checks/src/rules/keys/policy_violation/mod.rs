@@ -48,9 +48,9 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
             let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == policy.key);
             let title =
                 topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
-            out.extend(
-                set.and_then(|(_, set)| judge(policy, &title, topic.span, Value::written(set.slice())?)),
-            );
+            let found =
+                set.and_then(|(_, set)| judge(policy, &title, topic.span, Value::written(set.slice())?));
+            out.extend(found.map(|finding| finding.topic(topic.name.as_str())));
         }
     }
 }

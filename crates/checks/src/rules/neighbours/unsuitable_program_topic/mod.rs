@@ -16,7 +16,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         topics().filter(|topic| policy(topic).is_some()).map(|topic| topic.name.as_str()).collect();
     for topic in topics() {
         let has_policy = with_policy.contains(topic.name.as_str());
-        out.extend(beside(cx).find_map(|n| judge(n, topic, has_policy).or_else(|| journal(n, topic))));
+        let found = beside(cx).find_map(|n| judge(n, topic, has_policy).or_else(|| journal(n, topic)));
+        out.extend(found.map(|finding| finding.topic(topic.name.as_str())));
     }
 }
 

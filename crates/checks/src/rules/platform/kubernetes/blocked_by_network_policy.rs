@@ -1,6 +1,7 @@
 //! KL251: a NetworkPolicy that lets no connection through which a node needs.
 
 use super::operator_labels;
+use crate::base::finding;
 use crate::base::prelude::*;
 use model::connections::Place;
 use model::{Labels, NetworkPolicy, NodeRef, Resources};
@@ -179,9 +180,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Pods often get the address from a ConfigMap that they all share. The policy then shows which ones use it.
 fn blocked_clients(cx: &OneCluster<'_>, node: &Node, incoming: &Isolation<'_>, out: &mut Sink) {
     let (mut blocked, mut in_use) = (Vec::new(), HashSet::default());
-    for caller in clients(cx, node) {
+    for (caller, client) in clients(cx, node) {
         match incoming.blocks(caller.end, &caller, node) {
-            Some(finding) => blocked.push((caller.place, finding)),
+            Some(finding) => blocked.push((caller.place, finding.caller(client))),
             None => _ = in_use.insert(caller.place),
         }
     }
@@ -286,8 +287,8 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
 }
 
 /// The programs in other pods that ask the node.
-fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = Caller<'m>> {
-    let mut callers: Vec<Caller<'m>> = cx
+fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = (Caller<'m>, finding::Caller)> {
+    let mut callers: Vec<_> = cx
         .connections()
         .iter()
         .filter_map(|connection| {
@@ -297,15 +298,16 @@ fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = Caller<
                 return None;
             };
             let labels = Some(cx.model.pod_of(at)?.labels.as_slice()).filter(|labels| !labels.is_empty());
-            Some(Caller {
+            let caller = Caller {
                 name: caller_of(connection),
                 place: connection.asked.span(),
                 end: End { labels, namespace: cx.model.namespace(at) },
                 node: None,
                 listener: answer.listener,
-            })
+            };
+            Some((caller, finding::Caller::of(connection)))
         })
         .collect();
-    callers.dedup_by(|a, b| a.name == b.name);
+    callers.dedup_by(|(a, _), (b, _)| a.name == b.name);
     callers.into_iter()
 }

@@ -315,14 +315,52 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
     };
 
     let nodes = join_nodes(brokers.iter());
-    let finding =
-        Finding::at(code, place, message).label(label(relation)).severity(severity).help(help).key(KEY);
+    let finding = Finding::at(code, place, message)
+        .label(label(relation))
+        .severity(severity)
+        .help(help)
+        .key(KEY)
+        .topic(name);
     if own.is_none()
         && let Some(setting) = brokers.iter().find_map(|n| n.settings.get(KEY))
     {
+        let finding = inherited(finding, relation, in_sync, brokers);
         return Some(finding.related_value(setting.place(), format!("{KEY} of {nodes}")));
     }
     Some(finding.related_value(replicas.slice().trim(), "the number of replicas"))
+}
+
+/// What people read if several topics get a minimum from the brokers that is too high for them.
+fn inherited(finding: Finding, relation: Relation, in_sync: i64, brokers: &[&Node]) -> Finding {
+    let mut numbers = brokers.iter().filter_map(|node| number(node, "min.insync.replicas"));
+    let Some(setting) = numbers.find_map(|one| one.setting.filter(|_| one.value == in_sync)) else {
+        return finding;
+    };
+
+    let (fault, why) = match relation {
+        Relation::Fails => (
+            "which is more than the number of replicas of",
+            "These topics reject every write with acks=all (NotEnoughReplicasException).",
+        ),
+        _ => (
+            "so all replicas must be in sync for",
+            "When one broker is down, these topics reject writes with acks=all.",
+        ),
+    };
+    let or_lower = match in_sync {
+        ..=2 => {
+            "Or set min.insync.replicas to 1, if you can afford to lose acknowledged messages with one broker."
+        }
+        _ => "Or set min.insync.replicas below their number of replicas.",
+    };
+    let has_brokers = usize::try_from(in_sync).is_ok_and(|minimum| minimum < brokers.len());
+    let on_brokers = if has_brokers { "" } else { " on as many brokers" };
+    let help =
+        format!("{why} Give each of them {} replicas{on_brokers}. {or_lower}", in_sync.saturating_add(1));
+    finding.shared_cause(
+        format!("min.insync.replicas is {in_sync}, {fault}"),
+        Some((setting.place().span(), help)),
+    )
 }
 
 fn raise_stored_value(cx: &OneCluster<'_>, node: &Node) -> Advice {

@@ -261,6 +261,11 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
             brokers.count
         ))
         .replacing(replicas.slice().trim(), brokers.count)
+        .topic(name.as_str())
+        .shared_cause(
+            format!("the cluster has {}, which is not enough for the replicas of", brokers.describe()),
+            None,
+        )
 }
 
 /// A cluster counts as usable without transactions or share groups. The broker that a client asks creates the topic.

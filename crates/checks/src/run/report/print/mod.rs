@@ -1,10 +1,12 @@
 //! Puts faults into words. Apart from masking, only this folder reads a message or a help.
 
 mod blamed;
+mod clients;
 mod former_names;
 mod help;
 mod names;
 pub(crate) mod repeats;
+mod to_change;
 
 use super::merge::{Fault, numbered_node};
 use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
@@ -13,6 +15,7 @@ use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
 use crate::run::variants::sharing::{Sharing, Users};
 use crate::run::variants::stages::{StageNeeds, stage_of};
+use clients::Clients;
 use former_names::FormerNames;
 use knowledge::script::unit_of_drop_in;
 use model::Variant;
@@ -42,6 +45,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
 
     let former_names = FormerNames::new(cx.model);
     let host_variables = HostVariables::default();
+    let clients = Clients::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
         let has_same_help = help::is_same_for_all(cx, &fault);
@@ -74,10 +78,15 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
             }
         }
 
+        clients.add_to(cx, finding);
+        finding.parties.move_places(|place| cx.sources.origin(place));
+        let to_change =
+            finding.to_change.filter(|_| finding.blame.is_none()).map(|place| cx.sources.origin(place));
+
         let mut diagnostic = diagnostic(cx, fault);
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
-        printed.push(Printed { diagnostic, gist, variants, stage });
+        printed.push(Printed { diagnostic, gist, variants, stage, to_change });
     }
     printed
 }
@@ -161,6 +170,10 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             former_owner: finding.former_owner,
             former_key: None,
             in_other_stages: Vec::new(),
+            parties: finding.parties,
+            series: None,
+            split_from: None,
+            found_at: None,
             notes: Vec::new(),
         },
         primary: finding.primary,

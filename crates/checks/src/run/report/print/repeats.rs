@@ -2,7 +2,7 @@
 
 use std::mem;
 
-use super::names;
+use super::{names, to_change};
 use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
 use crate::run::variants::sharing::short_names;
@@ -17,6 +17,7 @@ pub(crate) struct Printed<'m> {
     pub(super) gist: Gist,
     pub(super) variants: Vec<&'m Variant>,
     pub(super) stage: Option<&'m Stage>,
+    pub(super) to_change: Option<Span>,
 }
 
 /// What a finding says and where, whichever deployment it is about.
@@ -109,7 +110,7 @@ pub(crate) struct Twins(HashMap<Twin, Twin>);
 type Twin = (Code, Span, Severity, Option<String>);
 
 fn as_twin(finding: &Diagnostic) -> Twin {
-    (finding.code, finding.primary.span, finding.severity, finding.nodes.first().cloned())
+    (finding.code, finding.found_at(), finding.severity, finding.nodes.first().cloned())
 }
 
 impl Twins {
@@ -133,7 +134,8 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
     let mut stages: HashMap<usize, Vec<&Stage>> = HashMap::default();
-    for Printed { mut diagnostic, gist, variants, stage } in all {
+    for Printed { mut diagnostic, gist, variants, stage, to_change } in all {
+        to_change::mark(&mut diagnostic, to_change);
         let identity = (gist, diagnostic.policy.clone(), diagnostic.changed_cluster());
         let position =
             *positions.entry(identity).or_default().entry(diagnostic.severity).or_insert(kept.len());
@@ -155,6 +157,7 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
         } else if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
             mem::swap(first, &mut diagnostic);
         }
+        first.help_layout.parties.absorb(&mut diagnostic.help_layout.parties);
         diagnostic.nodes.iter().for_each(|node| first.add_node(node));
         // Only the label of a values file or an overlay leads to a value from a whole file.
         let names_variant = |span: Span| span.end == 0 && first.help_layout.trail.contains(&span);

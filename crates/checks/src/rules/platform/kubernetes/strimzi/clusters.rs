@@ -201,13 +201,21 @@ fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&Topic
     let topics = created.iter().filter_map(|topic| Some((topic.name.as_str(), topic.replicas.as_ref()?)));
     let mut all = topics.filter(|(_, replicas)| replicas.as_str().parse().is_ok_and(|n: u32| n > brokers));
     let fix = Fix::replace_all(all.clone().map(|(_, replicas)| (replicas.slice(), brokers)));
+    let places = all.clone().map(|(name, replicas)| (name, replicas.span()));
     let (name, replicas) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
-    let message = format!("the topic {name} has {replicas} replicas, but {} has only {has}", cluster.name);
+    let mut message =
+        format!("the topic {name} has {replicas} replicas, but {} has only {has}", cluster.name);
+    let others = Vec::from_iter(all.clone().map(|(name, _)| name));
+    if !others.is_empty() {
+        message += &format!("; that is not enough for {} either", join_names(&others));
+    }
     let finding = Finding::at(Code::KL310, replicas.slice(), message)
         .label("more copies than brokers")
         .help(format!("Strimzi cannot create the topic, and its resource never gets ready. Set replicas to {brokers}, or add brokers."))
         .precaution("If the topic exists, bring its brokers back instead: fewer replicas are fewer copies.")
+        .topics(places)
+        .shared_cause(format!("the cluster has only {has}, which is not enough for the replicas of"), None)
         .fix_if(fix)
         .key("replicas");
     Some(all.fold(finding, |finding, (_, replicas)| finding.related_text(replicas, "the same here")))
