@@ -161,9 +161,12 @@ pub struct Switches {
 /// The reason of a [`Gap`] for a source in `envFrom`.
 pub const UNSEEN_SOURCE: &str = "it takes variables from a ConfigMap or Secret that was not read";
 
+/// The reason of each [`Gap`] for an env file has these words, and then a space.
+pub const ENV_FILE: &str = "env file";
+
 /// Is it an env file, or its like in Kubernetes? That has variables, but no mounts, ports or services.
 pub fn only_hides_variables(gap: &Gap) -> bool {
-    gap.why.contains("env file ") || gap.why == UNSEEN_SOURCE
+    gap.why.split(ENV_FILE).skip(1).any(|rest| rest.starts_with(' ')) || gap.why == UNSEEN_SOURCE
 }
 
 /// Words of a command.

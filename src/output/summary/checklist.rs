@@ -10,7 +10,7 @@ use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity, layo
 use engine::kafka::version::VersionSet;
 use engine::mention::{Mention, renamed};
 use engine::report::{
-    Answer, Cluster, Forecast, FoundingCheck, Reason, Status, forecast, marked_reason, waits_for_fix,
+    Answer, Cluster, Forecast, FoundingCheck, Reason, Status, forecast, marked_reason, supply, waits_for_fix,
 };
 use engine::rules::join_names;
 use reading::hash::HashSet;
@@ -216,7 +216,7 @@ impl Writer<'_, '_> {
             &self.names,
             marked_reason(answer),
             answer.span?,
-            answer.help?,
+            supply(answer)?,
         );
         self.gaps.push(gap);
         Some(gap)
@@ -287,10 +287,10 @@ impl Writer<'_, '_> {
     fn other_gaps(&mut self) -> Vec<usize> {
         let at = self.standing.at;
         let mut gaps = Vec::new();
-        if let Some(Reason::Gap { what, place, help }) =
+        if let Some(Reason::Gap { what, place, supply }) =
             self.forecast.and_then(|forecast| forecast.reason.as_ref())
         {
-            gaps.push(self.notes.gaps.behind(at, &self.names, what, *place, help));
+            gaps.push(self.notes.gaps.behind(at, &self.names, what, *place, *supply));
         }
         gaps.extend(self.notes.gaps.of_cluster(at));
 

@@ -6,10 +6,11 @@ use crate::members::Members;
 use crate::names::{Names, own_name};
 use crate::output::{Views, all_of, list, plain};
 use engine::cluster::ClusterRef;
+use engine::diagnostic::supply::{NodeFiles, Step, Supply};
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity, layout};
 use engine::mention::{Mention, names_in, renamed};
 use engine::report::Report;
-use engine::rules::{CHART_VERSION, NodeFiles, VARIABLES, first_and_last_resort, join_names};
+use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::jinja;
 use reading::sort::Groups;
@@ -17,6 +18,20 @@ use reading::source::{FileId, Span, path};
 
 const MOST_PLACES: usize = 2;
 const LONGEST_NAME: usize = 60;
+
+/// What closes a gap.
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Advice {
+    Supply(Supply),
+    /// Sentences for this gap alone, with their mentions.
+    Own(String),
+}
+
+impl Advice {
+    fn step(&self) -> Option<Step> {
+        if let Advice::Supply(supply) = self { supply.first } else { None }
+    }
+}
 
 pub(super) struct Gap {
     /// `compose.yml:9`
@@ -27,6 +42,7 @@ pub(super) struct Gap {
     pub(super) cause: String,
     /// The cause without the name of its node.
     for_any_node: String,
+    advice: Advice,
     /// What to try first; empty if there is only the last resort.
     pub(super) remedy: String,
     pub(super) last_resort: Option<NodeFiles>,
@@ -38,8 +54,11 @@ pub(super) struct Gap {
 
 impl Gap {
     /// `cause` has its mentions.
-    fn new(place: String, cause: &str, advice: &str, names: &Names<'_>) -> Gap {
-        let (remedy, last_resort) = first_and_last_resort(advice);
+    fn new(place: String, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
+        let (remedy, last_resort) = match &advice {
+            Advice::Supply(supply) => (supply.first.map(Step::words).unwrap_or_default(), supply.last_resort),
+            Advice::Own(text) => (text.clone(), None),
+        };
         let for_any_node = renamed(cause, |_| Mention::default());
         // A node that is only a file, such as `server`, has no name that its owner would know.
         let is_file = |name: &str| {
@@ -56,13 +75,14 @@ impl Gap {
             }
             _ => names.shorten(cause),
         };
-        let [cause, remedy] = [cause, names.shorten(remedy)].map(|text| plain(&text).into_owned());
+        let [cause, remedy] = [cause, names.shorten(&remedy)].map(|text| plain(&text).into_owned());
         Gap {
             place,
             placeholder: None,
             other_places: BTreeSet::new(),
             cause,
             for_any_node,
+            advice,
             remedy,
             last_resort,
             is_about_values: false,
@@ -96,16 +116,16 @@ impl Gap {
                 "the {noun} {} {has} no value, so the settings that use {it} were not checked",
                 join_names(names)
             ),
-            &advice,
+            Advice::Own(advice),
             &Names::default(),
         )
     }
 
-    /// Does its remedy include `advice`?
-    fn covers(&self, advice: &str) -> bool {
-        let (first, last) = first_and_last_resort(advice);
+    /// Does its remedy include `supply`?
+    fn covers(&self, supply: Supply) -> bool {
+        let Supply { first, last_resort: last } = supply;
         let is_for_disk = last == Some(NodeFiles::Meta);
-        (first.is_empty() || first == self.remedy)
+        (first.is_none() || first == self.advice.step())
             && last <= self.last_resort
             && !(is_for_disk && self.is_about_values)
     }
@@ -121,7 +141,7 @@ pub(super) struct Gaps<'r> {
     views: Views<'r>,
     by_line: HashMap<(FileId, usize), Vec<usize>>,
     by_cluster: HashMap<ClusterRef, Vec<usize>>,
-    by_words: HashMap<(String, String, Option<Code>), usize>,
+    by_words: HashMap<(String, Advice, Option<Code>), usize>,
 }
 
 impl<'r> Gaps<'r> {
@@ -169,9 +189,9 @@ impl<'r> Gaps<'r> {
         let mut causes = HashMap::default();
         for finding in of_files.into_iter().chain(of_nodes) {
             let (place, advice) = (finding.primary.span, advice(finding));
-            let known = match advice.as_str() {
-                VARIABLES => gaps.in_line(place).first(),
-                CHART_VERSION if !finding.nodes.is_empty() => causes.get(&advice),
+            let known = match advice.step() {
+                Some(Step::SetVariables) => gaps.in_line(place).first(),
+                Some(Step::PinChartVersion) if !finding.nodes.is_empty() => causes.get(&advice),
                 _ => None,
             };
             let gap = known.copied().unwrap_or_else(|| {
@@ -179,7 +199,11 @@ impl<'r> Gaps<'r> {
                     (layout::marked(finding, &finding.message), members.short_names(finding, report));
                 let printed_as = is_printed(finding).then_some(finding.code);
                 let is_about_values = matches!(layout::remedy(finding), Some(Remedy::ForValues(_)));
-                gaps.add(Gap { printed_as, is_about_values, ..gaps.new_at(place, cause, &advice, names) })
+                gaps.add(Gap {
+                    printed_as,
+                    is_about_values,
+                    ..gaps.new_at(place, cause, advice.clone(), names)
+                })
             });
             causes.entry(advice).or_insert(gap);
             gaps.link(gap, finding, &members.clusters(finding, report));
@@ -200,12 +224,13 @@ impl<'r> Gaps<'r> {
         names: &Names<'_>,
         what: &str,
         place: Span,
-        advice: &str,
+        supply: Supply,
     ) -> usize {
-        let covers = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.covers(advice));
-        let fits_any = advice == VARIABLES || first_and_last_resort(advice).0.is_empty();
+        let covers = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.covers(supply));
+        let needs_variables = supply.first == Some(Step::SetVariables);
+        let fits_any = needs_variables || supply.first.is_none();
         // Advice to check by hand may come with other values for each cluster.
-        let supplies = first_and_last_resort(advice).1.is_some();
+        let supplies = supply.last_resort.is_some();
         let in_line = self
             .in_line(place)
             .iter()
@@ -214,16 +239,16 @@ impl<'r> Gaps<'r> {
             return *gap;
         }
 
-        let variables = if advice == VARIABLES { self.variables_at(place) } else { Vec::new() };
+        let variables = if needs_variables { self.variables_at(place) } else { Vec::new() };
         let gap = self.add(match variables.as_slice() {
-            [] => self.new_at(place, what, advice, names),
+            [] => self.new_at(place, what, Advice::Supply(supply), names),
             variables => Gap::of_variables(self.views.line(place), variables),
         });
         self.by_line.entry(self.views.sources.line(place)).or_default().push(gap);
         gap
     }
 
-    fn new_at(&self, place: Span, cause: &str, advice: &str, names: &Names<'_>) -> Gap {
+    fn new_at(&self, place: Span, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
         let written = self.views.sources.origin(place);
         let text = self.views.sources.text(written);
         let is_harmless = || self.views.secrets.touching(written.file, written.range()).is_empty();
@@ -237,7 +262,7 @@ impl<'r> Gaps<'r> {
 
     /// One that only differs from another in its node and its place is the same gap.
     fn add(&mut self, gap: Gap) -> usize {
-        let words = (gap.for_any_node.clone(), gap.remedy.clone(), gap.printed_as);
+        let words = (gap.for_any_node.clone(), gap.advice.clone(), gap.printed_as);
         let at = *self.by_words.entry(words).or_insert(self.all.len());
         match self.all.get_mut(at) {
             Some(known) => _ = known.other_places.insert(gap.place),
@@ -289,13 +314,14 @@ fn is_gap(finding: &Diagnostic) -> bool {
     finding.code == Code::KL903 || is_missing && finding.severity == Severity::Info
 }
 
-/// What to do, with its mentions.
-fn advice(gap: &Diagnostic) -> String {
+fn advice(gap: &Diagnostic) -> Advice {
     match (layout::remedy(gap), layout::advice(gap).as_slice()) {
-        (Some(Remedy::Advice(advice) | Remedy::ForValues(advice)), _) => advice.to_owned(),
+        (Some(Remedy::Advice(supply) | Remedy::ForValues(supply)), _) => Advice::Supply(supply),
         // It first says what fails without the file, which may well be there on the user's machine.
-        (_, [_, steps @ ..]) if gap.code == Code::KL009 && !steps.is_empty() => HelpPart::join(steps),
-        _ => layout::marked(gap, &gap.help).to_owned(),
+        (_, [_, steps @ ..]) if gap.code == Code::KL009 && !steps.is_empty() => {
+            Advice::Own(HelpPart::join(steps))
+        }
+        _ => Advice::Own(layout::marked(gap, &gap.help).to_owned()),
     }
 }
 

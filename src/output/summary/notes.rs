@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::gaps::{Gap, Gaps};
 use crate::output::{all_of, count};
-use engine::rules::NodeFiles;
+use engine::diagnostic::supply::NodeFiles;
 use reading::hash::HashMap;
 use reading::sort::distinct;
 

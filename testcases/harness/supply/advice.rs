@@ -16,6 +16,7 @@ use crate::harness::{Complaints, case, run, tools, trial};
 const GIVERS: &[&str] = &[
     "run/founding",
     "base/outcome.rs",
+    "base/diagnostic/supply.rs",
     "base/wording/supply.rs",
     "rules/platform/kubernetes/bitnami/unread.rs",
     "rules/files/unread.rs",

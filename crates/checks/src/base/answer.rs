@@ -1,6 +1,7 @@
 //! What each of the six founding checks says about a cluster.
 
 use crate::base::diagnostic::Code;
+use crate::base::diagnostic::supply::Supply;
 pub use crate::base::diagnostic::traits::FoundingCheck;
 use crate::base::forecast::Forecast;
 use model::mention::unmarked;
@@ -58,6 +59,7 @@ pub struct Answer {
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,
     pub(crate) marked_reason: String,
+    pub(crate) supply: Option<Supply>,
     pub(crate) waits_for_fix: bool,
     /// Only the first answer has it. Other programs can build a `Cluster`, a `Formation` and a `Tolerance`, so
     /// these cannot gain a field.
@@ -75,6 +77,7 @@ impl Answer {
             span: None,
             rules: Vec::new(),
             marked_reason,
+            supply: None,
             waits_for_fix: false,
             of_cluster: None,
         }
@@ -84,6 +87,12 @@ impl Answer {
 /// The reason of `answer` with its mentions, unless a program has replaced it.
 pub fn marked_reason(answer: &Answer) -> &str {
     if unmarked(&answer.marked_reason) == answer.reason { &answer.marked_reason } else { &answer.reason }
+}
+
+/// What the help of `answer` was made of. A help that a program has replaced is a step of its own.
+pub fn supply(answer: &Answer) -> Option<Supply> {
+    let help = answer.help?;
+    Some(answer.supply.filter(|supply| supply.words() == help).unwrap_or(help.into()))
 }
 
 /// Is it unknown although nothing is missing? Then the values do not fit, and another finding usually says why.

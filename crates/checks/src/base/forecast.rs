@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::diagnostic::supply::Supply;
 use crate::base::verdict::ClusterVerdict;
 use reading::source::Span;
 
@@ -81,7 +82,7 @@ pub enum Reason {
         /// Where.
         place: Span,
         /// How to supply it.
-        help: &'static str,
+        supply: Supply,
     },
 }
 

@@ -67,7 +67,7 @@ pub(crate) enum Members {
 pub(crate) struct Missing {
     pub(crate) what: String,
     pub(crate) place: Span,
-    pub(crate) help: &'static str,
+    pub(crate) supply: Supply,
     pub(crate) lack: Lack,
 }
 
@@ -81,19 +81,19 @@ pub(crate) enum Lack {
 }
 
 impl Missing {
-    pub(crate) fn to_supply(what: String, place: Span, help: &'static str) -> Missing {
-        Missing { what, place, help, lack: Lack::ToSupply }
+    pub(crate) fn to_supply(what: String, place: Span, supply: impl Into<Supply>) -> Missing {
+        Missing { what, place, supply: supply.into(), lack: Lack::ToSupply }
     }
 
-    pub(crate) fn beyond_files(what: String, place: Span, help: &'static str) -> Missing {
-        Missing { what, place, help, lack: Lack::BeyondFiles }
+    pub(crate) fn beyond_files(what: String, place: Span, supply: impl Into<Supply>) -> Missing {
+        Missing { what, place, supply: supply.into(), lack: Lack::BeyondFiles }
     }
 
     pub(crate) fn undecided(what: String, place: Span) -> Missing {
         Missing {
             what,
             place,
-            help: "Add --hints to see all findings about it, and check this line by hand.",
+            supply: "Add --hints to see all findings about it, and check this line by hand.".into(),
             lack: Lack::Verdict,
         }
     }

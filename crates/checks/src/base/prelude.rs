@@ -3,6 +3,7 @@
 pub(crate) use super::changes::view::OneChange;
 pub(crate) use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub(crate) use super::finding::refusal::refusal;
+pub(crate) use crate::base::diagnostic::supply::Supply;
 pub(crate) use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 pub(crate) use crate::base::diagnostic::{
     Code, Edit, Effect, Fix, ProgramOption, RefusedBy, Remedy, Safety, Severity,

@@ -1,6 +1,6 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
-pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason, waits_for_fix};
+pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason, supply, waits_for_fix};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
 pub use crate::base::forecast::{Fate, Forecast, Reason};

@@ -16,7 +16,7 @@ use knowledge::{image, neighbour};
 use memchr::memmem;
 use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use reading::container::{OtherOption, Words};
+use reading::container::{ENV_FILE, OtherOption, Words};
 use reading::source::Kind;
 use reading::text::HOLE;
 
@@ -357,7 +357,7 @@ fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> 
     service.command = words(run.command.clone());
     service.entrypoint = words(run.entrypoint.iter().cloned().collect());
     service.environment_incomplete =
-        run.env_files.first().map(|file| gap(file.span(), format!("env file {file} was not read")));
+        run.env_files.first().map(|file| gap(file.span(), format!("{ENV_FILE} {file} was not read")));
     // What is missing then is only in the wrong place.
     if let Some(option) = script::late_option(&run.command) {
         service.environment_incomplete = Some(gap(option.span(), "Docker takes no options after the image"));

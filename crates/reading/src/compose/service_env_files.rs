@@ -10,7 +10,7 @@ use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
 use super::{canonical, scalar, windows_paths};
-use crate::container::{Gap, Variable};
+use crate::container::{ENV_FILE, Gap, Variable};
 use crate::dotenv;
 use crate::hash::HashMap;
 use crate::interpolate::Value;
@@ -59,7 +59,7 @@ fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known
         let id = match found {
             Ok(id) => id,
             Err(reason) => {
-                not_read(state, text.span(), path, "label_file", &reason);
+                not_read(state, text.span(), path, "label_file", "label file", &reason);
                 continue;
             }
         };
@@ -91,15 +91,15 @@ fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Resu
     (path, found)
 }
 
-/// Reports why a file that `what` names could not be read, and returns the reason.
+/// Reports why a file that the key `what` names could not be read, and returns the reason. People call it `name`.
 fn not_read(
     state: &mut Loading<'_, '_>,
     span: Span,
     path: String,
     what: &'static str,
+    name: &str,
     reason: &ReadError,
 ) -> String {
-    let name = what.replace('_', " ");
     let why = format!("{name} {path} could not be read: {reason}");
     let problem = match reason {
         ReadError::Missing => Problem::MissingReference { span, path, what },
@@ -220,7 +220,7 @@ pub(super) fn one_file(
         None => file,
     };
     let Some(known) = file.path.known() else {
-        let why = "the name of an env file is unknown".to_owned();
+        let why = format!("the name of an {ENV_FILE} is unknown");
         state.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));
         *incomplete = Some(Gap { span, why });
         return;
@@ -233,7 +233,7 @@ pub(super) fn one_file(
         Ok(id) => id,
         Err(ReadError::Missing) if !file.required => return,
         Err(reason) => {
-            let why = not_read(state, span, path, "env_file", &reason);
+            let why = not_read(state, span, path, "env_file", ENV_FILE, &reason);
             *incomplete = Some(Gap { span, why });
             return;
         }
@@ -252,14 +252,14 @@ pub(super) fn one_file(
         }
         Some((format, None)) => {
             *incomplete =
-                Some(Gap { span: format.span(), why: "the format of an env file is unknown".to_owned() });
+                Some(Gap { span: format.span(), why: format!("the format of an {ENV_FILE} is unknown") });
             return;
         }
     };
     let dotenv = state.store.dotenv(id, is_raw);
     state.problems.add_dotenv(&dotenv);
     if dotenv.is_refused() && state.view == View::Rules {
-        let why = format!("env file {path} could only be read in part");
+        let why = format!("{ENV_FILE} {path} could only be read in part");
         *incomplete = Some(Gap { span, why });
     }
     let scope = state.scope(0);

@@ -20,6 +20,14 @@ pub(super) fn refuse(tree: &mut Tree, source: &str, span: Span, message: impl In
     tree.problems.push(Problem::Refused { span, message: message.into() });
 }
 
+/// How each refusal of a tab begins.
+const TAB: &str = "there is a tab";
+
+/// Is it a tab that other YAML parsers refuse, too?
+pub fn is_refused_tab(problem: &Problem) -> bool {
+    matches!(problem, Problem::Refused { message, .. } if message.starts_with(TAB))
+}
+
 /// Rejects a `...`, which ends a document, before the first document has started.
 pub(super) fn leading_end(tree: &mut Tree, source: &str) {
     let bom = if source.starts_with('\u{feff}') { 3 } else { 0 };
@@ -225,7 +233,7 @@ pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
     }
     if !tree.problems.iter().any(|p| matches!(p, Problem::Syntax { .. })) {
         for span in found {
-            refuse(tree, text, span, "there is a tab at the start of a line; use spaces");
+            refuse(tree, text, span, format!("{TAB} at the start of a line; use spaces"));
         }
     }
 }
@@ -256,7 +264,7 @@ pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Stretch) {
         }
     }
     for span in found {
-        refuse(tree, text, span, "there is a tab after the `-`; use a space");
+        refuse(tree, text, span, format!("{TAB} after the `-`; use a space"));
     }
 }
 

@@ -31,6 +31,7 @@ use std::sync::OnceLock;
 use crate::source::{FileId, Span};
 use crate::text::Text;
 
+pub use check::is_refused_tab;
 pub use merge::Entry;
 pub use parse::{count_events, parse};
 pub use resolve::{Plain, plain};

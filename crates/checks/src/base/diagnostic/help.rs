@@ -1,5 +1,6 @@
 //! The parts of a help, for outputs that have room for lists.
 
+use super::supply::Supply;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 
@@ -131,7 +132,7 @@ pub enum Remedy {
     /// Values for the variables in the image at which it points.
     ImageVariables,
     /// To do this.
-    Advice(&'static str),
+    Advice(Supply),
     /// The same for a gap that only hides the values of certain settings.
-    ForValues(&'static str),
+    ForValues(Supply),
 }

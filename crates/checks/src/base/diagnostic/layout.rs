@@ -75,12 +75,6 @@ pub fn move_places(d: &mut Diagnostic, new: &dyn Fn(Span) -> Span) {
     layout.notes.iter_mut().for_each(|note| move_places(note, new));
 }
 
-/// `d` with its [`remedy`], for a finding that no rule has made.
-pub fn with_remedy(mut d: Diagnostic, remedy: Remedy) -> Diagnostic {
-    d.help_layout.remedy = Some(remedy);
-    d
-}
-
 /// `d` with a label that [`leads_to_value`].
 pub fn with_trail(mut d: Diagnostic, span: Span, message: &'static str) -> Diagnostic {
     d.push_trail(span, message);

@@ -11,6 +11,7 @@ pub mod layout;
 pub mod mask;
 pub mod own_commands;
 mod secrets;
+pub mod supply;
 pub(crate) mod trace;
 pub(crate) mod traits;
 

@@ -11,6 +11,7 @@ pub(crate) mod task;
 
 use std::borrow::Cow;
 
+use crate::base::diagnostic::supply::Supply;
 use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 use crate::base::diagnostic::{
     Code, Deletion, Effect, Fix, Label, MOST_COMPARED, ProgramOption, RefusedBy, Remedy, Severity, add_label,
@@ -239,6 +240,11 @@ impl Finding {
     pub(crate) fn advise(mut self, advice: impl Into<Advice>) -> Finding {
         advice.into().add_to(&mut self.advice);
         self
+    }
+
+    /// Adds how to close the gap that it reports.
+    pub(crate) fn closed_by(self, supply: Supply) -> Finding {
+        Finding { remedy: Some(Remedy::Advice(supply)), ..self.advise(supply.words()) }
     }
 
     /// Its advice names this part of the command line.

@@ -3,98 +3,49 @@
 //! Advice is only given where it leads to an answer. `testcases/harness/supply/` follows each kind.
 
 use super::form::Form;
+use crate::base::diagnostic::supply::{NodeFiles, Step};
 use crate::base::prelude::*;
 use model::{Lack, is_finished};
 use reading::compose::Problem;
 use reading::container::UNFILLED_TEMPLATE;
 use reading::jinja;
 
-/// The way that always works, between two texts.
-macro_rules! finished_files {
-    ($before:literal, $after:literal) => {
-        concat!(
-            $before,
-            " server.properties (with passwords masked) and meta.properties of each running node to \
-             kraftlint-nodes/NODE/ in the checked folder",
-            $after
-        )
-    };
-}
-
 /// Why a setting is not known.
 pub(crate) const HAS_HOLE: &str = "because the value has a placeholder that kraftlint cannot fill in";
 
-pub(crate) const FINISHED_FILE: &str = finished_files!("Copy", ".");
-/// After advice that does not always work.
-pub(crate) const OR_FINISHED_FILE: &str = finished_files!("Otherwise, copy", ".");
-pub(crate) const ALL_NODES: &str =
-    finished_files!("Give kraftlint the files of all nodes in one run. Otherwise, copy", ".");
-pub(crate) const META_FILE: &str =
-    "Copy meta.properties of each running node to kraftlint-nodes/NODE/ in the checked folder.";
-pub(crate) const FORMAT_SCRIPT: &str = "If the script with that command is elsewhere, put it next to the node's settings. \
-    Otherwise, copy meta.properties of each running node to kraftlint-nodes/NODE/ in the checked folder.";
-/// For a gap whose place is a variable of Compose.
-pub const VARIABLES: &str = "Set the variables with --env or --env-file.";
-/// For Bitnami's chart, and for each value that depends on its version.
-pub const CHART_VERSION: &str = finished_files!(
-    "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder. Otherwise, copy",
-    "."
-);
-pub(crate) const UNUSED_FILE: &str =
-    finished_files!("If no node uses the file, leave it out with --exclude. Otherwise, copy", ".");
-pub(crate) const TEMPLATE: &str = finished_files!(
-    "Fill in a copy of the template for each node, and run kraftlint on a folder with those copies. Otherwise, copy",
-    "."
-);
+/// The way that always works.
+pub(crate) const FINISHED_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::All) };
+pub(crate) const META_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::Meta) };
+pub(crate) const ALL_NODES: Supply = Step::AddNodes.or_copy(NodeFiles::All);
+pub(crate) const FORMAT_SCRIPT: Supply = Step::AddFormatScript.or_copy(NodeFiles::Meta);
+pub(crate) const VARIABLES: Supply = Step::SetVariables.alone();
+pub(crate) const CHART_VERSION: Supply = Step::PinChartVersion.or_copy(NodeFiles::All);
+pub(crate) const UNUSED_FILE: Supply = Step::ExcludeFile.or_copy(NodeFiles::All);
+pub(crate) const TEMPLATE: Supply = Step::FillTemplate.or_copy(NodeFiles::All);
+pub(crate) const DOCKERFILE: Supply = Step::NameDockerfile.or_copy(NodeFiles::All);
 
-const IMAGE: &str = finished_files!(
-    "Name its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can write `\"apache\"`, `\"confluent\"` or `\"bitnami\"` there. Otherwise, copy",
-    "."
-);
-pub(crate) const DOCKERFILE: &str = finished_files!(
-    "If you have the image's Dockerfile, name it under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. Otherwise, copy",
-    "."
-);
-const WITH_OVERRIDES: &str =
-    finished_files!("Copy", ". Add each node's --override settings to the end of its copy.");
-const WITHOUT_CONTAINERS: &str = finished_files!("Copy", ", and check kraftlint-nodes by itself.");
-const SAVED_VALUE: &str = "Write the value into the node's file in kraftlint-nodes.";
-
-/// The files of running nodes that would close a gap. To copy them is the last resort.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum NodeFiles {
-    /// Only `meta.properties`.
-    Meta,
-    /// `server.properties`, too.
-    All,
+/// For advice that does not always work.
+pub(crate) const fn or_finished_file(advice: &'static str) -> Supply {
+    Step::Other(advice).or_copy(NodeFiles::All)
 }
 
-/// What `advice` says to try first, which may be nothing, and its last resort.
-pub fn first_and_last_resort(advice: &str) -> (&str, Option<NodeFiles>) {
-    for (sentence, files) in [(FINISHED_FILE, NodeFiles::All), (META_FILE, NodeFiles::Meta)] {
-        let Some(start) = advice.strip_suffix(sentence.trim_start_matches("Copy")) else { continue };
-        let first = ["Copy", "Otherwise, copy"].iter().find_map(|lead| start.strip_suffix(lead));
-        return (first.unwrap_or(advice).trim_end(), first.and(Some(files)));
-    }
-    (advice, None)
-}
-
-/// What to do in place of `advice` for a gap at this place, where there may be no folder to copy files to.
-pub(crate) fn at(cx: &Context<'_>, place: Span, advice: &'static str) -> &'static str {
-    match advice {
-        _ if !cx.is_picked(place.file) => advice,
-        META_FILE | FORMAT_SCRIPT => "Add the meta.properties of each node to the text.",
-        FINISHED_FILE | ALL_NODES | WITH_OVERRIDES | TEMPLATE | UNUSED_FILE => {
-            "Add the whole server.properties of each node to the text."
-        }
-        _ => advice,
+/// What to do in place of `supply` for a gap at this place, where there may be no folder to copy files to.
+pub(crate) fn at(cx: &Context<'_>, place: Span, supply: Supply) -> Supply {
+    match (supply.first, supply.last_resort) {
+        _ if !cx.is_picked(place.file) => supply,
+        (_, Some(NodeFiles::Meta)) => "Add the meta.properties of each node to the text.".into(),
+        (
+            None | Some(Step::AddNodes | Step::CopyWithOverrides | Step::FillTemplate | Step::ExcludeFile),
+            _,
+        ) => "Add the whole server.properties of each node to the text.".into(),
+        _ => supply,
     }
 }
 
 /// For a setting with a hole.
-pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> &'static str {
+pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> Supply {
     if is_finished(cx.model, node) {
-        return SAVED_VALUE;
+        return "Write the value into the node's file in kraftlint-nodes.".into();
     }
     if lacks_only_variables(cx, node, &setting.value) {
         return VARIABLES;
@@ -113,10 +64,12 @@ fn lacks_chart_version(cx: &Context<'_>, node: &Node) -> bool {
 }
 
 /// For a node that may have more settings than the files show.
-pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> &'static str {
+pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> Supply {
     match only_unknown_image(cx, node).and_then(Text::known) {
         None if lacks_only_image_variables(cx, node) => VARIABLES,
-        Some(_) if node.settings.get("process.roles").is_some() => IMAGE,
+        Some(_) if node.settings.get("process.roles").is_some() => {
+            Step::DescribeImage.or_copy(NodeFiles::All)
+        }
         _ if lacks_dockerfile(cx, node) => DOCKERFILE,
         _ => at(cx, node.anchor, finished_file(cx, node)),
     }
@@ -140,17 +93,17 @@ fn only_unknown_image<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Text> {
 }
 
 /// For the ports that a container publishes, which are in no property file.
-pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> &'static str {
+pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> Supply {
     let has_variables = Form::of(cx, node) == Form::Compose && unset_variables(cx, node).next().is_some();
-    if has_variables { VARIABLES } else { WITHOUT_CONTAINERS }
+    if has_variables { VARIABLES } else { Step::CheckOnlyCopies.alone() }
 }
 
-fn finished_file(cx: &Context<'_>, node: &Node) -> &'static str {
+fn finished_file(cx: &Context<'_>, node: &Node) -> Supply {
     if is_template(cx, node) {
         return TEMPLATE;
     }
     let is_open = |own: &Setting| own.origin == Origin::Override && own.value.known().is_none();
-    if node.settings.iter().any(is_open) { WITH_OVERRIDES } else { FINISHED_FILE }
+    if node.settings.iter().any(is_open) { Step::CopyWithOverrides.alone() } else { FINISHED_FILE }
 }
 
 /// Is the node only a file that nothing here is known to fill in?

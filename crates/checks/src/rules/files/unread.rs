@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::mask::message;
 use crate::base::prelude::*;
-use crate::base::wording::supply::{self, FINISHED_FILE, OR_FINISHED_FILE};
+use crate::base::wording::supply::{self, FINISHED_FILE, or_finished_file};
 use model::{Form, Unread};
 use reading::container::Gap;
 
@@ -25,14 +25,14 @@ fn option(form: &Form) -> Option<ProgramOption> {
 }
 
 fn beyond_limit(gap: &Gap) -> Finding {
-    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").help(FINISHED_FILE).key("limit")
+    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").closed_by(FINISHED_FILE).key("limit")
 }
 
 fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
-    let unread = |key: &str, message: &str, help: &'static str| {
+    let unread = |key: &str, message: &str, help: Supply| {
         Finding::new(Code::KL903, *span, message)
             .label("not checked")
-            .help(supply::at(cx, *span, help))
+            .closed_by(supply::at(cx, *span, help))
             .key(key)
     };
     match form {
@@ -43,26 +43,35 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
                 .help("kubectl stops here, so this object is not applied. Correct this line, or the one before it.");
-            inside.iter().fold(finding, |finding, inside| finding.related(*inside, "in the part that starts here"))
+            inside
+                .iter()
+                .fold(finding, |finding, inside| finding.related(*inside, "in the part that starts here"))
         }
         Form::Chart(values) if values.is_empty() => {
-            unread("chart", "this Helm chart was not rendered", RENDER_CHART)
+            unread("chart", "this Helm chart was not rendered", RENDER_CHART.into())
         }
         Form::Chart(values) => unread(
             "chart",
-            &format!("this Helm chart was not rendered, so its templates were not checked with {}", join_names(values)),
-            RENDER_CHART,
+            &format!(
+                "this Helm chart was not rendered, so its templates were not checked with {}",
+                join_names(values)
+            ),
+            RENDER_CHART.into(),
         ),
-        Form::Release => {
-            unread("chart", "this line installs a Helm chart, which was not rendered", PIPE_CHART)
-                .advise(OR_FINISHED_FILE)
-        }
-        Form::Values => unread("values", "this looks like a Helm values file for Kafka, but kraftlint cannot tell which chart deploys Kafka with it", PIPE_CHART)
-            .advise(OR_FINISHED_FILE),
+        Form::Release => unread(
+            "chart",
+            "this line installs a Helm chart, which was not rendered",
+            or_finished_file(PIPE_CHART),
+        ),
+        Form::Values => unread(
+            "values",
+            "this looks like a Helm values file for Kafka, but kraftlint cannot tell which chart deploys Kafka with it",
+            or_finished_file(PIPE_CHART),
+        ),
         Form::Overlay => unread(
             "overlay",
             "this Kustomize overlay was not rendered",
-            "Add --render, which runs `kustomize build` and checks its output.",
+            "Add --render, which runs `kustomize build` and checks its output.".into(),
         ),
         Form::NotRendered { what: "condition", .. } => unread(
             "chart",
@@ -72,13 +81,12 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::NotRendered { what: "installation", .. } => unread(
             "chart",
             "this release was not rendered, because some of its values are not known",
-            PIPE_CHART,
-        )
-        .advise(OR_FINISHED_FILE),
+            or_finished_file(PIPE_CHART),
+        ),
         Form::NotRendered { what: "play", reason, .. } => unread(
             "inventory",
             &format!("the hosts of this play are a guess, because {reason}"),
-            "Keep an inventory beside the playbook, and name one of its groups in `hosts`.",
+            "Keep an inventory beside the playbook, and name one of its groups in `hosts`.".into(),
         ),
         Form::NotRendered { what: "Jinja template", reason, .. } => {
             unread("template", &format!("this template was not filled in: {reason}"), FINISHED_FILE)
@@ -86,13 +94,16 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::NotRendered { what, reason, inputs } => {
             let key = if *what == "overlay" { "overlay" } else { "chart" };
             let reason = message::of_tool(reason, cx.sources, inputs);
-            unread(key, &format!("this {what} was not rendered: {reason}"), "Fix that if you can.")
-                .advise(OR_FINISHED_FILE)
+            unread(
+                key,
+                &format!("this {what} was not rendered: {reason}"),
+                or_finished_file("Fix that if you can."),
+            )
         }
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because kraftlint could not match it to a Kafka resource",
-            "Check it together with the Kafka resource named in its strimzi.io/cluster label.",
+            "Check it together with the Kafka resource named in its strimzi.io/cluster label.".into(),
         ),
         Form::Resource(kind) => unread(
             "kind",
@@ -104,26 +115,29 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             "this seems to run a Kafka node, but kraftlint cannot tell which settings its image adds",
             FINISHED_FILE,
         ),
-        Form::ManyPods(most) => unread(
-            "replicas",
-            &format!(
+        Form::ManyPods(most) => {
+            let checked = "The settings that all pods share were checked.";
+            let message = format!(
                 "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
-            ),
-            "The settings that all pods share were checked.",
-        )
-        .advise(FINISHED_FILE),
+            );
+            unread("replicas", &message, or_finished_file(checked))
+                .help(checked)
+                .advise(FINISHED_FILE.words())
+        }
         Form::Inventory => unread(
             "inventory",
             "the hosts of this Ansible inventory were not checked: kraftlint could not work out their Kafka settings from these files",
-            "If the playbook and roles are elsewhere, run kraftlint on a folder that has all of them.",
-        )
-        .advise(OR_FINISHED_FILE),
+            or_finished_file(
+                "If the playbook and roles are elsewhere, run kraftlint on a folder that has all of them.",
+            ),
+        ),
         Form::EnvFile => unread(
             "env_file",
             "this env file has values for a Kafka node, but was not read",
-            "If it is for a compose file, add a [[project]] with `files` and `env_files` to kraftlint.toml. Add one [[project]] for each host or environment.",
-        )
-        .advise(OR_FINISHED_FILE),
+            or_finished_file(
+                "If it is for a compose file, add a [[project]] with `files` and `env_files` to kraftlint.toml. Add one [[project]] for each host or environment.",
+            ),
+        ),
         Form::Template => unread(
             "template",
             "this template has Kafka server settings, but kraftlint could not fill in its placeholders",
@@ -137,12 +151,13 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::ManySources(most) => unread(
             "sources",
             &format!("this source file and those after it were not read: kraftlint searches at most {most}"),
-            "Use --exclude to leave out folders without Kafka clients.",
+            "Use --exclude to leave out folders without Kafka clients.".into(),
         ),
         Form::LargeSource(most) => unread(
             "sources",
             &format!("this source file was not read: it is larger than {} KiB", most / 1024),
-            "Move its Kafka settings into a smaller file. If it is generated, use --exclude to leave it out.",
+            "Move its Kafka settings into a smaller file. If it is generated, use --exclude to leave it out."
+                .into(),
         ),
     }
 }

@@ -137,7 +137,7 @@ impl Judge<'_> {
             let mut judgement =
                 self.unparsed.gap(self.cx, cluster).and(self.without_suspicion(at, check)).and(judgement);
             if let Err(missing) = &mut judgement {
-                missing.help = supply::at(self.cx, missing.place, missing.help);
+                missing.supply = supply::at(self.cx, missing.place, missing.supply);
             }
             let saved_file = self.shown.needed_file(self.cx, cluster, check);
             if let Some(place) = saved_file {
@@ -194,8 +194,9 @@ impl Judge<'_> {
             Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
             Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
             Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
-            Err(Missing { what, place, help, .. }) => Answer {
-                help: Some(help),
+            Err(Missing { what, place, supply, .. }) => Answer {
+                help: Some(supply.words()),
+                supply: Some(supply),
                 span: Some(self.cx.sources.origin(place)),
                 ..plain(Status::Unknown, what)
             },
@@ -204,5 +205,5 @@ impl Judge<'_> {
 }
 
 fn gap(missing: &Missing) -> Finding {
-    skipped(missing.place, missing.what.clone(), missing.help).label("not known")
+    skipped(missing.place, missing.what.clone(), missing.supply).label("not known")
 }

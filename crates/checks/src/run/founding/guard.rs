@@ -118,24 +118,26 @@ fn may_format(cx: &Subject<'_>, node: &Node, file: FileId) -> bool {
 }
 
 /// The reason, and what helps.
-fn explain(doubt: &Doubt, thing: &str) -> (String, &'static str) {
+fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
     let differs = format!("{thing} may differ from the files");
     let is_about = |aspect| doubt.about == About::Aspect(aspect);
     match doubt.cause {
-        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, OPEN_PORT),
-        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), WRITE_IT_DOWN),
+        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, OPEN_PORT.into()),
+        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), WRITE_IT_DOWN.into()),
         Cause::Code => (differs, supply::META_FILE),
         Cause::Assumption(_) => (format!("{thing} may be replaced"), supply::FINISHED_FILE),
         Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),
         Cause::Variable => (
             format!("another value of this variable changes {thing}"),
-            "Check with that value: pass it with --env or --env-file, or move it into .env.",
+            "Check with that value: pass it with --env or --env-file, or move it into .env.".into(),
         ),
         Cause::Unread => {
             (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)
         }
-        Cause::Overlay if is_about(Aspect::Names) => (format!("other names may not lead to {thing}"), RENDER),
-        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER),
+        Cause::Overlay if is_about(Aspect::Names) => {
+            (format!("other names may not lead to {thing}"), RENDER.into())
+        }
+        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER.into()),
         Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
         Cause::Computed => (
             format!("{thing} is only computed when it starts, so it could not be compared"),
@@ -143,13 +145,13 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, &'static str) {
         ),
         Cause::OtherSites => (
             format!("{thing} was not compared with the nodes at the other sites"),
-            "Make sure that the id offsets, voters and cluster ids of all sites fit together.",
+            "Make sure that the id offsets, voters and cluster ids of all sites fit together.".into(),
         ),
         Cause::Firewall => {
-            (format!("a firewall rule that kraftlint cannot read may close {thing}"), OPEN_PORT)
+            (format!("a firewall rule that kraftlint cannot read may close {thing}"), OPEN_PORT.into())
         }
         Cause::Policy => {
-            (format!("a network policy that kraftlint cannot read may close {thing}"), OPEN_PORT)
+            (format!("a network policy that kraftlint cannot read may close {thing}"), OPEN_PORT.into())
         }
     }
 }

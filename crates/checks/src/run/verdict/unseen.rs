@@ -36,7 +36,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     let gap = |what, place, help| Reason::Gap {
         what,
         place: cx.sources.origin(place),
-        help: supply::at(cx, place, help),
+        supply: supply::at(cx, place, help),
     };
     // An answer that is not known says more exactly what is missing.
     let mut of_quorum = answers.iter().filter(|one| one.status == Status::Unknown && !one.waits_for_fix);
@@ -47,7 +47,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
 
     if let Some(node) = needed_without_replicas(roster) {
         let what = format!("no pod or container runs for {node}, because it has 0 replicas");
-        return Some(gap(what, node.anchor, SCALE_UP));
+        return Some(gap(what, node.anchor, SCALE_UP.into()));
     }
 
     let lacks_mode = roster.uses_zookeeper();
@@ -70,7 +70,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         return Some(gap(
             "these files have controllers, but no broker".to_owned(),
             first.anchor,
-            ADD_BROKERS,
+            ADD_BROKERS.into(),
         ));
     }
 
@@ -83,7 +83,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         let to = wire.to.and_then(|at| roster.get(at));
         let name = to.map_or("each controller".to_owned(), Node::to_string);
         let what = format!("the files do not show how the nodes reach the controller listener of {name}");
-        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS);
+        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS.into());
     }
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
@@ -94,7 +94,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
 }
 
 /// The first gap of a node with hidden settings: its cause, its place, and how to close it.
-fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, &'static str) {
+fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
     for setting in KEYS.iter().chain(&["node.id", "process.roles"]).filter_map(|key| node.settings.get(key)) {
         if let Some(hole) = supply::holes(&setting.value).next() {
             return (

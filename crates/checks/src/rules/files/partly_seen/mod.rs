@@ -128,9 +128,9 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
 }
 
 /// A gap, and how to close it.
-pub(crate) fn skipped(span: Span, message: String, advice: &'static str) -> Finding {
+pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) -> Finding {
     let gap = Finding::new(Code::KL903, span, message).label("not seen").help("Some checks were skipped.");
-    Finding { remedy: Some(Remedy::Advice(advice)), ..gap.advise(advice) }
+    gap.closed_by(supply.into())
 }
 
 /// An unknown image, with the nodes that run it.

@@ -36,7 +36,7 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
     let message = format!("{owner} has settings of a Kafka node that were not checked, because {why}");
     let finding = Finding::new(Code::KL903, *place, message)
         .label("not counted as a node")
-        .help(supply::at(cx, *place, advice));
+        .closed_by(supply::at(cx, *place, advice));
     match container {
         Some(_) => finding.key("image"),
         None => finding.key("settings").needs(ProgramOption::Exclude),

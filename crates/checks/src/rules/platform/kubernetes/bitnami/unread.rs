@@ -1,7 +1,7 @@
 //! KL903 for a release whose nodes are not known, or only in part.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply::{CHART_VERSION, FINISHED_FILE, OR_FINISHED_FILE};
+use crate::base::wording::supply::{CHART_VERSION, FINISHED_FILE, or_finished_file};
 use model::finished::Finished;
 use model::{BitnamiRelease, Lack};
 
@@ -17,25 +17,25 @@ fn finding(release: &BitnamiRelease) -> Option<Finding> {
         Lack::Version if release.folder.is_some() => (
             release.place,
             "no file says which version of Bitnami's chart is installed, so settings that depend on it were not checked",
-            CHART_VERSION.to_owned(),
+            CHART_VERSION,
         ),
         Lack::Version => (
             release.place,
             "no file says which version of Bitnami's chart is installed, so its nodes are not known",
-            CHART_VERSION.to_owned(),
+            CHART_VERSION,
         ),
         Lack::Knowledge => (
             release.place,
             "this version of Bitnami's chart was not checked: kraftlint only knows versions 22 to 32",
-            FINISHED_FILE.to_owned(),
+            FINISHED_FILE,
         ),
         Lack::Values(place) => (
             place,
             "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that it gets here",
-            format!(
-                "If some of its values files are elsewhere, pass their folder to kraftlint too, or run `helm template CHART -f VALUES | kraftlint -`. {OR_FINISHED_FILE}"
+            or_finished_file(
+                "If some of its values files are elsewhere, pass their folder to kraftlint too, or run `helm template CHART -f VALUES | kraftlint -`.",
             ),
         ),
     };
-    Some(Finding::new(Code::KL903, place, message).label("not known").help(help).key("chart"))
+    Some(Finding::new(Code::KL903, place, message).label("not known").closed_by(help).key("chart"))
 }

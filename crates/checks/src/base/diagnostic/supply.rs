@@ -1,0 +1,122 @@
+//! What the owner can do to close a gap, and the words for it.
+
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+use reading::hash::HashMap;
+
+/// How to supply what kraftlint does not know.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Supply {
+    /// What to try first.
+    pub first: Option<Step>,
+    /// What to copy if that is not possible.
+    pub last_resort: Option<NodeFiles>,
+}
+
+/// Something to do about a gap.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Step {
+    /// Give values to variables of Compose.
+    SetVariables,
+    /// Check all nodes in one run.
+    AddNodes,
+    /// Add the script that formats the disks.
+    AddFormatScript,
+    /// Say which version of Bitnami's chart is installed.
+    PinChartVersion,
+    /// Leave out a file that no node uses.
+    ExcludeFile,
+    /// Check filled copies of a template.
+    FillTemplate,
+    /// Name the Dockerfile of an image, or the known image that it extends.
+    DescribeImage,
+    /// Name the Dockerfile of an image.
+    NameDockerfile,
+    /// Copy the files of the running nodes, and add what their commands override.
+    CopyWithOverrides,
+    /// Copy the files of the running nodes, and check nothing else.
+    CheckOnlyCopies,
+    /// A step on which nothing else depends, in whole sentences.
+    Other(&'static str),
+}
+
+/// The files of running nodes that would close a gap.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum NodeFiles {
+    /// Only `meta.properties`.
+    Meta,
+    /// `server.properties`, too.
+    All,
+}
+
+impl Supply {
+    /// All of it in sentences. The released `Answer::help` is static, so each of the few supplies keeps its text.
+    pub(crate) fn words(self) -> &'static str {
+        static TEXTS: LazyLock<Mutex<HashMap<Supply, &str>>> = LazyLock::new(Mutex::default);
+        let word = || match (self.first, self.last_resort) {
+            (Some(step), Some(files)) => format!("{} Otherwise, copy {}.", step.words(), files.with_target()),
+            (None, Some(files)) => format!("Copy {}.", files.with_target()),
+            (first, None) => first.map(Step::words).unwrap_or_default(),
+        };
+        TEXTS.lock().unwrap_or_else(PoisonError::into_inner).entry(self).or_insert_with(|| word().leak())
+    }
+}
+
+impl From<&'static str> for Supply {
+    fn from(advice: &'static str) -> Supply {
+        Step::Other(advice).alone()
+    }
+}
+
+impl Step {
+    pub(crate) const fn alone(self) -> Supply {
+        Supply { first: Some(self), last_resort: None }
+    }
+
+    /// For a step that does not always work.
+    pub(crate) const fn or_copy(self, files: NodeFiles) -> Supply {
+        Supply { first: Some(self), last_resort: Some(files) }
+    }
+
+    /// In whole sentences.
+    pub fn words(self) -> String {
+        let copy = |rest| format!("Copy {}{rest}", NodeFiles::All.with_target());
+        let text = match self {
+            Step::SetVariables => "Set the variables with --env or --env-file.",
+            Step::AddNodes => "Give kraftlint the files of all nodes in one run.",
+            Step::AddFormatScript => {
+                "If the script with that command is elsewhere, put it next to the node's settings."
+            }
+            Step::PinChartVersion => {
+                "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder."
+            }
+            Step::ExcludeFile => "If no node uses the file, leave it out with --exclude.",
+            Step::FillTemplate => {
+                "Fill in a copy of the template for each node, and run kraftlint on a folder with those copies."
+            }
+            Step::DescribeImage => {
+                "Name its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can write `\"apache\"`, `\"confluent\"` or `\"bitnami\"` there."
+            }
+            Step::NameDockerfile => {
+                "If you have the image's Dockerfile, name it under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`."
+            }
+            Step::CopyWithOverrides => {
+                return copy(". Add each node's --override settings to the end of its copy.");
+            }
+            Step::CheckOnlyCopies => return copy(", and check kraftlint-nodes by itself."),
+            Step::Other(text) => text,
+        };
+        text.to_owned()
+    }
+}
+
+impl NodeFiles {
+    /// What to copy, and where to.
+    pub fn with_target(self) -> String {
+        let files = match self {
+            NodeFiles::Meta => "meta.properties",
+            NodeFiles::All => "server.properties (with passwords masked) and meta.properties",
+        };
+        format!("{files} of each running node to kraftlint-nodes/NODE/ in the checked folder")
+    }
+}
