@@ -5,7 +5,7 @@
 
 use std::cell::OnceCell;
 
-use engine::diagnostic::{Diagnostic, layout};
+use engine::diagnostic::{Diagnostic, layout, real_name};
 use engine::mention::{Mention, renamed};
 use engine::report::{Client, Cluster, Node, Report, forecast};
 use reading::compose;
@@ -13,7 +13,7 @@ use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span, path};
 
 /// What a cluster is called in a report if its nodes share no folder.
-pub(crate) const UNNAMED: &str = "cluster";
+const UNNAMED: &str = "cluster";
 
 /// What stands for the name of a cluster that has no nodes.
 pub(crate) const OTHER_CLIENTS: &str = "clients that match no cluster here";
@@ -34,6 +34,8 @@ const COMMON_WORDS: [&str; 9] = [
 /// The short names of the clusters of a report.
 pub(crate) struct ClusterNames<'r> {
     report: &'r Report,
+    /// The names of files begin below this folder.
+    root: String,
     counts: OnceCell<Counts<'r>>,
 }
 
@@ -43,12 +45,48 @@ struct Counts<'r> {
     folders: HashMap<&'r str, usize>,
     files: HashMap<FileId, usize>,
     places: HashMap<Span, usize>,
+    inventories: HashMap<FileId, usize>,
     stages: HashMap<&'r str, usize>,
 }
 
 impl<'r> ClusterNames<'r> {
     pub(crate) fn new(report: &'r Report) -> ClusterNames<'r> {
-        ClusterNames { report, counts: OnceCell::new() }
+        ClusterNames::inside(report, "")
+    }
+
+    /// The names that they have for a run in the folder `root`.
+    pub(crate) fn inside(report: &'r Report, root: &str) -> ClusterNames<'r> {
+        let root = if root.is_empty() { String::new() } else { format!("{root}/") };
+        ClusterNames { report, root, counts: OnceCell::new() }
+    }
+
+    /// The short name of each cluster with nodes, by its name in the report.
+    pub(crate) fn all(&self) -> HashMap<&'r str, String> {
+        let clusters = self.report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
+        clusters.map(|cluster| (cluster.name.as_str(), self.of(cluster))).collect()
+    }
+
+    /// The same for `NAME=VALUE` in an option. A cluster keeps its long name if the short one would be misread.
+    pub(crate) fn for_options(&self) -> HashMap<&'r str, String> {
+        let mut all = self.all();
+        let mut uses: HashMap<String, usize> = HashMap::default();
+        for name in all.iter().flat_map(|(long, short)| [*long, short.as_str()]) {
+            *uses.entry(name.to_owned()).or_default() += 1;
+        }
+        for (long, short) in &mut all {
+            if short.contains('=') || uses.get(short) != Some(&1) {
+                (*long).clone_into(short);
+            }
+        }
+        all
+    }
+
+    fn below_root<'n>(&self, name: &'n str) -> &'n str {
+        name.strip_prefix(&self.root).unwrap_or(name)
+    }
+
+    fn file(&self, place: Span) -> &'r str {
+        self.below_root(real_name(self.report.sources.file(place.file)))
     }
 
     /// Its file or its folder, whichever it has to itself. Clusters in one file are told apart by their lines.
@@ -57,12 +95,12 @@ impl<'r> ClusterNames<'r> {
         let Some(&first) = places(cluster).first() else { return cluster.name.clone() };
         if let Some(stage) = stage(cluster) {
             return if counts.stages.get(stage) == Some(&1) {
-                stage.to_owned()
+                self.below_root(stage).to_owned()
             } else {
-                format!("{stage} ({})", cluster.name)
+                format!("{} ({})", self.below_root(stage), cluster.name)
             };
         }
-        let (file, folder) = (sources.name(first.file), folder_of(cluster));
+        let (file, folder) = (self.file(first), folder_of(cluster));
 
         let has_own_folder = !folder.is_empty() && counts.folders.get(folder) == Some(&1);
         let has_own_file = counts.files.get(&first.file) == Some(&1);
@@ -71,18 +109,28 @@ impl<'r> ClusterNames<'r> {
             let node = cluster.nodes.first().map_or("", |node| &node.name);
             return if has_own_folder { folder } else { node }.to_owned();
         }
+        // People know a cluster by its inventory, and not by the template of its nodes.
+        if let Some(inventory) = forecast(cluster).and_then(|forecast| forecast.inventory) {
+            let is_below = |node: &Node| path::is_below(&node.name, folder);
+            if has_own_folder && cluster.nodes.iter().all(is_below) {
+                return folder.to_owned();
+            }
+            if counts.inventories.get(&inventory.file) == Some(&1) {
+                return self.file(inventory).to_owned();
+            }
+        }
         if !has_own_file {
             return format!("{file}:{}", sources.line(first).1 + 1);
         }
 
-        let files = Vec::from_iter(places(cluster).iter().map(|place| sources.name(place.file)));
+        let files = Vec::from_iter(places(cluster).iter().map(|place| self.file(*place)));
         let is_one_file = files.iter().all(|other| *other == file);
         // In a list, the usual name of a compose file would only be repeated.
         let is_usual = counts.places.len() > 1
             && compose::is_default_file(path::file_name(file))
             && path::parent(file).ends_with(folder);
         if has_own_folder && (is_usual || !is_one_file && file.contains(&format!("{folder}/"))) {
-            return if is_one_file { format!("{folder}/") } else { folder.to_owned() };
+            return folder.to_owned();
         }
         let has_own_pattern = counts.folders.get(folder) == Some(&1);
         pattern(&files).filter(|_| has_own_pattern).unwrap_or_else(|| {
@@ -104,6 +152,9 @@ impl<'r> Counts<'r> {
             *counts.files.entry(first.file).or_default() += 1;
             if let Some(stage) = stage(cluster) {
                 *counts.stages.entry(stage).or_default() += 1;
+            }
+            if let Some(inventory) = forecast(cluster).and_then(|forecast| forecast.inventory) {
+                *counts.inventories.entry(inventory.file).or_default() += 1;
             }
             *counts.places.entry(*first).or_default() += 1;
         }

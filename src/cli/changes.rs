@@ -41,6 +41,9 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         || !plan.unknown.is_empty()
         || !plan.clusters.iter().all(Cluster::is_quiet);
     plan.is_brief = args.brief;
+    if let (Some(_), [root]) = (&args.before, input.roots.as_slice()) {
+        plan.root.clone_from(root);
+    }
     plan.invocation = input.invocation.clone();
     plan.notes.extend(remarks.notes);
     plan.notes.extend(unmerged::note(&input, &after.report));

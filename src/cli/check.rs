@@ -9,7 +9,10 @@ use super::progress::Progress;
 use super::write::{self, Change};
 use super::{Failure, Outcome, add_ignore, file_ending, note, read, review, saved_state, unmerged};
 use crate::config;
-use crate::fix::{self, mend::mend};
+use crate::fix::{
+    self,
+    mend::{Mended, mend},
+};
 use crate::input::{Input, baseline};
 use crate::output::{self, Format, Options};
 use engine::cluster::Model;
@@ -64,6 +67,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             note(text);
         }
         notes = mended.notes((&model, &report.sources));
+        notes.extend(after_preview(&mended, args.unsafe_fixes).map(str::to_owned));
     } else if args.fix {
         let mended = mend(&input, args.unsafe_fixes);
         review = review::of(&mended, &input, args);
@@ -82,8 +86,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
 
     // The help of a fix that is left out says what else must change.
     let is_for_reading = args.format == FormatName::Full && !args.statistics && !args.diff;
-    let has_tried_fixes =
-        is_for_reading && fixed == 0 && fix::promise::keep_working_fixes(&mut report, &input, &files);
+    if is_for_reading && fixed == 0 {
+        fix::promise::keep_working_fixes(&mut report, &input, &files);
+    }
     if !args.diff {
         write_findings(args, &input, &report)?;
     }
@@ -113,7 +118,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             let options = Options { hints: with_hints(args, &input), ..for_standard_error(args.color) };
             let run = output::Run {
                 fixed: args.fix.then_some(fixed),
-                has_tried_fixes,
+                has_output_file: args.output_file.is_some(),
+                is_strict: input.settings.strict,
                 fails: matches!(outcome, Outcome::Findings),
             };
             note(&output::closing_after(run, &input.invocation, &report, &options));
@@ -144,6 +150,18 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((report, model, input, files));
     Ok(outcome)
+}
+
+/// What to type after `--diff`.
+fn after_preview(mended: &Mended, allows_unsafe: bool) -> Option<&'static str> {
+    let has_more =
+        !allows_unsafe && fix::plan(&mended.report, true).applied > fix::plan(&mended.report, false).applied;
+    Some(match (mended.fixed, has_more) {
+        (0, false) => return None,
+        (0, true) => "There is no safe fix. Add --unsafe-fixes to see those that may change behaviour.",
+        (_, false) => "To apply these changes, replace --diff with --fix.",
+        (_, true) => "To apply these changes, replace --diff with --fix. --unsafe-fixes would fix more.",
+    })
 }
 
 /// Explains the logs in the texts of a check on standard error, which leaves standard output to the findings.

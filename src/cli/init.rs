@@ -9,6 +9,7 @@ use super::args::{Init, Reading, RuleArgs};
 use super::write::{self, Change};
 use super::{Failure, Outcome, note, read};
 use crate::config::{NAME, find};
+use crate::names::ClusterNames;
 use crate::output;
 use crate::paths::folder_of;
 use engine::diagnostic::Code;
@@ -139,10 +140,11 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
         ],
     );
     let mut lines = Vec::new();
+    let cluster_names = ClusterNames::inside(report, folder);
     for cluster in report.clusters.iter().filter(|c| can_be_declared(c, report, folder)).take(20) {
         let paths: Vec<String> = paths(cluster, folder).iter().map(|p| quoted(p)).collect();
         lines.push("[[cluster]]".to_owned());
-        lines.push(format!("name = {}", quoted(&cluster.name)));
+        lines.push(format!("name = {}", quoted(&cluster_names.of(cluster))));
         lines.push(format!("paths = [{}]", paths.join(", ")));
     }
     if !lines.is_empty() {

@@ -6,9 +6,11 @@ use super::Failure;
 use super::args::StateArgs;
 use crate::input::Input;
 use crate::invocation::{Invocation, Purpose, helps};
+use crate::names::ClusterNames;
 use engine::cluster::Model;
 use engine::cluster::state::{Owner, SavedState};
 use engine::report::Report;
+use reading::sort::distinct;
 use reading::source::{StateFolder, native};
 
 pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
@@ -22,7 +24,26 @@ pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
         };
         input.settings.states.push(folder.map_err(|why| failure(&why, &input.invocation))?);
     }
+    if input.settings.states.iter().any(|folder| folder.cluster.is_some()) {
+        resolve_short_names(input);
+    }
     Ok(())
+}
+
+/// Loading only knows the long names, which come first. The short ones depend on all clusters, so they take a run.
+fn resolve_short_names(input: &mut Input) {
+    let (report, model) = input.lint();
+    let roots = input.roots.iter().map(String::as_str).take(1);
+    let names = Vec::from_iter(
+        [""].into_iter().chain(roots).flat_map(|root| ClusterNames::inside(&report, root).for_options()),
+    );
+
+    for (saved, folder) in model.states.iter().zip(&mut input.settings.states) {
+        let (Owner::Nobody, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
+        if let Some((long, _)) = names.iter().find(|(_, short)| short == name.trim_end_matches('/')) {
+            (*long).clone_into(name);
+        }
+    }
 }
 
 /// A run that passes without its state would say more than it has checked.
@@ -47,8 +68,8 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
     }
 
     // Without nodes, the findings say what is wrong.
-    let clusters = report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
-    let names = Vec::from_iter(clusters.map(|cluster| format!("`{}`", cluster.name)));
+    let names =
+        distinct(ClusterNames::new(report).for_options().into_values().map(|name| format!("`{name}`")));
     if names.is_empty() {
         return None;
     }

@@ -20,5 +20,5 @@ pub(super) fn run(args: &State) -> Result<Outcome, Failure> {
         return Ok(Outcome::NothingFound);
     }
 
-    print(|out| save_state::write(&clusters, &input.invocation, out))
+    print(|out| save_state::write(&clusters, &revision.report, &input.invocation, out))
 }

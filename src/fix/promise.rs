@@ -15,24 +15,23 @@ const MOST_BYTES: usize = 1 << 20;
 /// With fewer, even one fix of each severity could not be tried.
 const FEWEST_TRIALS: usize = 4;
 
-/// Takes from `report` the fixes that would be left out. Returns false if they were not tried.
-pub(crate) fn keep_working_fixes(report: &mut Report, input: &Input, files: &dyn Files) -> bool {
+/// Takes from `report` the fixes that would be left out.
+pub(crate) fn keep_working_fixes(report: &mut Report, input: &Input, files: &dyn Files) {
     if report.diagnostics.iter().all(|d| d.fixes.is_empty() || d.severity == Severity::Info) {
-        return false;
+        return;
     }
 
     let sources = &report.sources;
     let bytes: usize = sources.ids().map(|id| sources.file(id).bytes().len()).sum();
     let trials = (MOST_FILES / input.reads.load(Ordering::Relaxed).max(1)).min(MOST_BYTES / bytes.max(1));
     if trials < FEWEST_TRIALS || input.settings.renderer.is_some() {
-        return false;
+        return;
     }
 
-    let Some(left_out) = mend::left_out(input, files, trials) else { return false };
+    let Some(left_out) = mend::left_out(input, files, trials) else { return };
     for finding in &mut report.diagnostics {
         if let Some(refusal) = left_out.get(&finding.fingerprint) {
             refusal.apply_to(finding);
         }
     }
-    true
 }

@@ -28,7 +28,7 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
     let accept = how_to_accept(&report.diagnostics, &report.sources, invocation).map(|how| inline(&how));
     let tail = [
-        Some(summary.totals.scope()),
+        Some(inline(&summary.totals.scope())),
         summary.totals.not_shown(),
         accept,
         summary.totals.caveat().map(str::to_owned),
@@ -79,8 +79,8 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
     let cut = |text: &str| String::from_iter(text.chars().take(LONGEST_LINE));
     let mut lines = Vec::from_iter(summary.clusters.first().map(|_| String::new()));
     for list in &summary.clusters {
-        let (sign, name) = (list.grade.sign(true), code(&cut(&list.name)));
-        lines.push(format!("- **{sign}** {name} {} {}.", list.facts(), inline(&cut(&list.verdict))));
+        let headline = list.headline_with(&|name| code(&cut(name)), &|words| inline(&cut(words)));
+        lines.push(format!("- **{}** {headline}", list.grade.sign(true)));
         for row in &list.rows {
             let colon = if row.title.is_empty() { "" } else { ": " };
             lines.push(format!(
@@ -102,10 +102,7 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
     if !notes.all().is_empty() {
         lines.push(format!("\n#### {NOT_CHECKED}\n"));
         lines.extend(
-            notes
-                .items(notes.all())
-                .iter()
-                .map(|(number, text)| format!("- Note {number}: {}", inline(&cut(text)))),
+            notes.items(notes.all()).iter().map(|(title, text)| format!("- {title} {}", inline(&cut(text)))),
         );
         lines.extend(notes.afterword(notes.all()).iter().map(|sentence| format!("\n{}", inline(sentence))));
     }

@@ -93,10 +93,14 @@ impl<'r> Marks<'r> {
                 finding.at_fault().next() != Some(node)
                     && finding.labels().any(|(label, _)| is_in_line(label.span))
             };
+            // A script that all nodes share may take the value from another file.
+            let is_source =
+                || marked.file != place.file && finding.related.iter().any(|label| is_in_line(label.span));
 
             marked.contains(place)
                 || place.contains(marked)
-                || finding.keys.iter().any(|own| own == key) && (is_in_line(marked) || is_further_node())
+                || finding.keys.iter().any(|own| own == key)
+                    && (is_in_line(marked) || is_further_node() || is_source())
         };
         Mark::of(self.nodes.get(node)?.iter().copied().filter(is_about_it))
     }

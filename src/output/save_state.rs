@@ -8,6 +8,8 @@ use std::io;
 
 use super::text::{Audience, plain, tamed};
 use crate::invocation::{Command, Invocation};
+use crate::names::ClusterNames;
+use engine::report::Report;
 use engine::rules::save_state::{Blank, StateCommands, StateOutput};
 
 const FOLDER: &str = "kafka-state";
@@ -18,15 +20,23 @@ const MARK: &str = "# Saved for kraftlint. It may hold secrets.";
 /// File systems limit the length of a name.
 const LONGEST_NAME: usize = 80;
 
-pub(crate) fn write(clusters: &[StateCommands], run: &Invocation, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(
+    clusters: &[StateCommands],
+    report: &Report,
+    run: &Invocation,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
+    let names = ClusterNames::new(report).for_options();
     let mut taken = HashSet::new();
     let mut blocks = Vec::new();
     for commands in clusters {
+        let name = names.get(commands.cluster.as_str()).unwrap_or(&commands.cluster);
         let is_alone = clusters.len() == 1;
         let folder = if is_alone { FOLDER.to_owned() } else { folder_for(&commands.cluster, &mut taken) };
-        let state = if is_alone { folder.clone() } else { format!("{}={folder}", commands.cluster) };
+        let state = if is_alone { folder.clone() } else { format!("{name}={folder}") };
 
-        let lines = [preamble(commands, &folder), make_folder(&folder), save(commands), closing(&state, run)];
+        let lines =
+            [preamble(commands, name, &folder), make_folder(&folder), save(commands), closing(&state, run)];
         // Without a line break, no text can end a comment or the document.
         let lines = Vec::from_iter(lines.iter().flatten().map(|line| plain(line)));
         blocks.push(format!("sh <<'END'\n{}\nEND\n", lines.join("\n")));
@@ -47,8 +57,8 @@ fn folder_for(cluster: &str, taken: &mut HashSet<String>) -> String {
     folder
 }
 
-fn preamble(commands: &StateCommands, folder: &str) -> Vec<String> {
-    let StateCommands { cluster, preamble, .. } = commands;
+fn preamble(commands: &StateCommands, cluster: &str, folder: &str) -> Vec<String> {
+    let preamble = &commands.preamble;
     let mut lines =
         vec![format!("# Saves the state of the cluster \"{cluster}\" in {folder}. The tools only read.")];
     lines.extend(preamble.notes.iter().map(|note| format!("# {note}")));

@@ -62,6 +62,10 @@ pub(crate) struct Plan<'r> {
     pub(crate) notes: Vec<String>,
     /// The findings that a check reports too are only to be named.
     pub(crate) is_brief: bool,
+    /// The earlier report, which has the clusters that are gone.
+    pub(crate) earlier: &'r Report,
+    /// The folder of the later revision, if each has its own. It is no part of a cluster's name.
+    pub(crate) root: String,
     /// What the commands in the output are made of.
     pub(crate) invocation: Invocation,
 }
@@ -101,6 +105,8 @@ impl<'r> Plan<'r> {
             unknown,
             notes: Vec::new(),
             is_brief: false,
+            earlier: &before.report,
+            root: String::new(),
             invocation: Invocation::default(),
         }
     }

@@ -143,7 +143,7 @@ fn left_out(c: &mut Complaints) {
     fs::write(&path, format!("{SERVER}{alone}")).unwrap();
     let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--one-cluster"]);
     c.has(&ran.err, &["because it would bring a new finding, KL310"]);
-    c.lacks(&ran.err, &["to correct"]);
+    c.lacks(&ran.err, &["Preview"]);
     let expected = format!("{SERVER}{alone}").replace("Num.P", "num.p");
     c.equal("the file", &expected, &fs::read_to_string(&path).unwrap());
 }

@@ -16,8 +16,8 @@ pub(super) fn contents(summary: &Summary<'_>) -> String {
 
     let mut html = "<ul class=\"contents\">\n".to_owned();
     for list in &summary.clusters {
-        let link = format!("<a href=\"#c{}\">{}</a>", list.at.position(), text(&list.name));
-        html += &format!("<li>{} {link} ({}) {}</li>\n", sign(list.grade), list.size, prose(&list.verdict));
+        let link = |name: &str| format!("<a href=\"#c{}\">{}</a>", list.at.position(), text(name));
+        html += &format!("<li>{} {}</li>\n", sign(list.grade), list.entry(&link, &prose));
     }
     for row in &summary.rest {
         html += &format!("<li>{} {}</li>\n", sign(row.grade), prose(&row.with_rules()));
@@ -58,7 +58,7 @@ pub(super) fn notes(notes: &Notes<'_>, range: Range<usize>) -> String {
         return String::new();
     }
     let items = notes.items(range.clone());
-    let items = items.iter().map(|(number, note)| format!("<p><b>Note {number}:</b> {}</p>\n", prose(note)));
+    let items = items.iter().map(|(title, note)| format!("<p><b>{title}</b> {}</p>\n", prose(note)));
     items
         .chain(notes.afterword(range).iter().map(|sentence| format!("<p>{}</p>\n", prose(sentence))))
         .collect()

@@ -10,7 +10,7 @@ use std::io;
 use super::full::sections::{Fault, by_cluster};
 use super::picture::{self, Picture, Size};
 use super::steps::as_html;
-use super::summary::{Checklist, Depth, NOT_CHECKED, Summary};
+use super::summary::{Checklist, Depth, NOT_CHECKED, Reader, Summary};
 use super::xml::text;
 use super::{Views, capital, noun, show};
 use crate::members::Members;
@@ -61,13 +61,11 @@ struct Part<'p> {
 impl<'r> Page<'r> {
     pub(crate) fn new(report: &'r Report, controls: &'r dyn Controls) -> Page<'r> {
         let (views, members) = (Views::new(&report.sources), Members::new(report));
-        Page {
-            report,
-            controls,
-            views,
-            members,
-            summary: Summary::of(report, Depth::Page, Some(Severity::Warning)),
-        }
+        let reader = Reader {
+            needs_sentences: !controls.starts_with_findings(),
+            ..Reader::new(Depth::Page, Some(Severity::Warning))
+        };
+        Page { report, controls, views, members, summary: Summary::for_reader(report, reader) }
     }
 
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
@@ -85,7 +83,7 @@ impl<'r> Page<'r> {
     /// `Found 3 errors`, as plain text.
     pub(crate) fn summary(&self) -> String {
         let totals = &self.summary.totals;
-        let sentences = [Some(totals.found()), totals.not_shown(), totals.caveat().map(str::to_owned)];
+        let sentences = [Some(totals.found()), totals.not_shown()];
         Vec::from_iter(sentences.into_iter().flatten()).join(" ")
     }
 

@@ -139,7 +139,7 @@ impl Picture {
         let clients = cluster.clients.iter().enumerate();
         Picture {
             title: checklist.map_or(OTHER_CLIENTS.to_owned(), |list| format!("cluster {}", list.name)),
-            verdict: checklist.map(|list| (format!("This cluster {}.", list.verdict), list.grade)),
+            verdict: checklist.map(|list| (list.caption(), list.grade)),
             quorum: match cluster.formation.as_ref().and_then(|formation| formation.voters) {
                 Some(1) => "Quorum: 1 voter".to_owned(),
                 Some(voters) => format!("Quorum: {} of {voters} voters must be up", voters / 2 + 1),

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::{SECTIONS, heading, node_lists, on, quiet, remark, value, verdict};
+use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, value, verdict};
 use crate::output::commands::{Block, blocks};
 use crate::output::markdown::{LONGEST, code, inline, item};
 use crate::output::steps::how_to_accept;
@@ -17,7 +17,8 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     list("Notes", plan.notes.iter().map(|note| bullet(note)), &mut text);
     let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
     shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
-    shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
+    let titles = Titles::of(plan);
+    shown.into_iter().for_each(|one| cluster(one, &titles, &views, &mut text));
     list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
     for line in quiet(plan).into_iter().chain(how_to_accept(
@@ -38,8 +39,8 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     out.write_all(text.as_bytes())
 }
 
-fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
-    let (heading, rollout) = (safe(&heading(cluster, cluster.name)), &cluster.rollout);
+fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, views: &Views<'_>, out: &mut String) {
+    let (heading, rollout) = (safe(&heading(cluster, titles)), &cluster.rollout);
     out.push_str(&format!(
         "\n#### {heading}\n\n**Verdict: {}**\n",
         verdict(rollout.verdict, cluster.unknown.is_empty())

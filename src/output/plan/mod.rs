@@ -7,12 +7,13 @@ mod text;
 
 use super::count;
 use super::key::shown;
-use crate::names::UNNAMED;
+use crate::names::ClusterNames;
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
 use engine::cluster::Node;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::{marking, mention};
 use engine::rules::join_names;
+use reading::hash::HashMap;
 use reading::sort::distinct;
 
 pub(crate) use concise::write as concise;
@@ -40,8 +41,22 @@ fn verdict(verdict: Verdict, is_certain: bool) -> String {
     if is_certain { words.to_owned() } else { format!("{words}, but not everything is known") }
 }
 
+/// The short names of the clusters in both revisions, by their long ones.
+struct Titles<'r> {
+    earlier: HashMap<&'r str, String>,
+    later: HashMap<&'r str, String>,
+}
+
+impl<'r> Titles<'r> {
+    fn of(plan: &Plan<'r>) -> Titles<'r> {
+        let [earlier, later] =
+            [plan.earlier, plan.report].map(|report| ClusterNames::inside(report, &plan.root).all());
+        Titles { earlier, later }
+    }
+}
+
 /// `Cluster shop: 1 node, 3 after the change`
-fn heading(cluster: &Cluster<'_>, name: &str) -> String {
+fn heading(cluster: &Cluster<'_>, titles: &Titles<'_>) -> String {
     let (before, after) = (
         cluster.nodes.kept.len() + cluster.nodes.removed.len(),
         cluster.nodes.kept.len() + cluster.nodes.added.len(),
@@ -52,10 +67,8 @@ fn heading(cluster: &Cluster<'_>, name: &str) -> String {
         _ if before == after => count(after, "node"),
         _ => format!("from {before} to {}", count(after, "node")),
     };
-    match name {
-        UNNAMED => format!("Cluster: {size}"),
-        name => format!("Cluster {name}: {size}"),
-    }
+    let names = if after == 0 { &titles.earlier } else { &titles.later };
+    format!("Cluster {}: {size}", names.get(cluster.name).map_or(cluster.name, String::as_str))
 }
 
 /// The nodes that are added, are removed and must restart, each list with its title.

@@ -2,9 +2,9 @@
 
 use std::io;
 
-use super::{SECTIONS, heading, node_lists, on, quiet, remark, shortened, value, verdict};
+use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, shortened, value, verdict};
 use crate::members::Members;
-use crate::names::{ClusterNames, Names};
+use crate::names::Names;
 use crate::output::full::Page;
 use crate::output::full::sections::{Fault, alike_among};
 use crate::output::screen::NARROWEST;
@@ -41,19 +41,14 @@ impl<'r> Screen<'_, 'r> {
         let plan = self.plan;
         let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
         let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
-        let names = ClusterNames::new(plan.report);
-        let clusters = plan.report.clusters.iter().filter(|_| plan.report.cluster_count() > 1);
-        let short = HashMap::from_iter(clusters.map(|cluster| (cluster.name.as_str(), names.of(cluster))));
+        let titles = Titles::of(plan);
         for cluster in &shown {
             // Removed nodes are not in the report, so if there are any, all nodes keep their long names.
             let names = match in_report.get(cluster.name) {
                 Some(now) if cluster.nodes.removed.is_empty() => Names::of(now),
                 _ => Names::default(),
             };
-            self.title(
-                BOLD,
-                &heading(cluster, short.get(cluster.name).map_or(cluster.name, String::as_str)),
-            )?;
+            self.title(BOLD, &heading(cluster, &titles))?;
             self.cluster(cluster, &names)?;
         }
 

@@ -155,7 +155,9 @@ impl Page<'_, '_> {
         if !routes.is_empty() {
             self.sheet.heading("Connections");
         }
-        for ((_, route), callers) in routes {
+        for ((_, route), mut callers) in routes {
+            // Two nodes that advertise one address are two connections for each caller.
+            callers.dedup_by_key(|(node, _)| *node);
             let from = origins::nodes(callers.iter().map(|(node, _)| *node));
             let places = origins::places(callers.iter().map(|(_, place)| *place), &self.views);
             self.sheet.row(4, &route, &format!("from {from} ({places})"));

@@ -1,81 +1,100 @@
 //! Puts one cluster into words: its verdict, a row for each check, and rows for what else is wrong or unknown.
 
-use super::notes::Notes;
+use super::draft::Draft;
+use super::gaps::{Gap, Gaps};
+use super::problems::{IS_HIDDEN, Problems};
 use super::standing::Standing;
 use super::verdict::{self, Verdict};
-use super::{Checklist, Depth, Grade, Row};
+use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{all_of, count, plain};
-use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity, layout};
+use engine::diagnostic::{Remedy, layout};
 use engine::kafka::version::VersionSet;
-use engine::mention::{Mention, renamed};
 use engine::report::{
-    Answer, Cluster, Forecast, FoundingCheck, Reason, Status, forecast, marked_reason, supply, waits_for_fix,
+    Answer, Cluster, Fate, FoundingCheck, Reason, Status, forecast, marked_reason, supply, waits_for_fix,
 };
 use engine::rules::join_names;
 use reading::hash::HashSet;
+use reading::sort::{Groups, distinct};
+use reading::source::path;
 
-/// At a glance: the rules outside the six checks that get a row, and the gaps that no check needs.
-const MOST_RULES: usize = 3;
+/// At a glance, so many of the gaps that no check needs get a row.
 const MOST_GAPS: usize = 2;
 
-/// Up to this length, a verdict takes in its only row.
-const LONGEST_VERDICT: usize = 90;
-
 const AFTER_FIX: &str = "can only be checked once the other problems are fixed";
+const NOT_CHECKED: &str = "not checked";
 
 struct Writer<'w, 'r> {
     standing: &'w Standing<'w>,
-    forecast: Option<&'w Forecast>,
-    names: Names<'w>,
-    notes: &'w mut Notes<'r>,
+    problems: Problems<'w>,
+    gaps: &'w mut Gaps<'r>,
     depth: Depth,
-    /// The rules and the gaps that have a row.
-    rules: HashSet<Code>,
-    gaps: Vec<usize>,
+    /// The checks that lack something, each with its gap.
+    lacks: Vec<(FoundingCheck, usize)>,
 }
 
 /// A cluster `is_alone` if the run has no other.
 pub(super) fn of(
     standing: &Standing<'_>,
     name: &str,
-    depth: Depth,
+    reader: Reader,
     is_alone: bool,
-    notes: &mut Notes<'_>,
-) -> Checklist {
+    gaps: &mut Gaps<'_>,
+) -> Draft {
     let Standing { at, cluster, grade, .. } = *standing;
-    let first_note = notes.all().end;
-    let (forecast, names) = (forecast(cluster), Names::of(cluster));
-    let mut writer =
-        Writer { standing, forecast, names, notes, depth, rules: HashSet::default(), gaps: Vec::new() };
+    let (names, depth) = (Names::of(cluster), reader.depth);
+    let problems = Problems { standing, names: &names, reader, said: HashSet::default() };
+    let mut writer = Writer { standing, problems, gaps, depth, lacks: Vec::new() };
+    writer.find_lacks();
 
-    let mut verdict = verdict::of(standing, &writer.names);
-    let mut rows = match depth > Depth::Glance || is_alone && cluster.nodes.len() > 1 {
-        true => writer.in_full(),
-        false => writer.in_brief(&mut verdict),
-    };
-    if depth == Depth::Glance && is_alone && cluster.nodes.len() == 1 {
-        rows.splice(..0, writer.compared_sizes());
+    let is_all = depth == Depth::Glance && standing.is_unchecked();
+    let has_every_check = depth > Depth::Glance || is_alone && cluster.nodes.len() > 1 && !is_all;
+    let mut rows = if has_every_check { writer.every_check() } else { writer.notable_checks(is_alone) };
+
+    let mut verdict = Verdict { is_all, ..verdict::of(&mut writer.problems, &writer.gaps.views) };
+    writer.say_why_unknown(&mut verdict);
+    rows.extend(writer.problems.rest(&writer.gaps.views));
+    if !is_all || verdict.gap.is_none() {
+        rows.extend(if has_every_check { writer.other_files() } else { writer.unchecked(verdict.gap) });
+        rows.extend(writer.other_gaps(verdict.gap));
     }
-    rows.append(&mut verdict.rows);
+    rows.extend(verdict::assumptions(standing));
 
-    // What is broken today survives no failure.
-    let sound = forecast.filter(|_| grade != Grade::Error && standing.obstacles().is_empty());
-    Checklist {
+    let list = Checklist {
         at,
         grade,
         name: plain(name).into_owned(),
+        others: Vec::new(),
         size: count(cluster.nodes.len(), "node"),
-        release: releases(cluster).describe(),
-        verdict: verdict.text + &verdict.assumption,
+        release: release(standing),
+        lead: "",
+        verdict: String::new(),
+        gist: String::new(),
         rows,
-        tolerance: sound
-            .iter()
-            .flat_map(|forecast| &forecast.tolerance)
-            .map(|line| writer.short(line))
-            .collect(),
-        notes: first_note..notes.all().end,
+        tolerance: tolerance(standing).iter().map(|line| writer.problems.short(line)).collect(),
+        notes: 0..0,
+    };
+    Draft { list, verdict }
+}
+
+/// What does not work today survives no failure.
+fn tolerance<'s>(standing: &Standing<'s>) -> &'s [String] {
+    let works = matches!(standing.fate(), Some(Fate::Forms | Fate::NeedsImage))
+        || standing.grade != Grade::Error && standing.obstacles().is_empty();
+    forecast(standing.cluster).filter(|_| works).map_or(&[], |forecast| &forecast.tolerance)
+}
+
+/// `3.3 and later, as KAFKA_VERSION has no value`
+fn release(standing: &Standing<'_>) -> String {
+    let releases = releases(standing.cluster).describe();
+    let in_tags =
+        standing.faults.iter().filter(|fault| layout::remedy(fault.first) == Some(Remedy::ImageTag));
+    let variables = distinct(in_tags.filter_map(|fault| fault.first.keys.first()));
+    if releases.is_empty() || variables.is_empty() {
+        return releases;
     }
+    let has = if variables.len() == 1 { "has" } else { "have" };
+    format!("{releases}, as {} {has} no value", plain(&join_names(&variables)))
 }
 
 /// Kafka 4 has no ZooKeeper mode, so it is only named if nothing else is possible.
@@ -88,44 +107,20 @@ fn releases(cluster: &Cluster) -> VersionSet {
 }
 
 impl Writer<'_, '_> {
-    fn in_full(&mut self) -> Vec<Row> {
-        let mut rows = self.every_check();
-        rows.extend(self.other_problems());
-
-        let gaps = self.other_gaps();
-        if !gaps.is_empty() {
-            rows.push(gap_row(&[], &self.notes.refer_to(&gaps)));
+    fn find_lacks(&mut self) {
+        for answer in self.standing.checks().filter(|answer| answer.status == Status::Unknown) {
+            let only_waits = waits_for_fix(answer) && self.standing.grade < Grade::Unknown;
+            let Some((place, supply)) = answer.span.zip(supply(answer)).filter(|_| !only_waits) else {
+                continue;
+            };
+            let gap =
+                self.gaps.behind(self.standing.at, self.problems.names, marked_reason(answer), place, supply);
+            self.lacks.push((answer.check, gap));
         }
-        rows
     }
 
-    /// Only what needs attention. If that is little, it goes into the `verdict`.
-    fn in_brief(&mut self, verdict: &mut Verdict) -> Vec<Row> {
-        let mut rows = self.broken_checks();
-        rows.extend(self.other_problems());
-        if self.standing.grade == Grade::Good && self.standing.rests_on_saved_files() {
-            verdict.text += ", according to the saved files";
-        }
-
-        let (unchecked, others) = (self.unchecked(), self.other_gaps());
-        if !unchecked.is_empty() {
-            rows.push(gap_row(&unchecked, &self.notes.refer_to(&self.gaps)));
-        }
-        if !others.is_empty() {
-            let see = self.notes.refer_to(&others);
-            match unchecked.is_empty() && self.standing.grade == Grade::Unknown {
-                true => verdict.text += &format!(" ({see})"),
-                false => rows.push(gap_row(&[], &see)),
-            }
-        } else if unchecked.is_empty()
-            && let [only] = rows.as_slice()
-            && !verdict.has_reason
-            && verdict.text.len() + only.text.len() <= LONGEST_VERDICT
-        {
-            verdict.text += &format!(": {}", only.with_rules());
-            rows.clear();
-        }
-        rows
+    fn is_lacked(&self, gap: usize) -> bool {
+        self.lacks.iter().any(|(_, own)| *own == gap)
     }
 
     fn every_check(&mut self) -> Vec<Row> {
@@ -135,49 +130,39 @@ impl Writer<'_, '_> {
         checks.map(|answer| self.check(answer)).collect()
     }
 
-    /// Even a single node is compared with its producers.
-    fn compared_sizes(&mut self) -> Option<Row> {
-        let answer = self.standing.checks().find(|answer| answer.check == FoundingCheck::MessageSizes)?;
-        (answer.status == Status::Holds).then(|| self.check(answer))
-    }
-
-    fn broken_checks(&mut self) -> Vec<Row> {
-        let broken = self.standing.checks().filter(|answer| answer.status == Status::Broken);
-        let mut rows = Vec::from_iter(broken.map(|answer| self.check(answer)));
-        rows.retain(|row| row.grade < Grade::Unknown);
+    /// The broken ones. Even a single node is compared with its producers, and says so if it `is_alone`.
+    fn notable_checks(&mut self, is_alone: bool) -> Vec<Row> {
+        let is_notable = |answer: &&Answer| match answer.status {
+            Status::Holds => is_alone && answer.check == FoundingCheck::MessageSizes,
+            status => status == Status::Broken,
+        };
+        let mut rows =
+            Vec::from_iter(self.standing.checks().filter(is_notable).map(|answer| self.check(answer)));
+        rows.retain(|row| row.grade != Grade::Unknown);
         rows.dedup_by(|row, above| row.text == above.text);
         rows
     }
 
     fn check(&mut self, answer: &Answer) -> Row {
-        let reason = self.short(marked_reason(answer));
-        let (text, rules) = match answer.status {
-            Status::Holds => (reason + &self.hint_about(answer.check).unwrap_or_default(), Vec::new()),
-            Status::Broken if self.standing.follows_from_other_check(answer) => {
-                self.rules.extend(&answer.rules);
-                (AFTER_FIX.to_owned(), Vec::new())
-            }
-            Status::Broken => {
-                self.rules.extend(&answer.rules);
-                let finding = self.standing.finding_of(&answer.rules);
-                (
-                    finding.map_or_else(
-                        || format!("{reason}; this finding is ignored or not selected"),
-                        |found| self.message(found),
-                    ),
-                    answer.rules.clone(),
-                )
-            }
-            Status::Unknown => (self.not_checked(answer, &reason), Vec::new()),
-            _ => (format!("does not apply: {reason}"), Vec::new()),
+        let (grade, reason) = (self.standing.grade_of(answer), self.problems.short(marked_reason(answer)));
+        let row = match answer.status {
+            Status::Holds => Row::new(grade, reason + &self.hint_about(answer.check).unwrap_or_default()),
+            Status::Broken => self.broken(answer, grade, &reason),
+            Status::Unknown => self.not_checked(answer.check, &reason),
+            _ => Row::new(grade, format!("does not apply: {reason}")),
         };
-        Row {
-            grade: self.standing.grade_of(answer),
-            title: answer.check.title(),
-            text,
-            rules,
-            place: answer.span,
+        Row { title: answer.check.title(), place: answer.span, ..row }
+    }
+
+    fn broken(&mut self, answer: &Answer, grade: Grade, reason: &str) -> Row {
+        self.problems.said.extend(&answer.rules);
+        if self.standing.follows_from_other_check(answer) {
+            return Row::new(grade, AFTER_FIX.to_owned());
         }
+        let shown = self.standing.finding_of(&answer.rules).map(|finding| self.problems.message(finding));
+        let sentence = shown.or_else(|| self.problems.quote(&answer.rules, &self.gaps.views));
+        let text = sentence.unwrap_or_else(|| format!("{reason}; {IS_HIDDEN}"));
+        Row { rules: answer.rules.clone(), ..Row::new(grade, text) }
     }
 
     /// A reader who has set two limits that differ expects to hear of it.
@@ -189,159 +174,104 @@ impl Writer<'_, '_> {
         Some(format!("; see also the hint {}", rule.id()))
     }
 
-    fn not_checked(&mut self, answer: &Answer, reason: &str) -> String {
-        let Some(gap) = self.gap_behind(answer) else {
-            return AFTER_FIX.to_owned();
+    fn not_checked(&self, check: FoundingCheck, reason: &str) -> Row {
+        let Some(&(_, gap)) = self.lacks.iter().find(|(own, _)| *own == check) else {
+            return Row::new(Grade::Unknown, AFTER_FIX.to_owned());
         };
-        let see = self.notes.refer_to(&[gap]);
-        let adds_nothing = self
-            .notes
-            .gaps
-            .all
-            .get(gap)
-            .is_some_and(|gap| gap.cause.replace('`', "") == reason.replace('`', ""));
-        match self.depth == Depth::Glance || adds_nothing {
-            true => format!("not checked ({see})"),
-            false => format!("not checked: {reason} ({see})"),
-        }
-    }
-
-    /// `None` if it only waits for another fault to be fixed.
-    fn gap_behind(&mut self, answer: &Answer) -> Option<usize> {
-        if waits_for_fix(answer) && self.standing.grade < Grade::Unknown {
-            return None;
-        }
-        let gap = self.notes.gaps.behind(
-            self.standing.at,
-            &self.names,
-            marked_reason(answer),
-            answer.span?,
-            supply(answer)?,
-        );
-        self.gaps.push(gap);
-        Some(gap)
-    }
-
-    /// One row for each rule that breaks none of the six checks. Those behind the verdict come first.
-    fn other_problems(&mut self) -> Vec<Row> {
-        let mut rows = self.obstacles();
-        for fault in self.standing.problems() {
-            if self.rules.insert(fault.first.code) {
-                rows.push(self.problem(fault.first));
+        // A finding says what was not read, and only the answer says which setting the check needs of that.
+        let differs = |own: &Gap| own.cause.replace('`', "") != reason.replace('`', "");
+        let adds_something = gap < self.gaps.reported && self.gaps.all.get(gap).is_some_and(differs);
+        match self.other_file(gap) {
+            Some(file) => {
+                Row::new(Grade::Unknown, format!("{NOT_CHECKED}, because of {}", path::file_name(&file)))
             }
-        }
-
-        if self.depth == Depth::Glance && rows.len() > MOST_RULES + 1 {
-            let rest = rows.split_off(MOST_RULES);
-            let grade = rest.iter().map(|row| row.grade).fold(Grade::Warning, Grade::min);
-            let rules = all_of(rest.iter().flat_map(|row| &row.rules).map(|code| code.id()));
-            rows.push(Row::new(grade, format!("more problems: see {rules}")));
-        }
-        rows
-    }
-
-    fn obstacles(&mut self) -> Vec<Row> {
-        let mut rows = Vec::new();
-        let has_shown_cause = self.standing.problems().any(|fault| stops_node(fault.first));
-        for obstacle in self.standing.obstacles() {
-            let code = obstacle.code;
-            if !self.rules.insert(code) || self.standing.is_only_a_note(code) {
-                continue;
+            None if adds_something && self.depth == Depth::Everything => {
+                gap_row(format!("{NOT_CHECKED}: {reason}"), vec![gap])
             }
-            if let Some(finding) = self.standing.finding_of(&[code]) {
-                rows.extend(
-                    (finding.severity > Severity::Info || !has_shown_cause)
-                        .then(|| self.cause(finding, obstacle.severity)),
-                );
-            } else if !has_shown_cause {
-                let nodes = Vec::from_iter(obstacle.nodes.iter().map(|node| plain(self.names.get(node))));
-                let on = if nodes.is_empty() { String::new() } else { format!(" on {}", join_names(&nodes)) };
-                let text = format!("the finding {}{on} is ignored, but not fixed", code.name());
-                rows.push(Row { rules: vec![code], ..Row::new(Grade::of(obstacle.severity), text) });
-            }
+            None => gap_row(NOT_CHECKED.to_owned(), vec![gap]),
         }
-        rows
     }
 
-    /// A finding that was made a hint keeps the mark of the `harm` that it does.
-    fn cause(&self, finding: &Diagnostic, harm: Severity) -> Row {
-        let severity = if finding.severity == Severity::Info { harm } else { finding.severity };
-        Row { grade: Grade::of(severity), ..self.problem(finding) }
+    /// The file of a gap that is outside the cluster, and only casts doubt on it.
+    fn other_file(&self, gap: usize) -> Option<String> {
+        let name = self.gaps.views.sources.name(self.gaps.all.get(gap)?.other_file?);
+        let is_own = self.gaps.of_cluster(self.standing.at).contains(&gap)
+            || self.standing.cluster.nodes.iter().flat_map(|node| &node.files).any(|own| own == name);
+        (!is_own).then(|| plain(name).into_owned())
     }
 
-    fn problem(&self, finding: &Diagnostic) -> Row {
-        let row = Row::new(Grade::of(finding.severity), self.message(finding));
-        Row { rules: vec![finding.code], place: Some(finding.primary.span), ..row }
-    }
-
-    /// The checks that lack something.
-    fn unchecked(&mut self) -> Vec<String> {
-        let unknown = self.standing.checks().filter(|answer| answer.status == Status::Unknown);
-        unknown
-            .filter(|answer| self.gap_behind(answer).is_some())
-            .map(|answer| answer.check.title())
+    fn other_files(&self) -> Vec<Row> {
+        distinct(self.lacks.iter().map(|(_, gap)| *gap))
+            .into_iter()
+            .filter_map(|gap| self.row_of_file(gap))
             .collect()
     }
 
-    /// The gaps of the cluster that none of its checks needs.
-    fn other_gaps(&mut self) -> Vec<usize> {
-        let at = self.standing.at;
-        let mut gaps = Vec::new();
-        if let Some(Reason::Gap { what, place, supply }) =
-            self.forecast.and_then(|forecast| forecast.reason.as_ref())
-        {
-            gaps.push(self.notes.gaps.behind(at, &self.names, what, *place, *supply));
-        }
-        gaps.extend(self.notes.gaps.of_cluster(at));
+    fn row_of_file(&self, gap: usize) -> Option<Row> {
+        Some(gap_row(format!("{} may add nodes, or change their settings", self.other_file(gap)?), vec![gap]))
+    }
 
-        let rule_of = |gap: &usize| self.notes.gaps.all.get(*gap)?.printed_as;
-        gaps.retain(|gap| {
-            !self.gaps.contains(gap) && rule_of(gap).is_none_or(|code| !self.rules.contains(&code))
-        });
+    /// One row for the checks that lack the same, unless the verdict has `said` that.
+    fn unchecked(&self, said: Option<usize>) -> Vec<Row> {
+        let mut by_gap = Groups::default();
+        for (check, gap) in self.lacks.iter().filter(|(_, gap)| Some(*gap) != said) {
+            by_gap.add(*gap, check.title());
+        }
+
+        let mut rows = Vec::new();
+        for (gap, titles) in by_gap {
+            rows.push(self.row_of_file(gap).unwrap_or_else(|| match titles.as_slice() {
+                [only] => Row { title: only.clone(), ..gap_row(NOT_CHECKED.to_owned(), vec![gap]) },
+                several => gap_row(format!("the {} were not checked", all_of(several)), vec![gap]),
+            }));
+        }
+        rows
+    }
+
+    /// For the gaps of the cluster that none of its checks needs, unless the verdict has `said` them.
+    fn other_gaps(&self, said: Option<usize>) -> Option<Row> {
+        let is_named = |gap: usize| {
+            let rule = self.gaps.all.get(gap).and_then(|gap| gap.printed_as);
+            rule.is_some_and(|rule| self.problems.said.contains(&rule))
+        };
+        let mut gaps = distinct(self.gaps.of_cluster(self.standing.at).iter().copied());
+        gaps.retain(|gap| Some(*gap) != said && !self.is_lacked(*gap) && !is_named(*gap));
         if self.depth == Depth::Glance {
             gaps.truncate(MOST_GAPS);
         }
-        gaps
+        (!gaps.is_empty()).then(|| gap_row("some settings or files were not checked".to_owned(), gaps))
     }
 
-    fn message(&self, finding: &Diagnostic) -> String {
-        let message = self.short(layout::marked(finding, &finding.message));
-        if finding.severity == Severity::Info {
-            let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
-            let why = if is_test_data {
-                "because the file is test data"
-            } else {
-                "and --hints shows where and why"
-            };
-            return format!("{message}; this is only a hint, {why}");
-        }
+    /// Gives an unknown verdict its cause. A file outside the cluster has a row of its own.
+    fn say_why_unknown(&mut self, verdict: &mut Verdict) {
+        let Standing { at, cluster, .. } = *self.standing;
+        let Some(forecast) = forecast(cluster).filter(|_| !verdict.lead.is_empty()) else { return };
+        let mut of_quorum = self
+            .lacks
+            .iter()
+            .filter(|(check, _)| !matches!(check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes));
 
-        let same = self.standing.problems().filter(|fault| fault.first.code == finding.code);
-        match same.map(|fault| fault.all().count()).sum() {
-            0 | 1 => message,
-            all => format!("{message}; similar problem in {}", count(all - 1, "more place")),
-        }
-    }
-
-    /// With short names, and without the ids behind them. A mention without a name is a part of an address.
-    fn short(&self, text: &str) -> String {
-        let short = renamed(text, |one| {
-            if one.name.is_empty() { one } else { Mention { name: self.names.in_sentence(one.name), id: "" } }
-        });
-        plain(&short).into_owned()
+        let (gap, otherwise) = match (&forecast.reason, of_quorum.next()) {
+            (Some(Reason::Gap { what, place, supply }), _) => (
+                Some(self.gaps.behind(at, self.problems.names, what, *place, *supply)),
+                self.problems.short(what),
+            ),
+            (Some(Reason::Brief(_)), Some((_, gap))) if cluster.lacks_nodes() => {
+                (Some(*gap), "some nodes are not in these files".to_owned())
+            }
+            (Some(Reason::Brief(_)), Some((check, gap))) => {
+                (Some(*gap), format!("the {} could not be checked", check.title()))
+            }
+            (Some(Reason::Brief(why)), None) => (None, self.problems.short(why)),
+            _ => return,
+        };
+        let brief = gap.and_then(|gap| self.gaps.all.get(gap)).and_then(Gap::in_brief);
+        verdict.unknown = brief.map_or(otherwise, str::to_owned);
+        let has_row = |gap| self.is_lacked(gap) && self.other_file(gap).is_some();
+        verdict.gap = gap.filter(|gap| !has_row(*gap));
     }
 }
 
-/// For the `checks` that lack something, if there are any.
-fn gap_row(checks: &[String], see: &str) -> Row {
-    let what = match checks {
-        [] => "some of its settings or files were not checked".to_owned(),
-        titles => format!("not checked: {}", all_of(titles)),
-    };
-    Row::new(Grade::Unknown, format!("{what} ({see})"))
-}
-
-/// Such an error may be reported in place of those that it causes.
-fn stops_node(finding: &Diagnostic) -> bool {
-    finding.severity == Severity::Error && matches!(finding.effect, Effect::RefusesStart | Effect::CannotJoin)
+fn gap_row(text: String, gaps: Vec<usize>) -> Row {
+    Row { gaps, ..Row::new(Grade::Unknown, text) }
 }

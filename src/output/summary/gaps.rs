@@ -23,6 +23,8 @@ const LONGEST_NAME: usize = 60;
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Advice {
     Supply(Supply),
+    /// Values for the variables that the cause names, which may be only this one.
+    Values(Option<String>),
     /// Sentences for this gap alone, with their mentions.
     Own(String),
 }
@@ -48,6 +50,10 @@ pub(super) struct Gap {
     pub(super) last_resort: Option<NodeFiles>,
     /// Only certain settings are unknown, which does not explain an unknown cluster id.
     is_about_values: bool,
+    /// It is about a file or an image, and may hide more than any row says. So it has a note.
+    pub(super) is_unread_input: bool,
+    /// The file that it is about, if that has no node which was checked.
+    pub(super) other_file: Option<FileId>,
     /// The rule of the finding in which the reader sees all this anyway.
     pub(super) printed_as: Option<Code>,
 }
@@ -57,6 +63,9 @@ impl Gap {
     fn new(place: String, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
         let (remedy, last_resort) = match &advice {
             Advice::Supply(supply) => (supply.first.map(Step::words).unwrap_or_default(), supply.last_resort),
+            Advice::Values(only) => {
+                (format!("Pass --env {}=VALUE or --env-file FILE.", only.as_deref().unwrap_or("NAME")), None)
+            }
             Advice::Own(text) => (text.clone(), None),
         };
         let for_any_node = renamed(cause, |_| Mention::default());
@@ -86,39 +95,62 @@ impl Gap {
             remedy,
             last_resort,
             is_about_values: false,
+            is_unread_input: false,
+            other_file: None,
             printed_as: None,
         }
     }
 
+    pub(super) fn step(&self) -> Option<Step> {
+        self.advice.step()
+    }
+
     /// Its places and its cause, in sentences.
     pub(super) fn describe(&self) -> String {
+        format!("{}: {}.{}", self.first_place(), self.cause, self.further_places())
+    }
+
+    /// The same, to go on with a sentence.
+    pub(super) fn as_clause(&self, needs_place: bool) -> String {
+        let place = if needs_place { format!(" ({})", self.first_place()) } else { String::new() };
+        format!("{}{place}.{}", self.cause, self.further_places())
+    }
+
+    /// Its kind in a few words, for a verdict that leaves the rest to a row or a note.
+    pub(super) fn in_brief(&self) -> Option<&'static str> {
+        Some(match (&self.advice, self.step()) {
+            (Advice::Values(Some(_)), _) => "a variable has no value",
+            (Advice::Values(None), _) | (_, Some(Step::SetVariables)) => "some variables have no value",
+            (_, Some(Step::PinChartVersion)) => "the version of the chart is not known",
+            (_, Some(Step::FillTemplate | Step::FillText)) => "the settings have placeholders",
+            (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "the image is not known",
+            _ if self.other_file.is_some() => "a file was not checked",
+            (_, step) if self.is_unread_input || step.is_none() => "some settings are not known",
+            _ => return None,
+        })
+    }
+
+    fn first_place(&self) -> String {
+        let marked = self.placeholder.as_ref().filter(|text| !self.cause.contains(*text));
+        self.place.clone() + &marked.map(|text| format!(", at `{text}`")).unwrap_or_default()
+    }
+
+    fn further_places(&self) -> String {
         let others = Vec::from_iter(self.other_places.iter().filter(|other| **other != self.place).cloned());
-        let marked = self.placeholder.as_ref().map(|text| format!(", at `{text}`")).unwrap_or_default();
-        let others = if others.len() > MOST_PLACES + 1 {
-            list(others.into_iter(), MOST_PLACES)
-        } else {
-            all_of(others)
+        let others = match others.len() {
+            0 => return String::new(),
+            all if all > MOST_PLACES + 1 => list(others.into_iter(), MOST_PLACES),
+            _ => all_of(others),
         };
-        match others.as_str() {
-            "" => format!("{}{marked}: {}.", self.place, self.cause),
-            others => format!("{}{marked}: {}. This also applies to {others}.", self.place, self.cause),
-        }
+        format!(" This also applies to {others}.")
     }
 
     fn of_variables(place: String, names: &[String]) -> Gap {
-        let (name, has, it) =
-            if let [only] = names { (only.as_str(), "has", "it") } else { ("NAME", "have", "them") };
-        let noun = if names.len() == 1 { "variable" } else { "variables" };
-        let advice = format!("Pass --env {name}=VALUE or --env-file FILE.");
-        Gap::new(
-            place,
-            &format!(
-                "the {noun} {} {has} no value, so the settings that use {it} were not checked",
-                join_names(names)
-            ),
-            Advice::Own(advice),
-            &Names::default(),
-        )
+        let (cause, only) = match names {
+            [only] => (format!("the variable {only} has no value"), Some(only.clone())),
+            several => (format!("the variables {} have no value", join_names(several)), None),
+        };
+        Gap::new(place, &cause, Advice::Values(only), &Names::default())
     }
 
     /// Does its remedy include `supply`?
@@ -137,8 +169,9 @@ pub(super) struct Gaps<'r> {
     /// True if `--hints` shows each gap that is a finding. A baseline may hide some.
     pub(super) are_hints: bool,
     /// How many of them are findings. These come first.
-    reported: usize,
-    views: Views<'r>,
+    pub(super) reported: usize,
+    pub(super) has_nodes: bool,
+    pub(super) views: Views<'r>,
     by_line: HashMap<(FileId, usize), Vec<usize>>,
     by_cluster: HashMap<ClusterRef, Vec<usize>>,
     by_words: HashMap<(String, Advice, Option<Code>), usize>,
@@ -159,6 +192,7 @@ impl<'r> Gaps<'r> {
             all: Vec::new(),
             are_hints: report.unread.iter().all(is_listed),
             reported: 0,
+            has_nodes: report.node_count() > 0,
             views: Views::new(&report.sources),
             by_line: HashMap::default(),
             by_cluster: HashMap::default(),
@@ -202,6 +236,9 @@ impl<'r> Gaps<'r> {
                 gaps.add(Gap {
                     printed_as,
                     is_about_values,
+                    is_unread_input: true,
+                    other_file: (finding.code == Code::KL903 && finding.nodes.is_empty())
+                        .then_some(place.file),
                     ..gaps.new_at(place, cause, advice.clone(), names)
                 })
             });

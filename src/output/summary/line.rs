@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::overview::Summary;
 use super::totals::used_files;
-use super::{Checklist, Depth, Row};
+use super::{Depth, Row};
 use crate::names::{ClusterNames, Names};
 use crate::output::{count, list, noun, plain};
 use engine::diagnostic::Severity;
@@ -20,15 +20,21 @@ pub fn summary(report: &Report) -> String {
     line(&Summary::of(report, Depth::Glance, Some(Severity::Info)), report)
 }
 
-/// That line, and one for each cluster and each note.
+/// That line, and one for each cluster and each gap.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
     let mut lines = vec![line(&summary, report)];
-    lines.extend(summary.clusters.iter().map(Checklist::headline));
+    for list in &summary.clusters {
+        lines.push(list.headline());
+        for row in list.rows.iter().filter(|row| !row.gaps.is_empty()) {
+            let colon = if row.title.is_empty() { "" } else { ": " };
+            lines.push(format!("  {}{colon}{}", row.title, row.text));
+        }
+    }
     lines.extend(summary.rest.iter().map(Row::with_rules));
 
     let notes = &summary.notes;
-    lines.extend(notes.items(notes.all()).iter().map(|(number, text)| format!("Note {number}: {text}")));
+    lines.extend(notes.items(notes.all()).iter().map(|(title, text)| format!("{title} {text}")));
     lines.extend(notes.afterword(notes.all()));
     lines
 }

@@ -4,10 +4,12 @@
 
 mod checklist;
 mod closing;
+mod draft;
 mod gaps;
 mod line;
 mod notes;
 mod overview;
+mod problems;
 mod standing;
 pub(super) mod terminal;
 mod totals;
@@ -17,7 +19,7 @@ use std::ops::Range;
 
 use super::all_of;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Code, Severity};
+use engine::diagnostic::{Code, Diagnostic, Severity};
 use reading::source::Span;
 
 pub use closing::closing;
@@ -37,6 +39,28 @@ pub(super) enum Depth {
     Page,
     /// Also the checks that do not apply.
     Everything,
+}
+
+/// What a reader wants to know, and what the reader sees beside the summary.
+#[derive(Clone, Copy)]
+pub(super) struct Reader {
+    pub(super) depth: Depth,
+    /// The findings from this severity on are printed.
+    pub(super) printed: Option<Severity>,
+    /// They are too far away for the summary to only name them.
+    pub(super) needs_sentences: bool,
+    /// Even for a gap that has another remedy.
+    pub(super) wants_last_resort: bool,
+}
+
+impl Reader {
+    pub(super) fn new(depth: Depth, printed: Option<Severity>) -> Reader {
+        Reader { depth, printed, needs_sentences: false, wants_last_resort: depth == Depth::Everything }
+    }
+
+    fn has_read(self, finding: &Diagnostic) -> bool {
+        !self.needs_sentences && self.printed.is_some_and(|least| finding.severity >= least)
+    }
 }
 
 /// The mark of a cluster or a row, the worst first.
@@ -78,19 +102,25 @@ impl Grade {
     }
 }
 
-/// What is said about one cluster.
+/// What is said about one cluster. At a glance, those with the same result share one.
 pub(super) struct Checklist {
     pub(super) at: ClusterRef,
     /// The worst of its verdict, its findings and its checks.
     pub(super) grade: Grade,
     /// A file or folder.
     pub(super) name: String,
-    /// `3 nodes`
+    /// The names of the other clusters that share it.
+    pub(super) others: Vec<String>,
+    /// `3 nodes`; empty if these clusters differ in size.
     pub(super) size: String,
     /// `3.9.1`; empty if it is not known.
     pub(super) release: String,
+    /// What the verdict has before its subject, which is mostly nothing.
+    lead: &'static str,
     /// `will not form: no broker can join it`
-    pub(super) verdict: String,
+    verdict: String,
+    /// The same without a remedy or a reference to a note.
+    gist: String,
     pub(super) rows: Vec<Row>,
     /// The notes that no earlier checklist refers to.
     pub(super) notes: Range<usize>,
@@ -99,15 +129,41 @@ pub(super) struct Checklist {
 }
 
 impl Checklist {
-    /// `(3 nodes, Kafka 3.9.1)`
-    pub(super) fn facts(&self) -> String {
+    /// `prod (3 nodes, Kafka 3.9.1) should form.` Its `names` and other `words` get their markup.
+    pub(super) fn headline_with(
+        &self,
+        names: &dyn Fn(&str) -> String,
+        words: &dyn Fn(&str) -> String,
+    ) -> String {
         let kafka = if self.release.is_empty() { "" } else { ", Kafka " };
-        format!("({}{kafka}{})", self.size, self.release)
+        let stop = if self.verdict.ends_with('.') { "" } else { "." };
+        self.about(&format!("{}{kafka}{}", self.size, self.release), names, words) + stop
     }
 
-    /// `prod (3 nodes, Kafka 3.9.1) should form.`
     pub(super) fn headline(&self) -> String {
-        format!("{} {} {}.", self.name, self.facts(), self.verdict)
+        self.headline_with(&str::to_owned, &str::to_owned)
+    }
+
+    /// The same for a list: `prod (3 nodes) should form`.
+    pub(super) fn entry(&self, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
+        self.about(&self.size, names, words)
+    }
+
+    fn about(&self, facts: &str, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
+        let subject = all_of([&self.name].into_iter().chain(&self.others).map(|name| names(name)));
+        let facts = if facts.is_empty() { String::new() } else { format!(" ({})", words(facts)) };
+        format!("{}{subject}{facts} {}", self.lead, words(&self.verdict))
+    }
+
+    /// For a reader who sees the name beside it: `should form`.
+    fn without_name(&self) -> String {
+        if self.lead.is_empty() { self.verdict.clone() } else { format!("{}it {}", self.lead, self.verdict) }
+    }
+
+    /// `This cluster should form.`
+    pub(super) fn caption(&self) -> String {
+        let this = if self.lead.is_empty() { "This" } else { "this" };
+        format!("{}{this} cluster {}.", self.lead, self.gist)
     }
 }
 
@@ -119,11 +175,13 @@ pub(super) struct Row {
     pub(super) text: String,
     pub(super) rules: Vec<Code>,
     pub(super) place: Option<Span>,
+    /// The gaps that it is about. In a finished row, only those that it explains itself, without a note.
+    gaps: Vec<usize>,
 }
 
 impl Row {
     fn new(grade: Grade, text: String) -> Row {
-        Row { grade, title: String::new(), text, rules: Vec::new(), place: None }
+        Row { grade, title: String::new(), text, rules: Vec::new(), place: None, gaps: Vec::new() }
     }
 
     /// `node2 and node3 both have id 2 (KL101)`

@@ -6,16 +6,16 @@ use super::gaps::Gaps;
 use super::notes::Notes;
 use super::standing::Standing;
 use super::totals::{self, Counts, Totals};
-use super::{Checklist, Depth, Grade, Row, checklist};
+use super::{Checklist, Depth, Grade, Reader, Row, checklist, draft};
 use crate::names::ClusterNames;
 use crate::output::full::sections::{Fault, Section, by_cluster, sections};
 use crate::output::{count, list, plain};
 use engine::diagnostic::Severity;
-use engine::report::{Fate, Report, Status, waits_for_fix};
+use engine::report::{Fate, Report, Status, forecast, waits_for_fix};
 use reading::sort::{Order as _, distinct};
 
 /// At a glance, further clusters are only counted, and so are further gaps that belong to none of those shown.
-const MOST_CLUSTERS: usize = 10;
+pub(super) const MOST_CLUSTERS: usize = 10;
 const MOST_OTHER_GAPS: usize = 3;
 const MOST_FILES: usize = 2;
 
@@ -35,9 +35,14 @@ pub(in crate::output) struct Summary<'r> {
 impl<'r> Summary<'r> {
     /// Beside it, the reader sees the findings from the severity `printed` on.
     pub(in crate::output) fn of(report: &'r Report, depth: Depth, printed: Option<Severity>) -> Summary<'r> {
+        Summary::for_reader(report, Reader::new(depth, printed))
+    }
+
+    pub(in crate::output) fn for_reader(report: &'r Report, reader: Reader) -> Summary<'r> {
+        let Reader { depth, printed, .. } = reader;
         let sections = sections(report, true);
         let faults = by_cluster(&sections);
-        let mut notes = Notes::new(Gaps::of(report, printed));
+        let mut notes = Notes::new(Gaps::of(report, printed), reader);
 
         let mut ranking = Vec::new();
         for (at, cluster) in report.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
@@ -52,11 +57,16 @@ impl<'r> Summary<'r> {
             if depth == Depth::Glance { (MOST_CLUSTERS, MOST_OTHER_GAPS) } else { (usize::MAX, usize::MAX) };
         let (shown, others) = ranking.split_at(ranking.len().min(most_clusters));
         let names = ClusterNames::new(report);
-        let mut clusters = Vec::new();
+        let mut drafts = Vec::new();
         for standing in shown {
             let name = names.of(standing.cluster);
-            clusters.push(checklist::of(standing, &name, depth, ranking.len() == 1, &mut notes));
+            drafts.push(checklist::of(standing, &name, reader, ranking.len() == 1, &mut notes.gaps));
         }
+        if depth == Depth::Glance {
+            drafts = draft::join_alike(drafts);
+        }
+        let clusters = draft::finish(drafts, &mut notes, most_gaps);
+        let other_notes = clusters.last().map_or(0, |last| last.notes.end)..notes.all().end;
 
         let mut rest = Vec::from_iter(others.chunk_by(|a, b| a.grade == b.grade).filter_map(counted));
         rest.extend(outside_clusters(report, &sections));
@@ -67,9 +77,10 @@ impl<'r> Summary<'r> {
             has_nodes: !ranking.is_empty(),
             clients: report.client_count(),
             has_gaps: !notes.gaps.all.is_empty() || ranking.iter().any(is_partly_checked),
+            is_unchecked: !ranking.is_empty() && ranking.iter().all(Standing::is_unchecked),
             has_bad_cluster: ranking.first().is_some_and(|worst| worst.grade < Grade::Unknown),
         };
-        Summary { clusters, rest, other_notes: notes.add_others(most_gaps), notes, totals, sections }
+        Summary { clusters, rest, other_notes, notes, totals, sections }
     }
 
     pub(in crate::output) fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
@@ -78,7 +89,7 @@ impl<'r> Summary<'r> {
 }
 
 fn is_partly_checked(standing: &Standing<'_>) -> bool {
-    standing.fate() == Some(Fate::Unknown)
+    forecast(standing.cluster).is_some_and(|own| own.fate == Fate::Unknown || !own.unchecked.is_empty())
         || standing.checks().any(|answer| answer.status == Status::Unknown && !waits_for_fix(answer))
 }
 
@@ -88,7 +99,7 @@ fn counted(clusters: &[Standing<'_>]) -> Option<Row> {
     let (one, several) = match grade {
         Grade::Error => ("has errors", "have errors"),
         Grade::Warning => ("has warnings", "have warnings"),
-        Grade::Unknown => ("could only be partly checked", "could only be partly checked"),
+        Grade::Unknown => ("was not fully checked", "were not fully checked"),
         Grade::Good => ("passed all checks", "passed all checks"),
         Grade::Skipped => (
             "uses ZooKeeper, so only its broker settings were checked",

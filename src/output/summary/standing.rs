@@ -73,6 +73,13 @@ impl<'s> Standing<'s> {
         })
     }
 
+    /// Does it lack so much that none of the six checks could run?
+    pub(super) fn is_unchecked(&self) -> bool {
+        self.fate() == Some(Fate::Unknown)
+            && self.checks().any(|answer| answer.status == Status::Unknown)
+            && self.checks().all(|answer| matches!(answer.status, Status::Unknown | Status::NotApplicable))
+    }
+
     /// A check that has passed only has a place if it needs the saved file of a running node.
     pub(super) fn rests_on_saved_files(&self) -> bool {
         self.checks().any(|answer| {

@@ -31,22 +31,25 @@ pub(super) fn mark(grade: Grade, screen: &Screen) -> String {
 
 /// A headline, and the rows below it. With `views`, each row has its place.
 pub(in crate::output) fn checklist(list: &Checklist, views: Option<&Views<'_>>, screen: &mut Screen) {
-    let headline = format!("{} {} {}.", screen.painted(BOLD, &list.name), list.facts(), list.verdict);
+    let headline = list.headline_with(&|name| screen.painted(BOLD, name), &str::to_owned);
     screen.beside(&mark(list.grade, screen), &headline);
     rows(&list.rows, views, screen);
 }
 
 /// A row for each cluster, in columns if the names leave room for that.
 pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
-    let names = lists.iter().map(|list| width(&list.name)).max().unwrap_or(0);
-    let sizes = lists.iter().map(|list| width(&list.size)).max().unwrap_or(0);
+    let single = lists.iter().filter(|list| list.others.is_empty());
+    let names = single.clone().map(|list| width(&list.name)).max().unwrap_or(0);
+    let sizes = single.map(|list| width(&list.size)).max().unwrap_or(0);
     for list in lists {
         let (mark, name) = (mark(list.grade, screen), screen.painted(BOLD, &list.name));
         let columns = format!("{mark}{}  {}  ", padded(&name, names), padded(&list.size, sizes));
-        if width(&columns) + NARROWEST_COLUMN <= screen.width && width(&columns) < screen.width / 2 {
-            screen.beside(&columns, &list.verdict);
+        let has_room =
+            width(&columns) + NARROWEST_COLUMN <= screen.width && width(&columns) < screen.width / 2;
+        if has_room && list.others.is_empty() {
+            screen.beside(&columns, &list.without_name());
         } else {
-            screen.beside(&mark, &format!("{name} ({}) {}", list.size, list.verdict));
+            screen.beside(&mark, &list.entry(&|name| screen.painted(BOLD, name), &str::to_owned));
         }
         rows(&list.rows, None, screen);
     }
@@ -54,7 +57,7 @@ pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
 
 fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
     let titles = rows.iter().map(|row| width(&row.title)).max().unwrap_or(0);
-    let indent = if screen.is_unicode { "    " } else { "     " };
+    let indent = if screen.is_unicode { "  " } else { "     " };
     for row in rows {
         let mut text = row.with_rules();
         if let Some((views, place)) = views.zip(row.place) {
@@ -62,9 +65,10 @@ fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
         }
 
         let mark = [indent, &mark(row.grade, screen)].concat();
+        let longest_word = row.text.split(' ').map(width).max().unwrap_or(0);
         if row.title.is_empty() {
             screen.beside(&mark, &text);
-        } else if width(&mark) + titles + NARROWEST_COLUMN < screen.width {
+        } else if width(&mark) + titles + NARROWEST_COLUMN.max(longest_word + 1) < screen.width {
             screen.beside(&format!("{mark}{}  ", padded(&row.title, titles)), &text);
         } else {
             screen.beside(&mark, &format!("{}: {text}", row.title));
@@ -78,12 +82,13 @@ pub(in crate::output) fn notes(notes: &Notes<'_>, range: Range<usize>, screen: &
     }
 
     screen.gap();
-    for (number, text) in notes.items(range.clone()) {
-        screen.beside(&format!("{} ", screen.painted(BOLD, &format!("Note {number}:"))), &text);
+    let items = notes.items(range.clone());
+    for (title, text) in &items {
+        screen.beside(&format!("{} ", screen.painted(BOLD, title)), text);
     }
     // What follows a single note belongs to it.
     let margin =
-        if range.len() == 1 { " ".repeat(format!("Note {}: ", range.end).len()) } else { String::new() };
+        if let [(title, _)] = items.as_slice() { " ".repeat(title.len() + 1) } else { String::new() };
     notes.afterword(range).iter().for_each(|sentence| screen.beside(&margin, sentence));
     screen.gap();
 }

@@ -1,10 +1,13 @@
 //! How much a run has found, and in how many files.
 
 use crate::output::full::sections::Fault;
-use crate::output::{all_of, count};
+use crate::output::{all_of, count, plain};
 use engine::diagnostic::Severity;
 use engine::report::Report;
 use reading::hash::HashSet;
+use reading::sort::distinct;
+
+const NO_NODES: &str = "No Kafka node could be read from these files, so no cluster was checked.";
 
 /// A fault that several nodes share counts once, as it is printed once.
 #[derive(Default, Clone, Copy)]
@@ -29,63 +32,66 @@ impl Counts {
 
     /// `2 errors and 1 warning`; `None` if there are neither.
     pub(super) fn problems(self) -> Option<String> {
-        let all = [(self.errors, "error"), (self.warnings, "warning")];
-        let found = all_of(
-            all.into_iter().filter(|(number, _)| *number > 0).map(|(number, what)| count(number, what)),
-        );
-        (!found.is_empty()).then_some(found)
+        (self.errors + self.warnings > 0).then(|| Counts { hints: 0, ..self }.describe())
+    }
+
+    /// The same with the hints.
+    pub(super) fn describe(self) -> String {
+        let all = [(self.errors, "error"), (self.warnings, "warning"), (self.hints, "hint")];
+        all_of(all.into_iter().filter(|(number, _)| *number > 0).map(|(number, what)| count(number, what)))
     }
 }
 
 pub(in crate::output) struct Totals {
     pub(super) counts: Counts,
-    pub(super) files: usize,
+    /// `3 files`, or the name of the only text.
+    pub(super) files: String,
     /// `2 ignored by comments`
     pub(super) hidden: Vec<String>,
     pub(super) has_nodes: bool,
     pub(super) clients: usize,
     /// Something could not be checked.
     pub(super) has_gaps: bool,
+    /// None of the six checks could run for any cluster.
+    pub(super) is_unchecked: bool,
     /// A cluster is marked as wrong, if only for a finding that is ignored.
     pub(super) has_bad_cluster: bool,
 }
 
 impl Totals {
-    /// `Found 1 error (3 files checked).`
+    /// `Found 1 error in 3 files.` It also says if something was not checked.
     pub(in crate::output) fn found(&self) -> String {
-        let files = count(self.files, "file");
+        let files = &self.files;
+        let scope = if self.has_gaps { format!("what could be checked ({files})") } else { files.clone() };
         let new = if self.hidden.is_empty() { "" } else { "new " };
-        match self.counts.problems() {
-            Some(problems) => format!("Found {problems} ({files} checked)."),
-            None if self.has_bad_cluster => {
-                format!(
-                    "No errors or warnings to report in {files}: a hint or an ignored finding does not fail the run, even if it breaks a cluster."
-                )
-            }
+        let found = match self.counts.problems() {
+            Some(problems) => format!("Found {problems} in {scope}."),
+            None if self.has_bad_cluster => format!(
+                "No errors or warnings to report in {scope}: a hint or an ignored finding does not fail the run, even if it breaks a cluster."
+            ),
+            None if self.is_unchecked => format!("None of the six cluster checks could run on {files}."),
             None if !self.has_nodes && self.clients > 0 => {
                 let clients = count(self.clients, "Kafka client");
-                format!("No {new}problems found in the settings of {clients} ({files} checked).")
+                format!("No {new}problems found in the settings of {clients} ({files}).")
             }
-            None if self.caveat().is_some() => {
-                format!("No {new}problems found in what could be checked ({files}).")
-            }
-            None => format!("No {new}problems found in {files}."),
-        }
+            None => format!("No {new}problems found in {scope}."),
+        };
+        if self.has_nodes { found } else { format!("{found} {NO_NODES}") }
     }
 
     /// The same without what was found, for a reader who sees that in a heading.
     pub(in crate::output) fn scope(&self) -> String {
-        format!("Checked {}.", count(self.files, "file"))
+        format!("Checked {}.", self.files)
     }
 
     pub(in crate::output) fn not_shown(&self) -> Option<String> {
         (!self.hidden.is_empty()).then(|| format!("Findings not shown: {}.", all_of(&self.hidden)))
     }
 
-    /// Why that is not the whole truth.
+    /// Why the scope is not the whole truth.
     pub(in crate::output) fn caveat(&self) -> Option<&'static str> {
         if !self.has_nodes {
-            return Some("No Kafka node could be read from these files, so no cluster was checked.");
+            return Some(NO_NODES);
         }
         self.has_gaps.then_some("Some parts were not checked, so problems may have been missed.")
     }
@@ -101,10 +107,20 @@ pub(in crate::output) fn used_files(report: &Report) -> usize {
 }
 
 /// The same for people. A file with an error or a warning was checked, even if it configures nothing.
-pub(super) fn checked_files(report: &Report) -> usize {
+pub(super) fn checked_files(report: &Report) -> String {
+    // The pieces of a pasted text are files to the engine alone.
+    let sources = &report.sources;
+    let used = report.files.iter().filter(|file| file.used).filter_map(|file| sources.find(&file.path));
+    let pieces = Vec::from_iter(used.filter(|file| sources.template_of(*file) != *file));
+    let texts = distinct(pieces.iter().map(|piece| sources.template_of(*piece)));
+    let files = used_files(report).saturating_sub(pieces.len()) + texts.len();
+    if let ([only], 1) = (texts.as_slice(), files) {
+        return plain(sources.name(*only)).into_owned();
+    }
+
     let problems = report.diagnostics.iter().filter(|finding| finding.severity > Severity::Info);
     let with_problems = HashSet::from_iter(problems.map(|finding| finding.primary.span.file)).len();
-    used_files(report).max(with_problems).max(report.cluster_count().min(1))
+    count(files.max(with_problems).max(report.cluster_count().min(1)), "file")
 }
 
 /// How many findings are not listed, and why.

@@ -1,115 +1,161 @@
 //! The verdict on a cluster in words: its forecast, held to what its findings and checks allow.
 
+use super::problems::Problems;
 use super::standing::Standing;
 use super::totals::Counts;
-use super::{Grade, Row};
-use crate::names::Names;
-use crate::output::plain;
+use super::{Depth, Grade, Row};
+use crate::output::{Views, all_of, plain};
 use engine::diagnostic::{Code, ProgramOption, Severity, layout};
 use engine::mention::unmarked;
-use engine::report::{Answer, Fate, Forecast, FoundingCheck, Reason, Status, forecast};
+use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, forecast};
 
 /// More do not fit into one sentence, so each gets a row.
 const MOST_CONDITIONS: usize = 2;
 
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 pub(super) struct Verdict {
+    /// What comes before the name of the cluster.
+    pub(super) lead: &'static str,
     /// `should form, but has 1 warning`
-    pub(super) text: String,
-    /// The text says why, so no finding needs to.
-    pub(super) has_reason: bool,
-    /// The conditions that the text lacks: as a further sentence, or as rows.
-    pub(super) assumption: String,
-    pub(super) rows: Vec<Row>,
+    pub(super) for_one: String,
+    /// The same for clusters that share it.
+    pub(super) for_several: String,
+    /// Why the fate is unknown, in a few words.
+    pub(super) unknown: String,
+    /// The gap behind that, unless it is a file with a row of its own.
+    pub(super) gap: Option<usize>,
+    /// No check could run, so there are no rows for them.
+    pub(super) is_all: bool,
 }
 
-pub(super) fn of(standing: &Standing<'_>, names: &Names<'_>) -> Verdict {
-    let with_reason =
-        |text: String| Verdict { text: plain(&text).into_owned(), has_reason: true, ..Verdict::default() };
+impl Verdict {
+    fn add(&mut self, text: &str) {
+        self.add_either(text, text);
+    }
+
+    fn add_either(&mut self, for_one: &str, for_several: &str) {
+        self.for_one += for_one;
+        self.for_several += for_several;
+    }
+
+    fn add_cause(&mut self, cause: &str) {
+        self.add_either(": ", "; in each case, ");
+        self.add(cause);
+    }
+
+    /// What speaks against a cluster that starts, after this `link`. Returns false if nothing does.
+    fn add_objection(&mut self, link: &str, forecast: &Forecast, problems: &mut Problems<'_>) -> bool {
+        let standing = problems.standing;
+        if forecast.lacks_image {
+            problems.said.insert(Code::KL606);
+            self.add(link);
+            self.add_either("its image", "their images");
+            self.add(" can no longer be pulled (KL606)");
+        } else if let Some(found) = Counts::of(standing.problems()).problems() {
+            self.add(link);
+            self.add_either("has ", "each has ");
+            self.add(&found);
+            if let Some(names) = problems.all_by_name() {
+                self.add(&format!(": {names}"));
+            }
+        } else if standing.grade < Grade::Unknown {
+            self.add(link);
+            self.add_either("fails a check", "fail a check");
+        } else {
+            return false;
+        }
+        true
+    }
+}
+
+/// The rules that it names count as said.
+pub(super) fn of(problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
+    let (mut verdict, standing) = (Verdict::default(), problems.standing);
     let Some(formation) = &standing.cluster.formation else {
-        return with_reason("has no verdict".to_owned());
+        verdict.add_either("has no verdict", "have no verdict");
+        return verdict;
     };
 
     // Another program may have built the cluster, or replaced its sentence.
     let Some(forecast) =
         forecast(standing.cluster).filter(|own| unmarked(&own.sentence()) == formation.summary)
     else {
-        return with_reason(format!("has this verdict: {}", formation.summary.trim_end_matches('.')));
-    };
-    if let Some(Reason::Outcome(why)) = &forecast.reason {
-        return with_reason(format!("{}: {}", forecast.outlook(), names.shorten(why)));
-    }
-
-    let (mut proviso, mut assumption, mut rows) = (forecast.proviso(), forecast.assumption(), Vec::new());
-    if forecast.conditions.len() > MOST_CONDITIONS {
-        rows.extend(
-            forecast
-                .conditions
-                .iter()
-                .map(|condition| Row::new(Grade::Skipped, format!("assumed: {condition}"))),
-        );
-        (proviso, assumption) = (format!(" if {} assumptions hold", rows.len()), String::new());
-    }
-    if !is_good_news(standing) {
-        return Verdict { text: with_objection(standing, forecast), has_reason: false, assumption, rows };
-    }
-
-    let operator = forecast.operator.map(|operator| format!("; {operator} manages the quorum"));
-    Verdict {
-        text: format!("{}{proviso}{}", forecast.outlook(), operator.unwrap_or_default()),
-        rows,
-        ..Verdict::default()
-    }
-}
-
-/// Does it need no "but"? A condition about the cluster id already says that this check is open.
-fn is_good_news(standing: &Standing<'_>) -> bool {
-    let lacks_id =
-        |answer: &Answer| answer.check == FoundingCheck::ClusterId && answer.status == Status::Unknown;
-    match standing.grade {
-        Grade::Good => true,
-        Grade::Unknown => standing.fate() == Some(Fate::Forms) && standing.checks().any(lacks_id),
-        _ => false,
-    }
-}
-
-fn with_objection(standing: &Standing<'_>, forecast: &Forecast) -> String {
-    let outlook = forecast.outlook();
-    let Some(problems) = Counts::of(standing.problems()).problems() else {
-        return match (forecast.fate, standing.grade) {
-            (Fate::Forms, Grade::Unknown) => format!("{outlook}, but could only be partly checked"),
-            (Fate::Forms, _) => format!("{outlook}, but fails a check"),
-            (Fate::ZooKeeper, Grade::Unknown) => {
-                "uses ZooKeeper, and could only be partly checked".to_owned()
-            }
-            (Fate::ZooKeeper, Grade::Skipped) => {
-                "uses ZooKeeper; the broker settings look fine (ZooKeeper itself is not checked)".to_owned()
-            }
-            _ => outlook,
-        };
+        verdict.add_either("has this verdict: ", "have this verdict: ");
+        verdict.add(&plain(formation.summary.trim_end_matches('.')));
+        return verdict;
     };
 
-    let cannot_download = standing.problems().any(|fault| fault.first.code == Code::KL642);
-    let needs_image = || forecast.in_words(Fate::NeedsImage);
     match forecast.fate {
-        Fate::ZooKeeper if forecast.lacks_image => format!("uses ZooKeeper, and {}", needs_image()),
-        Fate::Unknown if forecast.lacks_image => format!("{}, and was not fully checked", needs_image()),
-        Fate::MayBeUnusable if forecast.lacks_image => format!("{}, and may not be usable", needs_image()),
-        Fate::Unusable if forecast.lacks_image => forecast.in_words(Fate::UnusableIfItForms),
-        Fate::Unusable if may_have_more_brokers(standing) => {
-            format!("{outlook} unless more brokers run elsewhere")
-        }
-        Fate::Forms if cannot_download => {
-            format!("has {problems}, and {outlook} once the download of Kafka is fixed")
-        }
-        Fate::Forms => format!("{outlook}, but has {problems}"),
-        Fate::ZooKeeper => format!("uses ZooKeeper, and has {problems}"),
-        Fate::Unknown => format!("{outlook}, and has {problems}"),
-        Fate::MayFail if standing.grade == Grade::Warning => {
-            format!("{outlook}, and has {problems}")
-        }
-        _ => outlook,
+        Fate::Forms | Fate::NeedsImage => forms(forecast, problems, views),
+        Fate::ZooKeeper => uses_zookeeper(forecast, problems),
+        Fate::Unknown => Verdict { lead: CANNOT_TELL, ..with_cause(forecast, problems) },
+        _ => with_cause(forecast, problems),
     }
+}
+
+/// The conditions that the verdict only counts.
+pub(super) fn assumptions(standing: &Standing<'_>) -> Vec<Row> {
+    let counted = forecast(standing.cluster).filter(|forecast| forecast.conditions.len() > MOST_CONDITIONS);
+    let conditions = counted.iter().flat_map(|forecast| &forecast.conditions);
+    conditions.map(|condition| Row::new(Grade::Skipped, format!("assumed: {condition}"))).collect()
+}
+
+fn forms(forecast: &Forecast, problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
+    let (mut verdict, standing) = (Verdict::default(), problems.standing);
+    verdict.add(&forecast.outlook());
+    if standing.problems().any(|fault| fault.first.code == Code::KL642) {
+        verdict.add(" once the download of Kafka is fixed");
+        verdict.add(if forecast.conditions.is_empty() { "" } else { ", and" });
+    }
+    verdict.add(&match forecast.conditions.len() {
+        0 if standing.grade == Grade::Unknown => ", as far as kraftlint can tell".to_owned(),
+        ..=MOST_CONDITIONS => forecast.proviso(),
+        many => format!(" if {many} assumptions hold"),
+    });
+
+    if !verdict.add_objection(", but ", forecast, problems) {
+        if problems.reader.depth == Depth::Glance
+            && standing.grade == Grade::Good
+            && standing.rests_on_saved_files()
+        {
+            verdict.add(", according to the saved files");
+        }
+        if let Some(operator) = forecast.operator {
+            verdict.add(&format!("; {operator} manages the quorum"));
+        }
+    }
+    if !forecast.unchecked.is_empty() {
+        let needs = forecast.unchecked.iter().map(|(what, place)| format!("{what} ({})", views.line(*place)));
+        verdict.add_either("; its ", "; their ");
+        verdict.add(&format!("{} were not checked", all_of(needs)));
+    }
+    verdict
+}
+
+fn uses_zookeeper(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
+    let mut verdict = Verdict::default();
+    verdict.add_either("uses ZooKeeper", "use ZooKeeper");
+    if !verdict.add_objection(", and ", forecast, problems) {
+        verdict.add(match problems.standing.grade {
+            Grade::Unknown => "; the broker settings look fine, as far as they are known",
+            _ => "; the broker settings look fine (ZooKeeper itself is not checked)",
+        });
+    }
+    verdict
+}
+
+fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
+    let mut verdict = Verdict::default();
+    verdict.add(&forecast.outlook());
+    if forecast.fate == Fate::Unusable && may_have_more_brokers(problems.standing) {
+        verdict.add(" unless more brokers run elsewhere");
+    }
+    if let Some(Reason::Outcome(why)) = &forecast.reason {
+        verdict.add_cause(&plain(&problems.names.shorten(why)));
+    } else if let Some(cause) = problems.cause() {
+        verdict.add_cause(&cause);
+    }
+    verdict
 }
 
 /// Is all that speaks against it a warning which assumes that all brokers are in the files?

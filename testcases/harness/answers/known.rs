@@ -52,8 +52,8 @@ pub(super) fn trials() -> Vec<Trial> {
             let said = |service: &str| {
                 run::run(&write(name, &FILES.replace("SERVICE", service), "", &[]), &["show"]).out
             };
-            c.lacks(&said(service), &["not known", "not checked", "partly checked"]);
-            c.has(&said(&service.replace(harmless, hiding)), &["partly checked"]);
+            c.lacks(&said(service), &["not known", "not checked", "cannot tell", "as far as"]);
+            c.has(&said(&service.replace(harmless, hiding)), &["cannot tell whether"]);
         })
     }))
 }

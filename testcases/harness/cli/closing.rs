@@ -55,8 +55,8 @@ fn many(c: &mut Complaints) {
     write_in(&root, "z", &compose(2, "1@localhost:9093"));
 
     let ran = run::run(&root, &["."]);
-    c.has(&ran.err, &["FAIL z/  1 node  will not start", "FAIL 2 other clusters have errors\n"]);
-    c.lacks(&ran.err, &["FAIL k/"]);
+    c.has(&ran.err, &["FAIL z  1 node  will not start", "FAIL 2 other clusters have errors\n"]);
+    c.lacks(&ran.err, &[" k ", " k,"]);
 }
 
 fn one_file_for_each_host(name: &str) -> PathBuf {
@@ -100,12 +100,10 @@ fn gap(c: &mut Complaints) {
     let root = empty("closing-gap");
     write_in(&root, "vm1", &compose(1, "1@localhost:9093").replace("apache/kafka:3.9.1", "acme/stream:1"));
 
-    for arguments in [&[][..], &["--hints"], &["--strict"]] {
+    for (arguments, last_resorts) in [(&[][..], 0), (&["--hints"], 1), (&["--strict"], 1)] {
         let ran = run::run(&root, arguments);
-        c.equal(
-            &format!("with {arguments:?}"),
-            &1,
-            &(ran.out + &ran.err).matches("kraftlint-nodes/").count(),
-        );
+        let said = ran.out + &ran.err;
+        let times = ["[images]", "kraftlint-nodes/"].map(|advice| said.matches(advice).count());
+        c.equal(&format!("with {arguments:?}"), &[1, last_resorts], &times);
     }
 }

@@ -291,7 +291,19 @@ fn secrets(complaints: &mut Complaints) {
 fn advice(complaints: &mut Complaints) {
     let meta = |id| fenced(&[&format!("version=1\nnode.id={id}\ncluster.id=Zk3vR8nQTe2yLw5uHb7JcA\n")]);
     let mut text = three_nodes(3).replace(NAMES, "...\n");
-    for (advice, added) in ADVICE.into_iter().zip([three_nodes(3), [1, 2, 3].map(meta).concat()]) {
+    let [add_files, fill_in] = ADVICE;
+    let unfilled = pipe(three_nodes(3).replace("k1:", "<IP>:").as_bytes(), &[]).err;
+    complaints.has(
+        &Vec::from_iter(unfilled.split_whitespace()).join(" "),
+        &["has the placeholder `<IP>`", fill_in],
+    );
+    complaints
+        .has(&pipe(three_nodes(3).as_bytes(), &[]).err, &["should form", "the nodes have ids 1, 2 and 3"]);
+
+    for (advice, added) in [add_files, "Format every node with the same id."]
+        .into_iter()
+        .zip([three_nodes(3), [1, 2, 3].map(meta).concat()])
+    {
         complaints.has(&check(text.as_bytes()).ran.out, &[advice]);
         text += &added;
     }

@@ -16,7 +16,7 @@ use super::{Complaints, run, sample, trial};
 use shapes::{SHAPES, Shape};
 
 /// How to close a gap in a text. `by_hand` follows each.
-pub(super) const ADVICE: [&str; 2] = ["Add the whole server.properties", "Add the meta.properties"];
+pub(super) const ADVICE: [&str; 2] = ["Add the whole server.properties", "Replace each placeholder"];
 
 /// For each shape.
 const CLUSTERS: u64 = 24;

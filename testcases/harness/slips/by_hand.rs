@@ -98,7 +98,7 @@ fn copied_file(complaints: &mut Complaints) {
     let hosts = Hosts::with(&[(2, &sound(2), &sound(1)), (3, &sound(3), &sound(1))]);
     let ran = hosts.run(&[]);
     complaints.has(&ran.out, &["node.id=2", "INNER://mq2:7092", "node.id=3", "INNER://mq3:7092"]);
-    complaints.has(&ran.err, &["--unsafe-fixes to correct 1 finding"]);
+    complaints.has(&ran.err, &["1 has a fix that may change behaviour"]);
     hosts.is_restored(&[], complaints);
 }
 

@@ -1,5 +1,7 @@
 //! The summary and `show` in each layout, and that no mark promises too much.
 
+mod names;
+mod once;
 mod scenes;
 
 use std::fmt::Write as _;
@@ -31,6 +33,8 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     }
     trials.push(trial("summaries::it says why the run fails", exit_codes));
     trials.push(trial("summaries::every format has the same rows", formats));
+    trials.extend(once::trials(subjects));
+    trials.extend(names::trials());
     trials
 }
 
@@ -40,6 +44,14 @@ fn lint(files: &Files) -> Report {
         memory.insert(name, text.as_str());
     }
     kraftlint::lint(&memory, &[".".to_owned()], &Settings { detail: Detail::Settings, ..Settings::new() })
+}
+
+fn on_disk(files: Files) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, text) in files {
+        run::write(folder.path(), name, text);
+    }
+    folder
 }
 
 fn closing(report: &Report, options: &Options) -> String {
@@ -75,11 +87,8 @@ fn on_each_screen(name: &str, files: &Files, layout: Layout, c: &mut Complaints)
 }
 
 fn exit_codes(c: &mut Complaints) {
-    const WARNINGS: &str = "Warnings fail this run (exit code 1).";
-    let folder = tempfile::tempdir().unwrap();
-    for (name, text) in scenes::lost_data() {
-        run::write(folder.path(), name, text);
-    }
+    const WARNINGS: &str = "Warnings fail the run";
+    let folder = on_disk(scenes::lost_data());
 
     let ran = run::run(folder.path(), &["."]);
     c.equal("exit code", &1, &ran.code);
@@ -102,7 +111,7 @@ fn formats(c: &mut Complaints) {
                 "vm1 has 1, vm2 has 2, vm3 has 3",
             ],
         );
-        c.has(text, &["all brokers accept 1 MiB (1048588 bytes); no client limit was found"]);
+        c.has(text, &["all brokers accept 1 MiB; no client limit was found"]);
     }
     c.has(&run::render(&report, Format::Json), &[r#""check":"message-sizes","status":"holds""#]);
 }

@@ -70,12 +70,32 @@ pub(super) const SUMMARIES: &[Scene] = &[
         let client = "services:\n  web:\n    image: acme/web:2\n    restarts: always\n    environment: {KAFKA_BOOTSTRAP_SERVERS: '10.0.0.1:9092'}\n";
         [hosts(3), vec![file("web/compose.yml", client)]].concat()
     }),
+    ("three property files", servers),
+    ("a withdrawn image and more", withdrawn),
+    ("clusters with the same result", || {
+        [in_folder("step-1", withdrawn()), in_folder("step-2", withdrawn()), in_folder("prod", hosts(3))]
+            .concat()
+    }),
+    ("no check could run", || {
+        let unknown =
+            single().replace("1@localhost:9093", "${VOTERS}").replace("NAMES: CONTROLLER", "NAMES: ${NAMES}");
+        vec![file("compose.yml", &unknown)]
+    }),
+    ("variables that hide no setting", || {
+        let client = "  web:\n    image: acme/web:2\n    environment:\n      KAFKA_BOOTSTRAP_SERVERS: bus.example.net:9092\n      THEME: ${THEME}\n";
+        vec![file("compose.yml", &(single().replace("3.9.1", "${RELEASE}") + client))]
+    }),
+    ("another file may add nodes", || {
+        let settings = "settings = <<-END\nprocess.roles=broker\nnode.id=#{number}\ncontroller.listener.names=CONTROLLER\nEND\n";
+        [servers(), vec![file("Vagrantfile", settings)]].concat()
+    }),
     ("close sizes", || [hosts(3), vec![producer(1_048_600)]].concat()),
 ];
 
 pub(super) const SHOWN: &[Scene] = &[
     ("show one node", || vec![file("compose.yml", &single())]),
     ("show three nodes", broken),
+    ("show a shared script", shared_script),
     ("show thirty nodes", || edited(hosts(30), &[(17, "qYt2", "8vXq")])),
 ];
 
@@ -135,7 +155,7 @@ fn single() -> String {
         + "      KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1\n      KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1\n"
 }
 
-fn hosts(count: usize) -> Files {
+pub(super) fn hosts(count: usize) -> Files {
     (1..=count).map(|id| (format!("vm{id}/compose.yml"), compose(id))).collect()
 }
 
@@ -153,8 +173,52 @@ log.dirs=/srv/kafka
     )
 }
 
-fn servers() -> Files {
+pub(super) fn servers() -> Files {
     (1..=3).map(|id| (format!("vm{id}/etc/kafka/server.properties"), server(id))).collect()
+}
+
+/// The third node has the id of the second, and with it that node's address.
+fn shared_script() -> Files {
+    let settings = server(7).replace('7', "${NUMBER}").replace("10.0.0.", "mq");
+    let settings = settings.replace("/srv/kafka", "/var/lib/kafka/data").replace(
+        "listeners=PLAINTEXT://mq${NUMBER}",
+        "advertised.listeners=PLAINTEXT://mq${NUMBER}:9092\nlisteners=PLAINTEXT://",
+    );
+    let script = format!(
+        "#!/bin/sh\ncat >/etc/mq.properties <<END\n{settings}END\nkafka-storage.sh format -g -t {ID} -c /etc/mq.properties\nexec kafka-server-start.sh /etc/mq.properties\n"
+    );
+    let service = |(host, id)| {
+        format!(
+            "  mq{host}:\n    image: apache/kafka:3.9.1\n    volumes: [./go.sh:/go.sh]\n    entrypoint: [sh, /go.sh]\n    environment:\n      NUMBER: {id}\n"
+        )
+    };
+    let services = [(1, 1), (2, 2), (3, 2)].map(service).concat();
+    vec![
+        file("go.sh", &script.replace("kafka-s", "/opt/kafka/bin/kafka-s")),
+        file("compose.yml", &format!("services:\n{services}")),
+    ]
+}
+
+fn withdrawn() -> Files {
+    let settings = (single() + "      KAFKA_NUM_PARTITONS: 6\n").replace("KAFKA_", "KAFKA_CFG_");
+    let service = settings
+        .replace("apache/kafka:3.9.1", "bitnami/kafka:3.7.0")
+        .replace("CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
+    vec![file("compose.yml", &service)]
+}
+
+/// One node for a laptop, and three that Ansible deploys.
+pub(super) fn dev_and_prod() -> Files {
+    let template = server(7).replace('7', "{{ id }}") + "message.max.bytes={{ largest }}\n";
+    let tasks = "- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}\n";
+    vec![
+        file("dev/compose.yml", &single()),
+        file("prod/inventory/hosts.ini", "[bus]\n10.0.0.1 id=1\n10.0.0.2 id=2\n10.0.0.3 id=3\n"),
+        file("prod/site.yml", "- hosts: bus\n  vars: {largest: 2000000}\n  roles: [kafka]\n"),
+        file("prod/roles/kafka/tasks/main.yml", tasks),
+        file("prod/roles/kafka/templates/server.properties.j2", &template),
+        producer(3_000_000),
+    ]
 }
 
 fn units() -> Files {
@@ -187,7 +251,7 @@ fn producer(bytes: u32) -> (String, String) {
 }
 
 /// In the file with this number, the second text replaces the first.
-fn edited(mut files: Files, edits: &[(usize, &str, &str)]) -> Files {
+pub(super) fn edited(mut files: Files, edits: &[(usize, &str, &str)]) -> Files {
     for (number, old, new) in edits {
         let (name, text) = &mut files[number - 1];
         assert!(text.contains(old), "{name} has no {old}");
@@ -196,7 +260,7 @@ fn edited(mut files: Files, edits: &[(usize, &str, &str)]) -> Files {
     files
 }
 
-fn in_folder(folder: &str, files: Files) -> Files {
+pub(super) fn in_folder(folder: &str, files: Files) -> Files {
     files.into_iter().map(|(name, text)| (format!("{folder}/{name}"), text)).collect()
 }
 
@@ -263,7 +327,7 @@ fn shared_cause() -> Files {
     vec![file("dev/compose.yml", &private), file("test/compose.yml", &private)]
 }
 
-fn fix_with_hint() -> Files {
+pub(super) fn fix_with_hint() -> Files {
     vec![file("compose.yml", &(single() + "      KAFKA_NUM_PARTITONS: 6\n      KAFKA_NUM_IO_THRAEDS: 8\n"))]
 }
 

@@ -32,13 +32,14 @@ const GIVERS: &[&str] = &[
 ];
 
 /// Sentences in those files that promise no answer.
-const NO_PROMISE: [&str; 16] = [
+const NO_PROMISE: [&str; 17] = [
     // They only explain.
     "Some checks were skipped.",
     "The settings that all pods share",
     "kubectl stops here",
     // No file has the answer, so they ask for a look at the running cluster.
     "Make sure that",
+    "Format every node with the same id",
     "Find the value that is really used",
     "Add --hints to see all findings",
     // They are about a saved state, which proves nothing.
@@ -207,10 +208,6 @@ fn of_values() -> Vec<Way> {
 /// All values are known, but something that was not used may change them.
 fn of_unused_things() -> Vec<Way> {
     vec![
-        way("and remove the command", with_scaling, |at| {
-            fs::remove_file(at.join("up.sh")).unwrap();
-            &[]
-        }),
         way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
         way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
         way("Check with that value", with_exported_id, |_| &["--env", "ID=7"]),
@@ -436,10 +433,6 @@ fn with_lone_pools() -> String {
 
 fn with_env_file() -> String {
     form("compose").replace("«id»", "${ID:-8}") + "=== env/elm1.env\nID=7\n"
-}
-
-fn with_scaling() -> String {
-    form("compose") + "=== up.sh\ndocker service scale bus_b7=2\n"
 }
 
 fn with_exported_id() -> String {

@@ -200,7 +200,7 @@ fn of_several_clusters(c: &mut Complaints) {
     let folder = with_file("several", "a-b/compose.yml", COMPOSE);
     run::write(&folder, "a_b/compose.yml", COMPOSE);
     let said = paste(&folder, "sh", &[]).out;
-    c.has(&said, &["--state 'a-b/bus=kafka-state-a-b-bus'", "--state 'a_b/bus=kafka-state-a-b-bus_2'"]);
+    c.has(&said, &["--state 'a-b=kafka-state-a-b-bus'", "--state 'a_b=kafka-state-a-b-bus_2'"]);
 
     let printed = run::run(&folder, &["state", "--isolated", "--kafka-version=4.0", "a-b"]).out;
     c.has(&printed, &["kraftlint --state kafka-state --kafka-version 4.0 --isolated a-b\n"]);

@@ -11,6 +11,11 @@ pub(crate) fn count(n: usize, what: &str) -> String {
 
 /// `8 MiB (8388608 bytes)`. The unit is rounded, so only the bytes tell two close sizes apart.
 pub(crate) fn size(bytes: i64) -> String {
+    if bytes < 1 << 10 { rough_size(bytes) } else { format!("{} ({bytes} bytes)", rough_size(bytes)) }
+}
+
+/// `8 MiB`, for a size that is compared with no other.
+pub(crate) fn rough_size(bytes: i64) -> String {
     const UNITS: [(&str, i128); 3] = [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
     let Some((name, unit)) = UNITS.into_iter().find(|(_, unit)| i128::from(bytes) >= *unit) else {
         return if bytes == 1 { "1 byte".to_owned() } else { format!("{bytes} bytes") };
@@ -18,8 +23,8 @@ pub(crate) fn size(bytes: i64) -> String {
 
     let tenths = (10 * i128::from(bytes) + unit / 2) / unit;
     match (tenths / 10, tenths % 10) {
-        (whole, 0) => format!("{whole} {name} ({bytes} bytes)"),
-        (whole, tenth) => format!("{whole}.{tenth} {name} ({bytes} bytes)"),
+        (whole, 0) => format!("{whole} {name}"),
+        (whole, tenth) => format!("{whole}.{tenth} {name}"),
     }
 }
 

@@ -1,10 +1,14 @@
 //! The verdict on a cluster with its reason and its conditions. The summary and [`super::verdict::Formation`] are made from it.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use crate::base::diagnostic::supply::Supply;
+use crate::base::diagnostic::{Code, Secrets};
+use crate::base::english::join_names;
 use crate::base::verdict::ClusterVerdict;
-use reading::source::Span;
+use model::mention::unmarked;
+use reading::source::{Sources, Span};
 
 /// What should happen when the files of a cluster are deployed. Its texts have mentions.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -13,6 +17,12 @@ pub struct Forecast {
     pub fate: Fate,
     /// Why; `None` if nothing speaks against the cluster.
     pub reason: Option<Reason>,
+    /// The rule of the fault that has decided the fate.
+    pub cause: Option<Code>,
+    /// The first error of each rule that speaks against it, even if the user hides that.
+    pub errors: Vec<Quote>,
+    /// What its nodes need from outside the files, such as `SASL credentials`, and the setting that shows it.
+    pub unchecked: Vec<(&'static str, Span)>,
     /// What must also be true, and is in no file: `all nodes were formatted with one id`.
     pub conditions: Vec<&'static str>,
     /// A single node starts, while several form a cluster.
@@ -27,6 +37,8 @@ pub struct Forecast {
     pub is_named: bool,
     /// What its stage is made of, if its nodes are started in several ways.
     pub stage: Option<String>,
+    /// The Ansible inventory that lists its hosts.
+    pub inventory: Option<Span>,
     /// Where each node is defined.
     pub places: Vec<Span>,
     /// What still works if nodes fail, in sentences. Only for `show`.
@@ -34,6 +46,33 @@ pub struct Forecast {
     /// From what and where each node gets its cluster id, by the node's name. Only for `show`.
     pub id_origins: BTreeMap<String, (&'static str, Span)>,
 }
+
+/// What a finding says. It is only searched for secrets if somebody reads it, which is rare.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Quote {
+    /// Its rule.
+    pub code: Code,
+    pub(crate) message: String,
+    pub(crate) places: Vec<Span>,
+}
+
+impl Quote {
+    /// The message with its mentions, and its place. `None` if it may show a secret.
+    pub fn read(&self, sources: &Sources, secrets: &Secrets<'_>) -> Option<(&str, Span)> {
+        let near = secrets.near(self.places.iter().flat_map(|place| [*place, sources.origin(*place)]));
+        near.allows(&unmarked(&self.message))
+            .then_some((&self.message, sources.origin(*self.places.first()?)))
+    }
+}
+
+impl fmt::Debug for Quote {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Quote").field("code", &self.code).finish_non_exhaustive()
+    }
+}
+
+/// What comes before the subject if the fate is unknown.
+pub const CANNOT_TELL: &str = "kraftlint cannot tell whether ";
 
 /// A [`ClusterVerdict`], in as much detail as its words have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -103,27 +142,23 @@ impl Fate {
 
 impl Forecast {
     /// The fate in words: `will not form`. Good news has "should", because nothing was run.
+    ///
+    /// For an unknown fate, it completes [`CANNOT_TELL`].
     pub fn outlook(&self) -> String {
-        self.in_words(self.fate)
-    }
-
-    /// The same for another `fate`.
-    pub fn in_words(&self, fate: Fate) -> String {
         let form = if self.is_single_node || self.uses_zookeeper { "start" } else { "form" };
-        match fate {
+        match self.fate {
             Fate::Fails => format!("will not {form}"),
             Fate::StaysAlone | Fate::MayStayAlone => "will run apart from the other nodes".to_owned(),
             Fate::NodesDoNotStart => "will not start".to_owned(),
-            Fate::NodesDoNotJoin => "will not join the rest of its cluster".to_owned(),
+            Fate::NodesDoNotJoin => "will not join the rest of the cluster".to_owned(),
             Fate::Partly => format!("will only partly {form}"),
             Fate::UnusableIfItForms => format!("will not be usable, even if it {form}s"),
             Fate::Unusable => "should start, but will not be usable".to_owned(),
             Fate::MayFail => format!("may fail to {form}"),
             Fate::MayBeUnusable => "should start, but may not be usable".to_owned(),
-            Fate::NeedsImage => format!("can only {form} on hosts that already have its image"),
-            Fate::Unknown => "could only be partly checked".to_owned(),
+            Fate::Unknown => format!("will {form}"),
             Fate::ZooKeeper => "uses ZooKeeper, so only its broker settings were checked".to_owned(),
-            Fate::Forms => format!("should {form}"),
+            Fate::Forms | Fate::NeedsImage => format!("should {form}"),
         }
     }
 
@@ -136,31 +171,34 @@ impl Forecast {
         }
     }
 
-    /// The same as a further sentence, for an outlook that already has a "but": `. Also make sure that A, and that B`.
-    pub fn assumption(&self) -> String {
-        if self.conditions.is_empty() {
-            String::new()
-        } else {
-            format!(". Also make sure that {}", self.conditions.join(", and that "))
-        }
-    }
-
     /// All of it, for a reader who sees nothing else.
     pub fn sentence(&self) -> String {
-        let is_part = matches!(self.fate, Fate::NodesDoNotStart | Fate::NodesDoNotJoin);
-        let subject = if is_part { "The part that is in these files" } else { "This cluster" };
-        match &self.reason {
-            None => format!("{subject} {}{}.", self.outlook(), self.proviso()),
-            Some(Reason::Outcome(why) | Reason::Brief(why) | Reason::Gap { what: why, .. }) => {
-                format!("{subject} {}: {why}{}.", self.outlook(), self.assumption())
-            }
+        let subject = match self.fate {
+            Fate::NodesDoNotStart | Fate::NodesDoNotJoin => "The part that is in these files".to_owned(),
+            Fate::Unknown => format!("{CANNOT_TELL}this cluster"),
+            _ => "This cluster".to_owned(),
+        };
+        let mut text = format!("{subject} {}{}", self.outlook(), self.proviso());
+        if let Some(Reason::Outcome(why) | Reason::Brief(why) | Reason::Gap { what: why, .. }) = &self.reason
+        {
+            text.extend([if self.fate == Fate::NeedsImage { ", but " } else { ": " }, why]);
         }
+        if !self.unchecked.is_empty() {
+            let all = Vec::from_iter(self.unchecked.iter().map(|(what, _)| what));
+            text.extend(["; its ", &join_names(&all), " were not checked"]);
+        }
+        text + "."
     }
 
     pub(crate) fn move_places(&mut self, new: &dyn Fn(Span) -> Span) {
         if let Some(Reason::Gap { place, .. }) = &mut self.reason {
             *place = new(*place);
         }
-        self.places.iter_mut().for_each(|place| *place = new(*place));
+        let unchecked = self.unchecked.iter_mut().map(|(_, place)| place);
+        self.places
+            .iter_mut()
+            .chain(unchecked)
+            .chain(&mut self.inventory)
+            .for_each(|place| *place = new(*place));
     }
 }

@@ -3,7 +3,7 @@
 pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason, supply, waits_for_fix};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::base::forecast::{Fate, Forecast, Reason};
+pub use crate::base::forecast::{CANNOT_TELL, Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;

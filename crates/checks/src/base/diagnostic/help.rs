@@ -129,6 +129,10 @@ pub enum ProgramOption {
 pub enum Remedy {
     /// A value for the variable that is the key of the finding.
     Variable,
+    /// The same, but it only hides the tag of a known image.
+    ImageTag,
+    /// The same, but no setting of a node or client depends on it.
+    OtherVariable,
     /// Values for the variables in the image at which it points.
     ImageVariables,
     /// To do this.

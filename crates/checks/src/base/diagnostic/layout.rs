@@ -48,7 +48,10 @@ pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
 
 /// What the advice of `d` needs of the command line.
 pub fn options(d: &Diagnostic) -> impl Iterator<Item = ProgramOption> {
-    let needs_variables = matches!(remedy(d), Some(Remedy::Variable | Remedy::ImageVariables));
+    let needs_variables = matches!(
+        remedy(d),
+        Some(Remedy::Variable | Remedy::ImageTag | Remedy::OtherVariable | Remedy::ImageVariables)
+    );
     d.help_layout.options.iter().copied().chain(needs_variables.then_some(ProgramOption::Env))
 }
 

@@ -350,7 +350,7 @@ fn clean_texts(d: &mut Diagnostic, near: &Near) {
     if let Some(message) = clean(&d.message, &instead) {
         d.message = message;
         // The name of the variable may be what was hidden.
-        d.help_layout.remedy.take_if(|remedy| *remedy == Remedy::Variable);
+        d.help_layout.remedy.take_if(|remedy| matches!(remedy, Remedy::Variable | Remedy::ImageTag));
     }
     let help = || {
         format!(

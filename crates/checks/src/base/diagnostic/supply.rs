@@ -22,6 +22,10 @@ pub enum Step {
     AddNodes,
     /// Add the script that formats the disks.
     AddFormatScript,
+    /// Use one cluster id, which a pasted text need not show.
+    FormatAlike,
+    /// Replace the placeholders in a pasted text.
+    FillText,
     /// Say which version of Bitnami's chart is installed.
     PinChartVersion,
     /// Leave out a file that no node uses.
@@ -90,6 +94,8 @@ impl Step {
             Step::PinChartVersion => {
                 "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder."
             }
+            Step::FormatAlike => "Format every node with the same id.",
+            Step::FillText => "Replace each placeholder with a real value.",
             Step::ExcludeFile => "If no node uses the file, leave it out with --exclude.",
             Step::FillTemplate => {
                 "Fill in a copy of the template for each node, and run kraftlint on a folder with those copies."

@@ -33,11 +33,11 @@ pub(crate) const fn or_finished_file(advice: &'static str) -> Supply {
 pub(crate) fn at(cx: &Context<'_>, place: Span, supply: Supply) -> Supply {
     match (supply.first, supply.last_resort) {
         _ if !cx.is_picked(place.file) => supply,
-        (_, Some(NodeFiles::Meta)) => "Add the meta.properties of each node to the text.".into(),
-        (
-            None | Some(Step::AddNodes | Step::CopyWithOverrides | Step::FillTemplate | Step::ExcludeFile),
-            _,
-        ) => "Add the whole server.properties of each node to the text.".into(),
+        (_, Some(NodeFiles::Meta)) => Step::FormatAlike.alone(),
+        (Some(Step::FillTemplate), _) => Step::FillText.alone(),
+        (None | Some(Step::AddNodes | Step::CopyWithOverrides | Step::ExcludeFile), _) => {
+            "Add the whole server.properties of each node to the text.".into()
+        }
         _ => supply,
     }
 }

@@ -120,9 +120,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             let message = format!(
                 "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
             );
-            unread("replicas", &message, or_finished_file(checked))
-                .help(checked)
-                .advise(FINISHED_FILE.words())
+            unread("replicas", &message, FINISHED_FILE).help(checked).closed_by(FINISHED_FILE)
         }
         Form::Inventory => unread(
             "inventory",

@@ -20,6 +20,7 @@ mod unjoined_list;
 mod unquoted_options;
 mod unset_variable;
 mod values;
+mod variable_uses;
 mod wrapped_list;
 
 use crate::base::check::*;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{list_entries, properties, unset_variable};
+use super::{list_entries, properties, unset_variable, variable_uses};
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
 use knowledge::image::style;
@@ -116,8 +116,11 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
         // Logins for a Kafka elsewhere usually come from the shell, so hints would only be noise.
-        let unset = unset_variable::findings(cx, deployment, unset).into_iter();
-        out.extend(unset.filter(|finding| !nodes.is_empty() || finding.severity != Severity::Info));
+        let mut unset = unset_variable::findings(cx, deployment, unset);
+        variable_uses::narrow(cx, p, deployment, &mut unset);
+        out.extend(
+            unset.into_iter().filter(|finding| !nodes.is_empty() || finding.severity != Severity::Info),
+        );
         for finding in out.iter_mut().skip(start) {
             finding.cluster = cluster;
             // If Compose rejects the project, no node of it starts.

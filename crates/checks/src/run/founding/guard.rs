@@ -19,7 +19,7 @@ use model::{doubts_of, is_finished};
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
 
-const WRITE_IT_DOWN: &str = "Make this change in the files of the nodes, and remove the command.";
+const CHECK_RESULT: &str = "Make sure that the nodes still fit together after it has run.";
 const RENDER: &str = "Add --render to check the overlay.";
 
 struct Guard<'m> {
@@ -123,7 +123,7 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
     let is_about = |aspect| doubt.about == About::Aspect(aspect);
     match doubt.cause {
         Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, OPEN_PORT.into()),
-        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), WRITE_IT_DOWN.into()),
+        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), CHECK_RESULT.into()),
         Cause::Code => (differs, supply::META_FILE),
         Cause::Assumption(_) => (format!("{thing} may be replaced"), supply::FINISHED_FILE),
         Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),

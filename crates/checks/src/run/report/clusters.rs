@@ -103,17 +103,25 @@ pub(crate) fn clusters(
             answers: Vec::new(),
             formation: None,
             tolerance: None,
-            doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
+            doubts: if wanted >= Detail::Settings { doubts(model, sources, cluster) } else { Vec::new() },
         })
         .collect()
 }
 
-fn doubts(model: &Model, cluster: &Cluster) -> Vec<Doubt> {
+fn doubts(model: &Model, sources: &Sources, cluster: &Cluster) -> Vec<Doubt> {
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.place(model));
     let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)?.place(model));
     let deployments = distinct(nodes.chain(clients).map(|(deployment, _)| deployment));
     let all = deployments.into_iter().filter_map(|at| model.deployments.get(at)).flat_map(Deployment::doubts);
-    distinct(all).into_iter().cloned().collect()
+
+    // A search for a key also finds the line of a template from which the nodes have it.
+    let line = |span| sources.line(sources.origin(span));
+    let was_read = |doubt: &Doubt| {
+        let key = doubt.subject.as_deref().filter(|_| doubt.about == Aspect::Settings);
+        let mut settings = cluster.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key?));
+        settings.any(|one| one.value.known().is_some() && line(one.name.span()) == line(doubt.span))
+    };
+    distinct(all).into_iter().filter(|doubt| !was_read(doubt)).cloned().collect()
 }
 
 /// `stopped`: the releases whose constructor rejects the client's settings.

@@ -45,6 +45,22 @@ pub(crate) fn needs(node: &Node) -> Vec<Need> {
     needs
 }
 
+/// The setting that names what the node needs, or else the one that makes it necessary.
+pub(crate) fn place(node: &Node, need: Need) -> Span {
+    let names_it = |setting: &&Setting| match need {
+        Need::Certificates | Need::StrimziCertificates => setting.key().contains("ssl.keystore."),
+        Need::Logins => setting.key().ends_with("sasl.jaas.config"),
+        Need::Plugins => is_plugin(setting),
+    };
+    let of_listeners =
+        || node.settings.get("listener.security.protocol.map").or(node.settings.get("listeners"));
+    node.settings
+        .iter()
+        .find(names_it)
+        .or_else(of_listeners)
+        .map_or(node.anchor, |setting| setting.name.span())
+}
+
 /// Does the listener `name` only have PLAIN, with its whole login in the settings? `None` if that is unknown.
 fn has_plain_login(node: &Node, name: &str) -> Option<bool> {
     let own = |key: &str| node.settings.get(&format!("listener.name.{}.{key}", name.to_lowercase()));

@@ -17,6 +17,7 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::forecast::Quote;
 use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
@@ -26,6 +27,7 @@ use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
 use knowledge::kafka::cluster_id::IdValue;
+use knowledge::secret::is_secret_key;
 use model::mention::unmarked;
 use model::{Clusters, Table};
 use roster::Roster;
@@ -90,17 +92,46 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
     Forecast {
         fate,
         reason,
+        cause: cause(fate, faults),
+        errors: errors(faults),
+        unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
         conditions: if is_good_news { unseen::conditions(roster, answers) } else { Vec::new() },
         is_single_node: roster.is_single_node(),
         uses_zookeeper: roster.is_for_zookeeper(),
         lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
         stage: roster.stage(),
+        inventory: roster.inventory(),
         is_named: roster.is_named(),
         places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
         tolerance: Vec::new(),
         id_origins: id_origins(roster),
     }
+}
+
+fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
+    let has_decided = |fault: &&Fault<'_>| match fate {
+        Fate::Forms | Fate::NeedsImage | Fate::ZooKeeper | Fate::Unknown => false,
+        Fate::Unusable | Fate::UnusableIfItForms | Fate::MayBeUnusable => {
+            matches!(fault.impact, Impact::Unusable(_))
+        }
+        _ => fault.is_about_joining(),
+    };
+    faults.iter().find(has_decided).map(Fault::rule)
+}
+
+fn errors(faults: &[Fault<'_>]) -> Vec<Quote> {
+    let (mut quotes, mut rules) = (Vec::new(), HashSet::default());
+    for Fault { finding, .. } in faults.iter().filter(|fault| fault.finding.severity == Severity::Error) {
+        // A finding about a change may quote values at which none of its labels points.
+        let may_tell = finding.code.is_about_change() || finding.keys.iter().any(|key| is_secret_key(key));
+        if may_tell || !rules.insert(finding.code) {
+            continue;
+        }
+        let places = [&finding.primary].into_iter().chain(&finding.related).map(|label| label.span).collect();
+        quotes.push(Quote { code: finding.code, message: finding.message.print().to_owned(), places });
+    }
+    quotes
 }
 
 fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {

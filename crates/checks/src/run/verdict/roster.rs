@@ -81,6 +81,12 @@ impl<'m> Roster<'m> {
         })
     }
 
+    /// Where an inventory lists its first host.
+    pub(super) fn inventory(&self) -> Option<Span> {
+        let first = self.nodes.first().filter(|node| !is_on_unlisted_hosts(self.cx.model, node))?;
+        self.cx.model.variant_of(first).and(first.host.as_ref()?.place)
+    }
+
     /// Has the user named it in a settings file?
     pub(super) fn is_named(&self) -> bool {
         let names_it = |settings: &Settings| {

@@ -61,7 +61,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     }
     if !roster.cluster.complete && !roster.cluster.declared {
         return shared_gap(
-            "kraftlint did not find all controllers of this cluster".to_owned(),
+            "some controllers are not in these files".to_owned(),
             first.anchor,
             supply::ALL_NODES,
         );
@@ -138,7 +138,6 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
-    conditions.extend(of_needs(&distinct(roster.nodes.iter().flat_map(|node| outside::needs(node)))));
 
     let mut brokers = roster.nodes.iter().filter(|node| node.is_broker());
     if brokers.clone().any(|broker| !is_known_to_answer(roster, broker)) {
@@ -146,23 +145,29 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     }
     if brokers.any(|broker| FACTORS.iter().any(|key| has_hole(broker, key))) {
         conditions
-            .push("its replication factors (not known from these files) do not exceed the number of brokers");
+            .push("the replication factors (not known from these files) do not exceed the number of brokers");
     }
     conditions
 }
 
-fn of_needs(needs: &[Need]) -> Option<&'static str> {
-    Some(match needs {
-        [] => return None,
-        [Need::StrimziCertificates, own @ ..] => return of_needs(own),
-        [Need::Certificates] => "its TLS certificates are valid",
-        [Need::Logins] => "its SASL logins work",
-        [Need::Plugins] => "its plugins load",
-        [Need::Certificates, Need::Logins] => "its TLS certificates and SASL logins work",
-        [Need::Certificates, Need::Plugins] => "its TLS certificates and plugins work",
-        [Need::Logins, Need::Plugins] => "its SASL logins and plugins work",
-        _ => "its TLS certificates, SASL logins and plugins work",
-    })
+/// What the nodes need from outside the files, each with a setting that shows it.
+pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
+    let mut all = Vec::new();
+    for node in &roster.nodes {
+        for need in distinct(outside::needs(node)) {
+            let what = match need {
+                Need::StrimziCertificates => continue,
+                Need::Certificates => "TLS certificates",
+                Need::Logins => "SASL credentials",
+                Need::Plugins => "plugins",
+            };
+            if all.iter().all(|(known, _)| *known != what) {
+                all.push((what, roster.cx.sources.origin(outside::place(node, need))));
+            }
+        }
+    }
+    all.order_by_key(|(what, _)| *what);
+    all
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.

@@ -68,7 +68,10 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 continue;
             }
             let why = if gap.span == node.anchor && lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
-            let message = may_have_more(&mention(cx.model.workload_name(node)), why);
+            let exact = values::placeholder(cx, node, gap)
+                .map(|text| format!("this line has the placeholder `{text}`"));
+            let message =
+                may_have_more(&mention(cx.model.workload_name(node)), exact.as_deref().unwrap_or(why));
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
         }
     }

@@ -112,9 +112,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
         return cx.missing(node, "cluster.id");
     }
-    let what = format!(
-        "the cluster id of {node} is not known, because kraftlint could not match a `kafka-storage format` command to it"
-    );
+    let what = format!("kraftlint found no `kafka-storage format` command for {node}");
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
     Missing::beyond_files(
         what,

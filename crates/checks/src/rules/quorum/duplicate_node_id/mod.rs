@@ -52,7 +52,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     let mut shared = by_id.iter().filter(|(_, nodes)| nodes.len() > 1);
     shared.clone().try_for_each(|(id, nodes)| alternatives::only_stand_in(cx, *id, nodes))?;
-    let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(&by_id))) };
+    let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(cx, &by_id))) };
     let more = match shared.count() {
         0 => String::new(),
         more => format!("; likewise for {}", count(more, "more id")),
@@ -61,16 +61,18 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 }
 
 /// `host1 has 1, host2 has 2`; for many nodes, only the ids.
-fn compared(by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
+fn compared(cx: &Subject<'_>, by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
     const MOST_NAMED: usize = 3;
     const MOST_LISTED: usize = 9;
-    if by_id.len() > MOST_NAMED {
+    // Their names are often made up, as `setup-2` is for the second file that a script writes.
+    let is_nameless =
+        |node: &Node| node.process.is_none() && (node.is_written_by_script || cx.is_picked(node.anchor.file));
+    if by_id.len() > MOST_NAMED || by_id.len() > 1 && cx.members().any(is_nameless) {
         let (first, last) = (join_nodes(by_id.keys().next()), join_nodes(by_id.keys().next_back()));
         return match by_id.len() {
-            ..=MOST_LISTED => format!(
-                "each node has its own id: {}",
-                join_all(&Vec::from_iter(by_id.keys().map(i32::to_string)))
-            ),
+            ..=MOST_LISTED => {
+                format!("the nodes have ids {}", join_all(&Vec::from_iter(by_id.keys().map(i32::to_string))))
+            }
             all => format!("{all} different ids, from {first} to {last}"),
         };
     }

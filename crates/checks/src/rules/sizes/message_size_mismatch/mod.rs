@@ -14,6 +14,7 @@ mod rejections;
 use super::comparison::{Comparison, Fit, Limits};
 use super::message_exceeds_socket_request;
 use super::producers::Producers;
+use crate::base::english::rough_size;
 use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
@@ -138,7 +139,7 @@ fn without_producers(
         )));
     }
     if have_one_limit(cx, brokers) && gaps::of_commands(cx).is_ok() {
-        return Ok(Outcome::Holds(format!("all brokers accept {}; {NO_LIMIT}", size(accepted))));
+        return Ok(Outcome::Holds(format!("all brokers accept {}; {NO_LIMIT}", rough_size(accepted))));
     }
     does_not_apply(NO_LIMIT)
 }
