@@ -54,12 +54,12 @@ pub struct OtherOption {
 pub const FORM_OF: &str = "form of ";
 
 /// The name of an [`OtherOption`] that names an env file. The container only gets the variables, so a plan does not compare it.
-pub const ENV_FILE: &str = "variables from";
+pub const VARIABLES_FROM: &str = "variables from";
 
 /// The option for an env file whose path is `written` in `folder`.
 pub fn env_file_option(written: &Text, folder: &str) -> OtherOption {
     let file = written.known().map(|known| crate::source::path::join(folder, known));
-    OtherOption { file, ..OtherOption::new(ENV_FILE, written.clone()) }
+    OtherOption { file, ..OtherOption::new(VARIABLES_FROM, written.clone()) }
 }
 
 impl OtherOption {
@@ -170,9 +170,12 @@ pub struct Switches {
 /// The reason of a [`Gap`] for a source in `envFrom`.
 pub const UNSEEN_SOURCE: &str = "it takes variables from a ConfigMap or Secret that was not read";
 
+/// The reason of each [`Gap`] for an env file has these words, and then a space.
+pub const ENV_FILE: &str = "env file";
+
 /// Is it an env file, or its like in Kubernetes? That has variables, but no mounts, ports or services.
 pub fn only_hides_variables(gap: &Gap) -> bool {
-    gap.why.contains("env file ") || gap.why == UNSEEN_SOURCE
+    gap.why.split(ENV_FILE).skip(1).any(|rest| rest.starts_with(' ')) || gap.why == UNSEEN_SOURCE
 }
 
 /// Words of a command.

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::{SECTIONS, heading, node_lists, on, quiet, remark, value, verdict};
+use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, value, verdict};
 use crate::output::commands::{Block, blocks};
 use crate::output::full::sections::by_cause;
 use crate::output::markdown::{LONGEST, code, inline, item};
@@ -18,7 +18,8 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     list("Notes", plan.notes.iter().map(|note| bullet(note)), &mut text);
     let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
     shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
-    shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
+    let titles = Titles::of(plan);
+    shown.into_iter().for_each(|one| cluster(one, &titles, &views, &mut text));
     list(
         "Findings in other files",
         by_cause(plan.findings.iter().copied()).iter().map(|fault| item(fault, &views)),
@@ -43,8 +44,8 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     out.write_all(text.as_bytes())
 }
 
-fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
-    let (heading, rollout) = (safe(&heading(cluster, cluster.name)), &cluster.rollout);
+fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, views: &Views<'_>, out: &mut String) {
+    let (heading, rollout) = (safe(&heading(cluster, titles)), &cluster.rollout);
     out.push_str(&format!(
         "\n#### {heading}\n\n**Verdict: {}**\n",
         verdict(rollout.verdict, cluster.unknown.is_empty())

@@ -1,5 +1,6 @@
 //! The parts of a help, for outputs that have room for lists.
 
+use super::supply::Supply;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 
@@ -135,10 +136,14 @@ pub enum ProgramOption {
 pub enum Remedy {
     /// A value for the variable that is the key of the finding.
     Variable,
+    /// The same, but it only hides the tag of a known image.
+    ImageTag,
+    /// The same, but no setting of a node or client depends on it.
+    OtherVariable,
     /// Values for the variables in the image at which it points.
     ImageVariables,
     /// To do this.
-    Advice(&'static str),
+    Advice(Supply),
     /// The same for a gap that only hides the values of certain settings.
-    ForValues(&'static str),
+    ForValues(Supply),
 }

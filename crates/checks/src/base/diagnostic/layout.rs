@@ -48,7 +48,10 @@ pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
 
 /// What the advice of `d` needs of the command line.
 pub fn options(d: &Diagnostic) -> impl Iterator<Item = ProgramOption> {
-    let needs_variables = matches!(remedy(d), Some(Remedy::Variable | Remedy::ImageVariables));
+    let needs_variables = matches!(
+        remedy(d),
+        Some(Remedy::Variable | Remedy::ImageTag | Remedy::OtherVariable | Remedy::ImageVariables)
+    );
     d.help_layout.options.iter().copied().chain(needs_variables.then_some(ProgramOption::Env))
 }
 
@@ -75,12 +78,6 @@ pub fn move_places(d: &mut Diagnostic, new: &dyn Fn(Span) -> Span) {
     layout.found_at = layout.found_at.map(new);
     layout.trail = layout.trail.iter().copied().map(new).collect();
     layout.notes.iter_mut().for_each(|note| move_places(note, new));
-}
-
-/// `d` with its [`remedy`], for a finding that no rule has made.
-pub fn with_remedy(mut d: Diagnostic, remedy: Remedy) -> Diagnostic {
-    d.help_layout.remedy = Some(remedy);
-    d
 }
 
 /// `d` with a label that [`leads_to_value`].

@@ -14,6 +14,7 @@ pub mod mask;
 pub mod own_commands;
 pub mod party;
 mod secrets;
+pub mod supply;
 pub(crate) mod trace;
 pub(crate) mod traits;
 

@@ -8,7 +8,7 @@ use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
 use model::started::Started;
-use reading::container::ENV_FILE;
+use reading::container::VARIABLES_FROM;
 
 /// How to give a node its own file.
 pub(super) struct WrongFile {
@@ -107,7 +107,7 @@ impl<'c, 'm> Files<'c, 'm> {
         let env_files = process
             .other_options
             .iter()
-            .filter(|option| option.name == ENV_FILE && option.file.as_deref() == Some(name));
+            .filter(|option| option.name == VARIABLES_FROM && option.file.as_deref() == Some(name));
         let mut paths = Vec::from_iter(env_files.map(|option| &option.value));
         for mount in process.mounts.iter().chain(node.built.iter().flat_map(|built| &built.files)) {
             if let MountSource::Bind(written, Some(source)) = &mount.source

@@ -36,7 +36,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     let gap = |what, place, help| Reason::Gap {
         what,
         place: cx.sources.origin(place),
-        help: supply::at(cx, place, help),
+        supply: supply::at(cx, place, help),
     };
     // An answer that is not known says more exactly what is missing.
     let mut of_quorum = answers.iter().filter(|one| one.status == Status::Unknown && !one.waits_for_fix);
@@ -47,7 +47,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
 
     if let Some(node) = needed_without_replicas(roster) {
         let what = format!("no pod or container runs for {node}, because it has 0 replicas");
-        return Some(gap(what, node.anchor, SCALE_UP));
+        return Some(gap(what, node.anchor, SCALE_UP.into()));
     }
 
     let lacks_mode = roster.uses_zookeeper();
@@ -61,7 +61,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     }
     if !roster.cluster.complete && !roster.cluster.declared {
         return shared_gap(
-            "kraftlint did not find all controllers of this cluster".to_owned(),
+            "some controllers are not in these files".to_owned(),
             first.anchor,
             supply::ALL_NODES,
         );
@@ -70,7 +70,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         return Some(gap(
             "these files have controllers, but no broker".to_owned(),
             first.anchor,
-            ADD_BROKERS,
+            ADD_BROKERS.into(),
         ));
     }
 
@@ -83,7 +83,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         let to = wire.to.and_then(|at| roster.get(at));
         let name = to.map_or("each controller".to_owned(), Node::to_string);
         let what = format!("the files do not show how the nodes reach the controller listener of {name}");
-        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS);
+        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS.into());
     }
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
@@ -94,7 +94,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
 }
 
 /// The first gap of a node with hidden settings: its cause, its place, and how to close it.
-fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, &'static str) {
+fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
     for setting in KEYS.iter().chain(&["node.id", "process.roles"]).filter_map(|key| node.settings.get(key)) {
         if let Some(hole) = supply::holes(&setting.value).next() {
             return (
@@ -138,7 +138,6 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
-    conditions.extend(of_needs(&distinct(roster.nodes.iter().flat_map(|node| outside::needs(node)))));
 
     let mut brokers = roster.nodes.iter().filter(|node| node.is_broker());
     if brokers.clone().any(|broker| !is_known_to_answer(roster, broker)) {
@@ -146,23 +145,29 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     }
     if brokers.any(|broker| FACTORS.iter().any(|key| has_hole(broker, key))) {
         conditions
-            .push("its replication factors (not known from these files) do not exceed the number of brokers");
+            .push("the replication factors (not known from these files) do not exceed the number of brokers");
     }
     conditions
 }
 
-fn of_needs(needs: &[Need]) -> Option<&'static str> {
-    Some(match needs {
-        [] => return None,
-        [Need::StrimziCertificates, own @ ..] => return of_needs(own),
-        [Need::Certificates] => "its TLS certificates are valid",
-        [Need::Logins] => "its SASL logins work",
-        [Need::Plugins] => "its plugins load",
-        [Need::Certificates, Need::Logins] => "its TLS certificates and SASL logins work",
-        [Need::Certificates, Need::Plugins] => "its TLS certificates and plugins work",
-        [Need::Logins, Need::Plugins] => "its SASL logins and plugins work",
-        _ => "its TLS certificates, SASL logins and plugins work",
-    })
+/// What the nodes need from outside the files, each with a setting that shows it.
+pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
+    let mut all = Vec::new();
+    for node in &roster.nodes {
+        for need in distinct(outside::needs(node)) {
+            let what = match need {
+                Need::StrimziCertificates => continue,
+                Need::Certificates => "TLS certificates",
+                Need::Logins => "SASL credentials",
+                Need::Plugins => "plugins",
+            };
+            if all.iter().all(|(known, _)| *known != what) {
+                all.push((what, roster.cx.sources.origin(outside::place(node, need))));
+            }
+        }
+    }
+    all.order_by_key(|(what, _)| *what);
+    all
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.

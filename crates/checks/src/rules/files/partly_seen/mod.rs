@@ -68,7 +68,10 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 continue;
             }
             let why = if gap.span == node.anchor && lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
-            let message = may_have_more(&mention(cx.model.workload_name(node)), why);
+            let exact = values::placeholder(cx, node, gap)
+                .map(|text| format!("this line has the placeholder `{text}`"));
+            let message =
+                may_have_more(&mention(cx.model.workload_name(node)), exact.as_deref().unwrap_or(why));
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
         }
     }
@@ -128,9 +131,9 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
 }
 
 /// A gap, and how to close it.
-pub(crate) fn skipped(span: Span, message: String, advice: &'static str) -> Finding {
+pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) -> Finding {
     let gap = Finding::new(Code::KL903, span, message).label("not seen").help("Some checks were skipped.");
-    Finding { remedy: Some(Remedy::Advice(advice)), ..gap.advise(advice) }
+    gap.closed_by(supply.into())
 }
 
 /// An unknown image, with the nodes that run it.
