@@ -53,7 +53,7 @@ pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
     let note = |baseline: &Baseline, settings: &Settings, invocation: &Invocation| {
         let base = &settings.path_base;
         let mut gone = files_with_alike(baseline, &report.diagnostics);
-        gone.retain(|file| !fs::exists(&path::join(&base.folder, file)));
+        gone.retain(|file| !fs::exists(path::join(&base.folder, file)));
         let (exist, them) = match gone.len() {
             0 => return None,
             1 => ("exists", "it"),
