@@ -5,10 +5,11 @@ use libtest_mimic::Trial;
 use super::{Complaints, run, trial};
 
 /// Each has the password `Tulip`, or one that begins so.
-const REMARKS: [&str; 8] = [
+const REMARKS: [&str; 9] = [
     " # Tulip8xQ2v",
     " # password: Tulip",
     "# admin / Tulip",
+    " (Tulip)",
     " <-- the pass is Tulips",
     " \u{2190} Tulip8xQ2v",
     " -> root, Tulip8xQ2v",
@@ -26,7 +27,7 @@ const KEYS: [&str; 7] = [
     "ssl.keystore.location",
 ];
 
-const COMMANDS: [&str; 9] = [
+const COMMANDS: [&str; 11] = [
     "--hints with",
     "--format=json with",
     "--format=html with",
@@ -36,6 +37,9 @@ const COMMANDS: [&str; 9] = [
     "changes --hints --before with without",
     "--hints session.txt",
     "show session.txt",
+    // The summary quotes an error that is not selected.
+    "--select KL303 with",
+    "--select KL303 session.txt",
 ];
 
 pub(super) fn trials() -> Vec<Trial> {

@@ -339,6 +339,7 @@ pub(super) const WAYS: &[&[&str]] = &[
     &["graph", "--format", "svg"],
     &["--diff", "--unsafe-fixes"],
     &["--show-files"],
+    &["--select", "KL303"],
     &["--one-cluster", "--kafka-version", "4.1"],
     &["show", "--all"],
     &["show", "--all", "--format", "json"],

@@ -60,8 +60,10 @@ impl Quote {
     /// The message with its mentions, and its place. `None` if it may show a secret.
     pub fn read(&self, sources: &Sources, secrets: &Secrets<'_>) -> Option<(&str, Span)> {
         let near = secrets.near(self.places.iter().flat_map(|place| [*place, sources.origin(*place)]));
-        near.allows(&unmarked(&self.message))
-            .then_some((&self.message, sources.origin(*self.places.first()?)))
+        let text = unmarked(&self.message);
+        // Only `clean` knows the remarks behind values.
+        let is_harmless = near.allows(&text) && near.clean(&text, &[], "") == text;
+        is_harmless.then_some((&self.message, sources.origin(*self.places.first()?)))
     }
 }
 
