@@ -177,7 +177,7 @@ fn equal_connections(c: &mut Complaints) {
 /// A fault that twelve nodes share is listed once, and counted so.
 fn one_count(c: &mut Complaints) {
     let page = run::render(&lint(&compose(&[("b*", "KAFKA_NUM_IO_THREADS", "many")])), Format::Html);
-    c.has(&page, &["<p>Found 1 error ("]);
+    c.has(&page, &["<p>Found 1 error in "]);
     c.equal("listed errors", &1, &page.matches("<article class=\"error\"").count());
 }
 

@@ -62,7 +62,7 @@ impl Gap {
     /// `cause` has its mentions.
     fn new(place: String, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
         let (remedy, last_resort) = match &advice {
-            Advice::Supply(supply) => (supply.first.map(Step::words).unwrap_or_default(), supply.last_resort),
+            Advice::Supply(supply) => (supply.first.map(Step::text).unwrap_or_default(), supply.last_resort),
             Advice::Values(only) => {
                 (format!("Pass --env {}=VALUE or --env-file FILE.", only.as_deref().unwrap_or("NAME")), None)
             }

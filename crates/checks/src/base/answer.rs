@@ -92,7 +92,7 @@ pub fn marked_reason(answer: &Answer) -> &str {
 /// What the help of `answer` was made of. A help that a program has replaced is a step of its own.
 pub fn supply(answer: &Answer) -> Option<Supply> {
     let help = answer.help?;
-    Some(answer.supply.filter(|supply| supply.words() == help).unwrap_or(help.into()))
+    Some(answer.supply.filter(|supply| supply.text() == help).unwrap_or(help.into()))
 }
 
 /// Is it unknown although nothing is missing? Then the values do not fit, and another finding usually says why.

@@ -55,12 +55,12 @@ pub enum NodeFiles {
 
 impl Supply {
     /// All of it in sentences. The released `Answer::help` is static, so each of the few supplies keeps its text.
-    pub(crate) fn words(self) -> &'static str {
+    pub(crate) fn text(self) -> &'static str {
         static TEXTS: LazyLock<Mutex<HashMap<Supply, &str>>> = LazyLock::new(Mutex::default);
         let word = || match (self.first, self.last_resort) {
-            (Some(step), Some(files)) => format!("{} Otherwise, copy {}.", step.words(), files.with_target()),
+            (Some(step), Some(files)) => format!("{} Otherwise, copy {}.", step.text(), files.with_target()),
             (None, Some(files)) => format!("Copy {}.", files.with_target()),
-            (first, None) => first.map(Step::words).unwrap_or_default(),
+            (first, None) => first.map(Step::text).unwrap_or_default(),
         };
         TEXTS.lock().unwrap_or_else(PoisonError::into_inner).entry(self).or_insert_with(|| word().leak())
     }
@@ -83,7 +83,7 @@ impl Step {
     }
 
     /// In whole sentences.
-    pub fn words(self) -> String {
+    pub fn text(self) -> String {
         let copy = |rest| format!("Copy {}{rest}", NodeFiles::All.with_target());
         let text = match self {
             Step::SetVariables => "Set the variables with --env or --env-file.",

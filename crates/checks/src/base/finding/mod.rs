@@ -255,7 +255,7 @@ impl Finding {
 
     /// Adds how to close the gap that it reports.
     pub(crate) fn closed_by(self, supply: Supply) -> Finding {
-        Finding { remedy: Some(Remedy::Advice(supply)), ..self.advise(supply.words()) }
+        Finding { remedy: Some(Remedy::Advice(supply)), ..self.advise(supply.text()) }
     }
 
     /// Its advice names this part of the command line.

@@ -6,6 +6,11 @@ use knowledge::kafka::version::VersionSet;
 use model::{Member, Node, Operator};
 use reading::state::State;
 
+/// Does the node get an image although its files name none?
+pub(crate) fn operator_chooses_image(node: &Node) -> bool {
+    node.member.is_some()
+}
+
 /// Does an operator write the node's voters or bootstrap servers?
 pub(crate) fn operator_sets_quorum(node: &Node) -> bool {
     node.member.is_some()

@@ -195,7 +195,7 @@ impl Judge<'_> {
             Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
             Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
             Err(Missing { what, place, supply, .. }) => Answer {
-                help: Some(supply.words()),
+                help: Some(supply.text()),
                 supply: Some(supply),
                 span: Some(self.cx.sources.origin(place)),
                 ..plain(Status::Unknown, what)

@@ -17,17 +17,16 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::forecast::Quote;
 use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
 use crate::base::settings::Detail;
 use crate::rules::identity::cluster_ids;
+use crate::run::report::print::quotes;
 use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
 use knowledge::kafka::cluster_id::IdValue;
-use knowledge::secret::is_secret_key;
 use model::mention::unmarked;
 use model::{Clusters, Table};
 use roster::Roster;
@@ -93,7 +92,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         fate,
         reason,
         cause: cause(fate, faults),
-        errors: errors(faults),
+        errors: quotes::of_errors(faults.iter().map(|fault| fault.finding)),
         unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
         conditions: if is_good_news { unseen::conditions(roster, answers) } else { Vec::new() },
         is_single_node: roster.is_single_node(),
@@ -118,20 +117,6 @@ fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
         _ => fault.is_about_joining(),
     };
     faults.iter().find(has_decided).map(Fault::rule)
-}
-
-fn errors(faults: &[Fault<'_>]) -> Vec<Quote> {
-    let (mut quotes, mut rules) = (Vec::new(), HashSet::default());
-    for Fault { finding, .. } in faults.iter().filter(|fault| fault.finding.severity == Severity::Error) {
-        // A finding about a change may quote values at which none of its labels points.
-        let may_tell = finding.code.is_about_change() || finding.keys.iter().any(|key| is_secret_key(key));
-        if may_tell || !rules.insert(finding.code) {
-            continue;
-        }
-        let places = [&finding.primary].into_iter().chain(&finding.related).map(|label| label.span).collect();
-        quotes.push(Quote { code: finding.code, message: finding.message.print().to_owned(), places });
-    }
-    quotes
 }
 
 fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {

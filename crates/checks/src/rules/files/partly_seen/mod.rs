@@ -7,10 +7,13 @@ pub(super) mod saved_output;
 pub(super) mod set_aside;
 mod values;
 
+use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
+use knowledge::secret::is_secret_key;
 use model::is_finished;
 use reading::compose::{Problem, WindowsPath, is_beyond_limit};
+use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::source::ReadError;
 
 const NO_IMAGE: &str = "`image` is missing, and the defaults depend on it";
@@ -68,8 +71,8 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 continue;
             }
             let why = if gap.span == node.anchor && lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
-            let exact = values::placeholder(cx, node, gap)
-                .map(|text| format!("this line has the placeholder `{text}`"));
+            let exact =
+                placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"));
             let message =
                 may_have_more(&mention(cx.model.workload_name(node)), exact.as_deref().unwrap_or(why));
             out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
@@ -84,8 +87,27 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
 
 /// A pasted text may just not show it.
 fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
-    !cx.is_picked(node.anchor.file)
+    !operator_chooses_image(node)
+        && !cx.is_picked(node.anchor.file)
         && cx.process_of(node).is_some_and(|process| process.image.is_none() && process.build.is_none())
+}
+
+/// The placeholder at `gap`, if it is only a name in brackets. Anything more, such as a default, may be a secret.
+fn placeholder(cx: &Context<'_>, node: &Node, gap: &Gap) -> Option<String> {
+    const LONGEST_NAME: usize = 60;
+    if gap.why != UNFILLED_TEMPLATE {
+        return None;
+    }
+    let harmless = node.settings.iter().filter(|setting| !is_secret_key(setting.key()));
+    let hole =
+        harmless.flat_map(|setting| supply::holes(&setting.value)).find(|hole| gap.span.contains(*hole))?;
+
+    let text = cx.sources.text(hole);
+    let name = text.trim_matches(['<', '>', '$', '{', '}', '[', ']', '%', '@']);
+    let has_default = text.starts_with('$') && name.contains('-');
+    let is_name =
+        name.len() <= LONGEST_NAME && name.chars().all(|c| c.is_alphanumeric() || "_-. ".contains(c));
+    (is_name && !has_default).then(|| text.into_owned())
 }
 
 fn may_have_more(names: &str, why: &str) -> String {

@@ -6,7 +6,6 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
 use model::finished::FOUNDING_KEYS;
-use reading::container::{Gap, UNFILLED_TEMPLATE};
 
 /// With `--strict`, each value has a finding of its own, so that accepting one hides no other.
 pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
@@ -35,24 +34,6 @@ pub(crate) fn compared(node: &Node) -> Vec<&Setting> {
     let keys =
         FOUNDING_KEYS.iter().filter(|key| **key != "listeners" && !supply::is_left_to_operator(node, key));
     keys.filter_map(|key| node.settings.get(key)).filter(|setting| setting.value.known().is_none()).collect()
-}
-
-/// The placeholder at `gap`, if it is only a name in brackets. Anything more, such as a default, may be a secret.
-pub(super) fn placeholder(cx: &Context<'_>, node: &Node, gap: &Gap) -> Option<String> {
-    const LONGEST_NAME: usize = 60;
-    if gap.why != UNFILLED_TEMPLATE {
-        return None;
-    }
-    let harmless = node.settings.iter().filter(|setting| !is_secret_key(setting.key()));
-    let hole =
-        harmless.flat_map(|setting| supply::holes(&setting.value)).find(|hole| gap.span.contains(*hole))?;
-
-    let text = cx.sources.text(hole);
-    let name = text.trim_matches(['<', '>', '$', '{', '}', '[', ']', '%', '@']);
-    let has_default = text.starts_with('$') && name.contains('-');
-    let is_name =
-        name.len() <= LONGEST_NAME && name.chars().all(|c| c.is_alphanumeric() || "_-. ".contains(c));
-    (is_name && !has_default).then(|| text.into_owned())
 }
 
 fn further(cx: &Context<'_>, node: &Node, setting: &Setting) -> Finding {

@@ -111,12 +111,9 @@ impl<'m> Index<'m> {
 /// What defines a container.
 fn texts(process: &Process) -> impl Iterator<Item = &Text> {
     let variables = process.environment.iter().flat_map(|one| one.value.iter().chain([&one.name]));
-    let commands = [&process.command, &process.entrypoint, &process.health_test].into_iter().flatten();
+    let scripts = process.health_script().into_iter().chain([process.actions()]);
+    let words = scripts.flat_map(|script| &script.commands).flat_map(|command| &command.words);
     let mounts = process.mounts.iter().map(|mount| &mount.target);
     let single = [&process.image, &process.restart, &process.memory].into_iter().flatten();
-    single
-        .chain([&process.name])
-        .chain(variables)
-        .chain(commands.flat_map(|command| &command.words))
-        .chain(mounts)
+    single.chain([&process.name]).chain(variables).chain(words.map(|word| &word.text)).chain(mounts)
 }

@@ -5,6 +5,7 @@ mod clients;
 mod former_names;
 mod help;
 mod names;
+pub(crate) mod quotes;
 pub(crate) mod repeats;
 mod to_change;
 
