@@ -15,6 +15,7 @@ use engine::report::{
 };
 use engine::rules::join_names;
 use reading::hash::HashSet;
+use reading::jinja;
 use reading::sort::{Groups, distinct};
 use reading::source::path;
 
@@ -65,7 +66,7 @@ pub(super) fn of(
         grade,
         name: plain(name).into_owned(),
         others: Vec::new(),
-        size: count(cluster.nodes.len(), "node"),
+        size: size(standing),
         release: release(standing),
         lead: "",
         verdict: String::new(),
@@ -75,6 +76,13 @@ pub(super) fn of(
         notes: 0..0,
     };
     Draft { list, verdict }
+}
+
+/// `3 nodes`. A template that was not filled in stands for any number of them.
+fn size(standing: &Standing<'_>) -> String {
+    let nodes = &standing.cluster.nodes;
+    let noun = if nodes.iter().all(|node| jinja::is_template(&node.name)) { "template" } else { "node" };
+    count(nodes.len(), noun) + if standing.is_test_data() { " in test data" } else { "" }
 }
 
 /// What does not work today survives no failure.
@@ -160,9 +168,10 @@ impl Writer<'_, '_> {
             return Row::new(grade, AFTER_FIX.to_owned());
         }
         let shown = self.standing.finding_of(&answer.rules).map(|finding| self.problems.message(finding));
+        let is_hidden = shown.is_none() && grade == Grade::Error;
         let sentence = shown.or_else(|| self.problems.quote(&answer.rules, &self.gaps.views));
         let text = sentence.unwrap_or_else(|| format!("{reason}; {IS_HIDDEN}"));
-        Row { rules: answer.rules.clone(), ..Row::new(grade, text) }
+        Row { rules: answer.rules.clone(), is_hidden, ..Row::new(grade, text) }
     }
 
     /// A reader who has set two limits that differ expects to hear of it.

@@ -20,7 +20,7 @@ const MOST_OTHER_GAPS: usize = 3;
 const MOST_FILES: usize = 2;
 
 pub(in crate::output) struct Summary<'r> {
-    /// The worst first.
+    /// The worst first, and test data last.
     pub(in crate::output) clusters: Vec<Checklist>,
     /// The clusters that are only counted, and the problems outside of all clusters.
     pub(in crate::output) rest: Vec<Row>,
@@ -50,7 +50,12 @@ impl<'r> Summary<'r> {
             ranking.push(Standing::of(at, cluster, own, !notes.gaps.of_cluster(at).is_empty()));
         }
         ranking.order_by_key(|standing| {
-            (standing.grade, standing.problems().next().is_none(), standing.verdict())
+            (
+                standing.is_test_data(),
+                standing.grade,
+                standing.problems().next().is_none(),
+                standing.verdict(),
+            )
         });
 
         let (most_clusters, most_gaps) =
@@ -68,7 +73,9 @@ impl<'r> Summary<'r> {
         let clusters = draft::finish(drafts, &mut notes, most_gaps);
         let other_notes = clusters.last().map_or(0, |last| last.notes.end)..notes.all().end;
 
-        let mut rest = Vec::from_iter(others.chunk_by(|a, b| a.grade == b.grade).filter_map(counted));
+        let mut grades = Vec::from_iter(others.iter().map(|standing| standing.grade));
+        grades.order_by_key(|grade| *grade);
+        let mut rest = Vec::from_iter(grades.chunk_by(Grade::eq).filter_map(counted));
         rest.extend(outside_clusters(report, &sections));
         let totals = Totals {
             counts: Counts::of(sections.iter().flat_map(|section| &section.faults)),
@@ -78,7 +85,7 @@ impl<'r> Summary<'r> {
             clients: report.client_count(),
             has_gaps: !notes.gaps.all.is_empty() || ranking.iter().any(is_partly_checked),
             is_unchecked: !ranking.is_empty() && ranking.iter().all(Standing::is_unchecked),
-            has_bad_cluster: ranking.first().is_some_and(|worst| worst.grade < Grade::Unknown),
+            has_bad_cluster: ranking.iter().any(|standing| standing.grade < Grade::Unknown),
         };
         Summary { clusters, rest, other_notes, notes, totals, sections }
     }
@@ -94,8 +101,8 @@ fn is_partly_checked(standing: &Standing<'_>) -> bool {
 }
 
 /// One row for clusters with the same mark.
-fn counted(clusters: &[Standing<'_>]) -> Option<Row> {
-    let grade = clusters.first()?.grade;
+fn counted(clusters: &[Grade]) -> Option<Row> {
+    let grade = *clusters.first()?;
     let (one, several) = match grade {
         Grade::Error => ("has errors", "have errors"),
         Grade::Warning => ("has warnings", "have warnings"),

@@ -40,6 +40,10 @@ impl<'s> Standing<'s> {
         forecast(self.cluster).map(|forecast| forecast.fate)
     }
 
+    pub(super) fn is_test_data(&self) -> bool {
+        forecast(self.cluster).is_some_and(|forecast| forecast.is_test_data)
+    }
+
     fn grade_of_verdict(&self) -> Grade {
         match self.verdict() {
             ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Grade::Error,

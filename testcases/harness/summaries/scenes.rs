@@ -89,6 +89,24 @@ pub(super) const SUMMARIES: &[Scene] = &[
         let settings = "settings = <<-END\nprocess.roles=broker\nnode.id=#{number}\ncontroller.listener.names=CONTROLLER\nEND\n";
         [servers(), vec![file("Vagrantfile", settings)]].concat()
     }),
+    ("test data", || {
+        let fixture = single() + "      KAFKA_NUM_IO_THREADS: many\n";
+        vec![
+            file("main.go", "package main\n"),
+            file("compose.yml", &single()),
+            file("testdata/compose.yml", &fixture),
+        ]
+    }),
+    ("a role without hosts", || {
+        let voters = "kafka_process_roles: broker,controller\nkafka_controller_quorum_voters: \"{{ id }}@{{ address }}:9093\"\n";
+        vec![file("roles/kafka/defaults/main.yml", voters)]
+    }),
+    ("a cluster id for an unknown image", || {
+        let own = |text: String| {
+            text.replace("image: apache/kafka:3.9.1", "build: .").replace("CLUSTER_ID", "KAFKA_CLUSTER_ID")
+        };
+        hosts(3).into_iter().map(|(name, text)| (name, own(text))).collect()
+    }),
     ("close sizes", || [hosts(3), vec![producer(1_048_600)]].concat()),
 ];
 

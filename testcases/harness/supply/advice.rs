@@ -230,7 +230,7 @@ fn of_unused_things() -> Vec<Way> {
 fn of_other_files() -> Vec<Way> {
     vec![
         way("Give kraftlint the files of all nodes in one run", || moved("properties", &["c2/"]), |_| &[]),
-        way("If the playbook and roles are elsewhere", without_playbook, |at| {
+        way("a folder that has the playbook, its roles and an inventory", without_playbook, |at| {
             fs::rename(at.join("more/site.yml"), at.join("site.yml")).unwrap();
             &[]
         }),

@@ -35,6 +35,8 @@ pub struct Forecast {
     pub operator: Option<&'static str>,
     /// Its name is the one that the user gave it.
     pub is_named: bool,
+    /// All its nodes are in test data, so nobody deploys it.
+    pub is_test_data: bool,
     /// What its stage is made of, if its nodes are started in several ways.
     pub stage: Option<String>,
     /// The Ansible inventory that lists its hosts.

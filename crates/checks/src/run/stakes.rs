@@ -5,7 +5,6 @@ use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use model::Clusters;
 use model::connections::audience::{self, Audience};
-use model::inferred::Inferred;
 use model::spread::is_on_one_machine;
 
 const TEST_DATA: &str = "This is only a hint because the file is test data; to check it as a deployment, pass its folder as PATH.";
@@ -92,10 +91,9 @@ impl Stakes<'_> {
 
 /// Are all of its places and nodes in such files?
 fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
-    let data = &Inferred::of(cx.model).test_data;
     let labels = finding.labels().map(|(label, _)| label.span);
     let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at)).map(|node| node.anchor);
-    labels.chain(nodes).all(|place| data.contains(&cx.sources.origin(place).file))
+    labels.chain(nodes).all(|place| cx.is_test_data(place))
 }
 
 /// The cluster of a warning about durability.

@@ -116,9 +116,13 @@ pub fn is_template(file: &str) -> bool {
 
 /// Is it a file with values for Helm, or with variables for Ansible?
 pub fn has_variables(file: &str) -> bool {
+    path::file_name(file).contains("values") || has_ansible_variables(file)
+}
+
+/// Is it where Ansible looks for variables?
+pub fn has_ansible_variables(file: &str) -> bool {
     let mut folders = path::parent(file).rsplit('/').take(2);
-    path::file_name(file).contains("values")
-        || folders.any(|folder| matches!(folder, "defaults" | "group_vars" | "host_vars" | "vars"))
+    folders.any(|folder| matches!(folder, "defaults" | "group_vars" | "host_vars" | "vars"))
 }
 
 /// Is it for a deployment tool that has no reader here?

@@ -19,13 +19,14 @@ use crate::base::wording::container::{Wording, wording};
 use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
 use model::container_files::stock_image_at;
+use model::inferred::Inferred;
 use model::links::Links;
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
     Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
 };
 use reading::hash::HashMap;
-use reading::source::{FileId, Sources};
+use reading::source::{FileId, Sources, Span};
 use reading::state::State;
 use reading::text::Text;
 
@@ -82,7 +83,11 @@ impl<'m> Context<'m> {
         crate::base::settings::caveats(self.settings).files.contains_key(self.sources.name(file))
     }
 
-    /// The same for a finding.
+    pub(crate) fn is_test_data(&self, place: Span) -> bool {
+        Inferred::of(self.model).test_data.contains(&self.sources.origin(place).file)
+    }
+
+    /// The settings for a finding.
     pub(crate) fn settings_for(&self, finding: &Finding) -> &'m Settings {
         let nodes = finding.nodes.iter().filter_map(|at| self.model.node(*at));
         let folder = nested::of_finding(self.settings, self.sources, finding.primary.span.file, nodes);

@@ -7,21 +7,30 @@ use model::{Form, Unread};
 use reading::container::Gap;
 
 const RENDER_CHART: &str = "Add --render, which runs `helm template` and checks its output.";
+const WHOLE_PLAYBOOK: &str =
+    "Run kraftlint on a folder that has the playbook, its roles and an inventory with the hosts for Kafka.";
 const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraftlint -`.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {
-        out.push(Finding { options: Vec::from_iter(option(&unread.form)), ..finding(cx, unread) });
+        out.push(Finding { options: Vec::from_iter(option(cx, unread)), ..finding(cx, unread) });
     }
     out.extend(cx.model.left_out.iter().map(beyond_limit));
 }
 
-fn option(form: &Form) -> Option<ProgramOption> {
-    match form {
+fn option(cx: &WholeRun<'_>, unread: &Unread) -> Option<ProgramOption> {
+    match unread.form {
+        Form::Settings if is_for_ansible(cx, unread.span) => None,
         Form::Chart(_) | Form::Release | Form::Values | Form::Overlay => Some(ProgramOption::Render),
         Form::ManySources(_) | Form::LargeSource(_) | Form::Settings => Some(ProgramOption::Exclude),
         _ => None,
     }
+}
+
+/// The nodes of a playbook need its variables, so it is no remedy to leave those out.
+fn is_for_ansible(cx: &WholeRun<'_>, place: Span) -> bool {
+    let name = cx.sources.name(place.file);
+    by_name::has_ansible_variables(name) && matches!(by_name::extension(name), "yml" | "yaml" | "")
 }
 
 fn beyond_limit(gap: &Gap) -> Finding {
@@ -125,9 +134,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::Inventory => unread(
             "inventory",
             "the hosts of this Ansible inventory were not checked: kraftlint could not work out their Kafka settings from these files",
-            or_finished_file(
-                "If the playbook and roles are elsewhere, run kraftlint on a folder that has all of them.",
-            ),
+            or_finished_file(WHOLE_PLAYBOOK),
         ),
         Form::EnvFile => unread(
             "env_file",
@@ -144,7 +151,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::Settings => unread(
             "settings",
             "this file may define or change Kafka nodes, but kraftlint cannot tell how its settings are used",
-            supply::UNUSED_FILE,
+            if is_for_ansible(cx, *span) { or_finished_file(WHOLE_PLAYBOOK) } else { supply::UNUSED_FILE },
         ),
         Form::ManySources(most) => unread(
             "sources",

@@ -142,7 +142,7 @@ impl<'c, 'm> Files<'c, 'm> {
         let action = match variable_line(self.cx, first, new) {
             Some(line) => format!("Write `{line}`"),
             None if has_variables => format!("Change {first} to {new}"),
-            None => format!("Write {path}"),
+            None => format!("Change the path to {path}"),
         };
 
         // A command may name the file twice, to format and to start.

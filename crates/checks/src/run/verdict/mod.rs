@@ -102,6 +102,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         stage: roster.stage(),
         inventory: roster.inventory(),
         is_named: roster.is_named(),
+        is_test_data: roster.nodes.iter().all(|node| roster.cx.is_test_data(node.anchor)),
         places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
         tolerance: Vec::new(),
         id_origins: id_origins(roster),

@@ -106,7 +106,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
     }
     let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (
-        "kraftlint cannot see the final server.properties".to_owned(),
+        "the final server.properties is not in these files".to_owned(),
         gap.unwrap_or(node.anchor),
         supply::settings(cx, node),
     )

@@ -110,7 +110,7 @@ fn not_known(cx: &Subject<'_>, node: &Node, given: &Given<'_>) -> Missing {
 
 fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
-        return cx.missing(node, "cluster.id");
+        return in_unknown_image(cx, node);
     }
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
@@ -119,4 +119,12 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
         node.anchor,
         if is_plain_file { supply::FORMAT_SCRIPT } else { supply::META_FILE },
     )
+}
+
+fn in_unknown_image(cx: &Subject<'_>, node: &Node) -> Missing {
+    let Some(id) = node.settings.get("cluster.id").filter(|id| id.value.known().is_some()) else {
+        return cx.missing(node, "cluster.id");
+    };
+    let what = format!("the files do not show whether the image of {node} uses this cluster id");
+    Missing::beyond_files(what, id.value.span(), supply::settings(cx, node))
 }
