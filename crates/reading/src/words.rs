@@ -28,6 +28,11 @@ pub fn contains_any(text: &str, words: &[&str]) -> bool {
     })
 }
 
+/// Is `word` in `list`, which has a space between its words?
+pub fn is_listed(word: &str, list: &str) -> bool {
+    list.contains(word) && list.split(' ').any(|known| known == word)
+}
+
 /// Which groups of three bytes a text has. One pass over it then rules out most words without a search.
 #[derive(Debug)]
 pub struct Triples(Box<[u8; SLOTS / 8]>);
@@ -71,6 +76,7 @@ mod tests {
             let words = [a.as_str(), b.as_str()];
             assert_eq!(starts_with_any(&text, &words), words.iter().any(|word| text.starts_with(word)));
             assert_eq!(ends_with_any(&text, &words), words.iter().any(|word| text.ends_with(word)));
+            assert_eq!(is_listed(&a, &format!("{text} {b}")), a == text || a == b);
             assert!(Triples::of([&*a, &*b, &*text].concat().as_bytes()).allow(&b));
             assert_eq!(contains_any(&text, &words), words.iter().any(|word| text.contains(word)));
         }

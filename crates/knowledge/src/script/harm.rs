@@ -2,6 +2,7 @@
 
 use super::{Command, kafka_tools, programs};
 use reading::text::Text;
+use reading::words::is_listed;
 
 /// These only read, wait or steer the shell.
 const READING: &str = "\
@@ -72,11 +73,7 @@ fn is_reader(command: &Command) -> bool {
         && command.unread.is_none()
         && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
 
-    command.words.is_empty()
-        || command.delegates
-        || asks_version
-        || asks_kafka
-        || READING.split(' ').any(|reader| reader == program)
+    command.words.is_empty() || command.delegates || asks_version || asks_kafka || is_listed(program, READING)
 }
 
 fn is_stream(file: &Text) -> bool {

@@ -165,8 +165,10 @@ fn best_addresses(
 
     if !process.variable_names().any(speaks_of_kafka) {
         let mut in_image = in_build(reader, process);
-        in_image
-            .extend(in_command(&script::parse_argv(&command_of_image(reader, process)).without_messages()));
+        let command = command_of_image(reader, process);
+        if !command.is_empty() {
+            in_image.extend(in_command(&script::parse_argv(&command).without_messages()));
+        }
         if let Some(found) = among(&in_image, is_name_of_broker) {
             return Some(found);
         }

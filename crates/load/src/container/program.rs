@@ -8,6 +8,7 @@ use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
 use reading::text::Holes as _;
+use reading::words::is_listed;
 
 /// Reads the container's entrypoint and command.
 pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
@@ -155,7 +156,7 @@ fn of_command(container: &Container<'_>, command: &Command) -> Program {
         // Its file has the address that it connects to, which is usually that of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
         "cub" if !command.has_word("kafka-ready") => Program::Idle,
-        _ if CLIENTS.split(' ').any(|known| known == name) => Program::Client,
+        _ if is_listed(name, CLIENTS) => Program::Client,
         _ if script::is_utility(file) => Program::Idle,
         _ => Program::Unknown,
     }

@@ -111,12 +111,8 @@ impl Files for DiskFiles {
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
-        let folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
-        let listed = folders.iter().filter_map(|(path, f)| Some((path, f.listing.as_ref()?)));
-        let mut found: Vec<String> = listed
-            .flat_map(|(folder, all)| all.files().filter(|n| wanted(n)).map(|n| path::child(folder, n)))
-            .filter(|name| !self.excluded.matches("", name, false) && !self.hides(name))
-            .collect();
+        let mut found = self.files_named(wanted);
+        found.retain(|name| !self.excluded.matches("", name, false) && !self.hides(name));
         found.order();
         found
     }

@@ -10,6 +10,7 @@ mod disk;
 mod elsewhere;
 mod excluded;
 mod failures;
+mod files_by_name;
 mod filtered;
 pub mod fs;
 mod generated;

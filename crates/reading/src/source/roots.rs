@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::excluded::Excluded;
 use super::failures::{Failures, Unreadable};
+use super::files_by_name::FilesByName;
 use super::fs::{self, FileType};
 use super::names::local;
 use super::tracked::Tracked;
@@ -19,6 +20,8 @@ use crate::hash::HashMap;
 pub struct DiskFiles {
     pub(super) roots: Vec<PathBuf>,
     pub(super) folders: Mutex<HashMap<String, Folder>>,
+    /// The files of `folders`, once somebody has asked for them.
+    by_name: Mutex<Option<FilesByName>>,
     /// What discovery found below each root, so that asking again costs no second walk.
     pub(super) discovered: Mutex<HashMap<String, Discovered>>,
     /// Links that discovery found, and their targets, if those were found as well.
@@ -59,6 +62,7 @@ impl DiskFiles {
         DiskFiles {
             roots,
             folders: Mutex::default(),
+            by_name: Mutex::default(),
             discovered: Mutex::default(),
             links: Mutex::default(),
             ignores: Mutex::default(),
@@ -143,6 +147,16 @@ impl DiskFiles {
     pub(super) fn keep(&self, folder: &str, inside: bool, listing: Listing) {
         let mut folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
         folders.insert(folder.to_owned(), Folder { inside, listing: Some(listing) });
+        *self.by_name.lock().unwrap_or_else(PoisonError::into_inner) = None;
+    }
+
+    /// The paths of the listed files whose name is `wanted`, in no order.
+    pub(super) fn files_named(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
+        let folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
+        let listings =
+            folders.iter().filter_map(|(path, folder)| Some((path.as_str(), folder.listing.as_ref()?)));
+        let mut by_name = self.by_name.lock().unwrap_or_else(PoisonError::into_inner);
+        by_name.get_or_insert_with(|| FilesByName::of(listings)).paths(wanted)
     }
 
     /// What the user excludes from discovery.

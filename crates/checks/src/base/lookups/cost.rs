@@ -3,6 +3,7 @@
 
 use crate::base::prelude::*;
 use knowledge::kafka::synonyms;
+use reading::words::is_listed;
 
 /// A key with one of these words matters.
 const WORDS_AT_STAKE: [&str; 3] = [
@@ -73,7 +74,7 @@ pub(crate) fn matters_in_chart(path: &str) -> bool {
     const HARMLESS: &str = "accessModes commonAnnotations commonLabels debug labels log4j log4j2 \
                             logPersistence metrics nodeSelector podAnnotations podLabels pullPolicy \
                             resources";
-    !path.split('.').any(|key| HARMLESS.split(' ').any(|harmless| key == harmless))
+    !path.split('.').any(|key| is_listed(key, HARMLESS))
 }
 
 /// Is it one of Kafka's keys that do not matter? Nothing is known about those of other programs.

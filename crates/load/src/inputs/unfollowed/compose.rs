@@ -11,6 +11,7 @@ use model::Platform;
 use reading::compose::{CommandLine, is_default_file};
 use reading::source::Kind;
 use reading::words::contains_any;
+use reading::words::is_listed;
 
 pub(super) const FILE_LIST: &str = "COMPOSE_FILE";
 
@@ -169,8 +170,7 @@ impl<'c> Caller<'c> {
 
     /// The nodes of the project whose folder this text makes the working directory.
     fn entered_in(&self, text: &str) -> Option<&'c Nodes> {
-        let folder =
-            words(text).skip_while(|word| !ENTERING.split(' ').any(|known| known == *word)).nth(1)?;
+        let folder = words(text).skip_while(|word| !is_listed(word, ENTERING)).nth(1)?;
         self.at(&self.projects.by_folder, folder.trim_end_matches('/'))
     }
 

@@ -10,6 +10,7 @@ use super::statements::words;
 use crate::shared::prelude::*;
 use model::storage::disks::{DataDir, Disk};
 use reading::words::contains_any;
+use reading::words::is_listed;
 
 /// The words that make a line count although its path could be anybody's, such as `./data` or `/mnt`.
 const REMOVING: &str = "\
@@ -214,7 +215,7 @@ fn without_start(mut word: &str) -> &str {
 /// Does this statement delete or move something?
 pub(super) fn removes(text: &str) -> bool {
     let mut programs = words(text).filter_map(|word| word.rsplit(['.', '/', '@']).next());
-    programs.any(|program| REMOVING.split(' ').any(|known| known == program))
+    programs.any(|program| is_listed(program, REMOVING))
 }
 
 fn is_for_kafka(name: &str) -> bool {

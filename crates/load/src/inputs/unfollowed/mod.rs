@@ -19,6 +19,7 @@ use followed::Followed;
 use model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
 use reading::budget::Budget;
 use reading::comments;
+use reading::words::is_listed;
 use statements::Statement;
 use tasks::{Outline, Tasks};
 use variables::{LEFT_OUT, Variables};
@@ -88,7 +89,7 @@ fn may_have_commands(file: &str) -> bool {
     let is_ours = name.trim_start_matches('.').starts_with("kraftlint")
         || file.split('/').any(|folder| matches!(folder, model::finished::FOLDER | "kafka-state"));
 
-    !is_for_people && !is_ours && !WITHOUT_COMMANDS.split(' ').any(|known| known == extension)
+    !is_for_people && !is_ours && !is_listed(extension, WITHOUT_COMMANDS)
 }
 
 fn may_define_tasks(file: &str) -> bool {

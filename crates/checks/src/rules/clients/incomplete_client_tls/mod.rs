@@ -44,12 +44,11 @@ struct Java<'m> {
 
 impl<'m> Java<'m> {
     fn of(cx: &OneCluster<'m>, connection: &Connection<'m>) -> Option<Java<'m>> {
-        let name = caller_of(connection);
         let client =
             connection.client.filter(|client| client.kind.scope().is_some() && client.incomplete.is_none());
         if let Some(settings) = connection.tool.and_then(Tool::file).or(client.map(|client| &client.settings))
         {
-            return Some(Java { name, settings, inside: None });
+            return Some(Java { name: caller_of(connection), settings, inside: None });
         }
         let (neighbour, link) = connection.links(cx.model).next()?;
         let Login::Kafka(prefixes) = link.connection.login else { return None };
@@ -59,8 +58,8 @@ impl<'m> Java<'m> {
             && link.base.is_empty();
         // A variable without a value gets it from the shell.
         let has_all = cx.model.process(neighbour.process?)?.environment.iter().all(|v| v.value.is_some());
-        (is_known && has_all).then_some(Java {
-            name,
+        (is_known && has_all).then(|| Java {
+            name: caller_of(connection),
             settings: &neighbour.settings,
             inside: Some((neighbour, prefixes)),
         })
