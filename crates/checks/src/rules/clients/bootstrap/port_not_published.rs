@@ -6,9 +6,19 @@ use model::port_variables::{may_forward, to_broker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();
-    let mut open = connections
+    let open = connections
         .filter(|c| matches!(c.route, Route::Unknown) && (is_script(cx, c) || !cx.has_application()));
-    out.extend(open.find_map(|connection| judge(cx, connection)));
+
+    // Each script has its own line to change. For applications, which only get a hint, one example is enough.
+    let mut told = HashSet::default();
+    for connection in open {
+        let file = connection.asked.span().file;
+        let is_news = told.is_empty() || is_script(cx, connection) && !told.contains(&file);
+        if is_news && let Some(finding) = judge(cx, connection) {
+            told.insert(file);
+            out.push(finding);
+        }
+    }
 }
 
 /// A script is only a client if it certainly runs on the host.
