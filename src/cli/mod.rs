@@ -141,9 +141,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
             check::run(&args.check)
         }
         Some(Command::Check(check)) => check::run(&check),
-        Some(Command::Changes(args)) => {
-            changes::run(&args).map_err(|failure| words::suggest_since(&args, failure))
-        }
+        Some(Command::Changes(args)) => changes::run(&args),
         Some(Command::Show(show)) => show::run(&show),
         Some(Command::State(args)) => state::run(&args),
         Some(Command::Graph(args)) => graph::run(&args),

@@ -6,11 +6,10 @@ use std::path::Path;
 
 use clap::{Arg, Command, CommandFactory as _};
 
-use super::args::{Args, Changes, Check};
+use super::args::{Args, Check};
 use super::{Failure, explain, invocation, stdin};
 use crate::output::plain;
 use engine::diagnostic::code::nearest;
-use reading::source::ReadError;
 
 /// Commands that the first release did not have. There these words were paths, so a path of that name still wins.
 const LATER: [&str; 7] = ["changes", "example", "graph", "help", "lsp", "state", "version"];
@@ -122,16 +121,6 @@ pub(super) fn check_paths(args: &Check) -> Result<(), Failure> {
 
     let command = invocation::of_check(args).with_paths(rest).command(&Vec::from_iter(meant.split(' ')));
     Err(Failure(format!("{word}: it does not exist; did you mean {command}?")))
-}
-
-/// Names `--since` if `changes` has failed because its first path does not exist: `git diff` takes a revision there.
-pub(super) fn suggest_since(args: &Changes, failure: Failure) -> Failure {
-    let Some(word) = args.reading.paths.first() else { return failure };
-    if args.since.is_some() || args.before.is_some() || failure.0 != format!("{word}: {}", ReadError::Missing)
-    {
-        return failure;
-    }
-    Failure(format!("{failure}; if it is a git revision, write `--since {}`", plain(word)))
 }
 
 /// The command that `word` was probably meant to be, as it is to be typed.

@@ -28,7 +28,11 @@ impl Input {
         let is_missing = |root: &String| !Path::new(root).exists() && now.kind(root) == Kind::Missing;
         self.known.deleted_roots = self.roots.iter().filter(|root| is_missing(root)).cloned().collect();
         if let Some(root) = self.known.deleted_roots.iter().find(|root| files.kind(root) == Kind::Missing) {
-            return Err(format!("{root}: {}", ReadError::Missing));
+            // `git diff` takes a revision there.
+            let may_be_revision = revision == "HEAD" && self.roots.first() == Some(root);
+            let other_way =
+                may_be_revision.then(|| format!("; if it is a git revision, write `--since {root}`"));
+            return Err(format!("{root}: {}{}", ReadError::Missing, other_way.unwrap_or_default()));
         }
         if !self.known.deleted_roots.is_empty() {
             // The list that accepts the deletion is in a folder that is left.

@@ -12,6 +12,9 @@ use engine::diagnostic::Severity;
 /// A column of text is never narrower.
 const NARROWEST_COLUMN: usize = 36;
 
+/// A verdict that would take more lines in its column gets the whole width.
+const TALLEST_CELL: usize = 4;
+
 /// The sign of `grade` in its colour.
 pub(in crate::output) fn sign(grade: Grade, screen: &Screen) -> String {
     let style = match grade {
@@ -46,8 +49,12 @@ pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
         let columns = format!("{mark}{}  {}  ", padded(&name, names), padded(&list.size, sizes));
         let has_room =
             width(&columns) + NARROWEST_COLUMN <= screen.width && width(&columns) < screen.width / 2;
-        if has_room && list.others.is_empty() {
-            screen.beside(&columns, &list.without_name());
+        let verdict = list.without_name();
+        if has_room
+            && list.others.is_empty()
+            && width(&verdict) <= TALLEST_CELL * (screen.width - width(&columns))
+        {
+            screen.beside(&columns, &verdict);
         } else {
             screen.beside(&mark, &list.entry(&|name| screen.painted(BOLD, name), &str::to_owned));
         }

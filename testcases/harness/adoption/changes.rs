@@ -194,6 +194,7 @@ fn mistakes(c: &mut Complaints) {
     refused(&run::run(&folder, &["changes", "--since", "mian"]), "this clone has no revision `mian`", c);
     refused(&run::run(&folder, &["changes", "--since", "HEAD~1..HEAD"]), "not a range", c);
     refused(&run::run(&folder, &["changes", "--before", "gone"]), "there is no folder gone", c);
+    refused(&run::run(&folder, &["changes", "main"]), "if it is a git revision, write `--since main`", c);
     let clone = empty("changes-shallow");
     edit_all(&folder, "hours=48", "hours=72");
     commit(&folder);
