@@ -168,10 +168,9 @@ impl Writer<'_, '_> {
             return Row::new(grade, AFTER_FIX.to_owned());
         }
         let shown = self.standing.finding_of(&answer.rules).map(|finding| self.problems.message(finding));
-        let is_hidden = shown.is_none() && grade == Grade::Error;
         let sentence = shown.or_else(|| self.problems.quote(&answer.rules, &self.gaps.views));
         let text = sentence.unwrap_or_else(|| format!("{reason}; {IS_HIDDEN}"));
-        Row { rules: answer.rules.clone(), is_hidden, ..Row::new(grade, text) }
+        Row { rules: answer.rules.clone(), ..Row::new(grade, text) }
     }
 
     /// A reader who has set two limits that differ expects to hear of it.

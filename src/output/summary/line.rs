@@ -25,16 +25,16 @@ pub fn summary(report: &Report) -> String {
     )
 }
 
-/// That line, and one for each cluster, each gap, and each hidden finding behind a verdict.
+/// That line, and one for each cluster and each gap.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
     let faults = found(&|severity| summary.faults().filter(|fault| fault.first.severity == severity).count());
     let mut lines = vec![line(faults, &summary, report)];
     for list in &summary.clusters {
         lines.push(list.headline());
-        for row in list.rows.iter().filter(|row| row.is_hidden || !row.gaps.is_empty()) {
+        for row in list.rows.iter().filter(|row| !row.gaps.is_empty()) {
             let colon = if row.title.is_empty() { "" } else { ": " };
-            lines.push(format!("  {}{colon}{}", row.title, row.with_rules()));
+            lines.push(format!("  {}{colon}{}", row.title, row.text));
         }
     }
     lines.extend(summary.rest.iter().map(Row::with_rules));

@@ -177,21 +177,11 @@ pub(super) struct Row {
     pub(super) place: Option<Span>,
     /// The gaps that it is about. In a finished row, only those that it explains itself, without a note.
     gaps: Vec<usize>,
-    /// The user hides its finding, so nothing else explains the verdict.
-    is_hidden: bool,
 }
 
 impl Row {
     fn new(grade: Grade, text: String) -> Row {
-        Row {
-            grade,
-            title: String::new(),
-            text,
-            rules: Vec::new(),
-            place: None,
-            gaps: Vec::new(),
-            is_hidden: false,
-        }
+        Row { grade, title: String::new(), text, rules: Vec::new(), place: None, gaps: Vec::new() }
     }
 
     /// `node2 and node3 both have id 2 (KL101)`

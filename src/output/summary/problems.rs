@@ -80,7 +80,7 @@ impl<'p> Problems<'p> {
             let on = if nodes.is_empty() { String::new() } else { format!(" on {}", join_names(&nodes)) };
             format!("the finding {}{on} is ignored, but not fixed", obstacle.code.name())
         });
-        Row { rules: vec![obstacle.code], is_hidden: true, ..Row::new(Grade::of(obstacle.severity), text) }
+        Row { rules: vec![obstacle.code], ..Row::new(Grade::of(obstacle.severity), text) }
     }
 
     /// The sentence and the place of an error of these `rules` that the user hides.

@@ -17,7 +17,6 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("summaries::the last resort is for who asks", last_resort),
         trial("summaries::the preview has every fix", preview),
         trial("summaries::an ignored error shows no secret", ignored_secret),
-        trial("summaries::concise explains a verdict whose finding is ignored", ignored_in_concise),
         trial("summaries::show says what may fail beside a size error", tolerance),
     ]);
     trials
@@ -84,17 +83,7 @@ fn ignored_secret(c: &mut Complaints) {
         let ran = run::run(folder.path(), &["--select", "KL101"]);
         c.has(&ran.err, &["FAIL", "ignored"]);
         c.lacks(&ran.err, &["Tulip8xQ2v"]);
-        c.lacks(&run::run(folder.path(), &["--select", "KL101", "--format", "concise"]).err, &["Tulip8xQ2v"]);
     }
-}
-
-fn ignored_in_concise(c: &mut Complaints) {
-    let folder = on_disk(scenes::edited(scenes::servers(), &[(3, "node.id=3", "node.id=2")]));
-    c.has(
-        &run::run(folder.path(), &["--format", "concise", "--ignore", "KL101"]).err,
-        &["ignored or not selected (KL101"],
-    );
-    c.lacks(&run::run(folder.path(), &["--format", "concise"]).err, &["  node ids:"]);
 }
 
 fn tolerance(c: &mut Complaints) {
