@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const WORKFLOW: &str = ".github/workflows/main.yml";
@@ -100,7 +100,7 @@ fn key_of_function(c: &mut Complaints) {
 }
 
 fn steps(c: &mut Complaints) {
-    for (file, text, options) in STEPS {
+    for (file, text, options) in sample::rows(STEPS) {
         let plan = plan(file, [text, text], &COMPOSE.replace("4.1.0", "4.1.1"));
         let step = format!(": docker compose {}up -d --no-deps kafka ", options.unwrap_or_default());
         let caveats = plan.matches("with the options that the cluster was started with").count();
@@ -109,7 +109,7 @@ fn steps(c: &mut Complaints) {
 }
 
 fn edits(c: &mut Complaints) {
-    for (file, text, expected) in EDITS {
+    for (file, text, expected) in sample::rows(EDITS) {
         let (start, rest) = text.split_once('<').unwrap();
         let (edit, end) = rest.split_once('>').unwrap();
         let (old, new) = edit.split_once('|').unwrap();

@@ -131,7 +131,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
 }
 
 fn of_edits(files: &[(&str, &str)], edits: &[Edit], c: &mut Complaints) {
-    for (old, new, is_certain) in edits {
+    for (old, new, is_certain) in sample::rows(edits) {
         let mut revisions = Vec::new();
         for (name, text) in files {
             revisions.push((format!("before/{name}"), text.to_string()));

@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 
 use super::cli::empty;
 use super::page::{Example, Page};
-use super::{Complaints, case, run, trial};
+use super::{Complaints, case, run, sample, trial};
 
 pub(super) fn trials(pages: &[Page]) -> Vec<Trial> {
     let readme = fs::read_to_string(case::root().join("README.md")).unwrap();
@@ -26,7 +26,7 @@ pub(super) fn trials(pages: &[Page]) -> Vec<Trial> {
             }));
         }
     }
-    trials
+    sample::of(trials)
 }
 
 /// What the page has in double backticks, and in the `text` blocks under `Why it matters`.

@@ -33,10 +33,14 @@ const LONG: &[&str] = &[
     "docs::links lead somewhere in the book",
     "line_edits::harmless edits",
     "lsp::a large folder",
+    "own_images::recorded",
+    "procedures::helps",
     "render::dependencies have an end",
     "secrets::marker in",
     "servers::parity page",
     "shell::generated",
+    "variable_loops::others",
+    "variable_loops::usual",
 ];
 
 /// True if this run leaves tests out.

@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 use tempfile::TempDir;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 
 type Files = BTreeMap<String, String>;
 
@@ -102,7 +102,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("stages::clients", clients),
         trial("stages::stored names", stored_names),
     ];
-    for (file, text) in COMMANDS {
+    for &(file, text) in sample::rows(&COMMANDS) {
         trials.push(trial(format!("stages::a healthy stage hides no fault: {file}"), move |c| {
             hides_no_fault(file, text, c)
         }));
@@ -112,7 +112,7 @@ pub(super) fn trials() -> Vec<Trial> {
             c.equal("first nodes", &names.to_owned(), &first_nodes(&lint(&repository(files))));
         }));
     }
-    for (before, after, is_lost) in CHANGES {
+    for &(before, after, is_lost) in sample::rows(&CHANGES) {
         trials.push(trial(format!("stages::from `{before}` to `{after}`"), move |c| {
             let [before, after] = [before, after].map(|files| on_disk(&repository(files)));
             let plan = run::run(after.path(), &["changes", "--before", before.path().to_str().unwrap()]);

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 
 const SERVER: &str = "process.roles=broker,controller\nnode.id=1\nlog.dirs=/srv/kafka\n\
                       controller.quorum.voters=1@oak1:9093,2@oak2:9093,3@oak3:9093\n\
@@ -32,9 +32,10 @@ pub(super) fn trials() -> Vec<Trial> {
     for (group, rows) in
         [("start_steps", values()), ("start_steps", copies()), ("start_steps", ends()), ("limits", limits())]
     {
-        for (name, project, expected) in rows {
-            trials.push(trial(format!("{group}::{name}"), move |c| project.check(name, expected, c)));
-        }
+        let own = rows.into_iter().map(|(name, project, expected)| {
+            trial(format!("{group}::{name}"), move |c| project.check(name, expected, c))
+        });
+        trials.extend(sample::of(own));
     }
     trials
 }

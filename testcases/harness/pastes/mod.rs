@@ -32,7 +32,7 @@ pub(super) fn trials() -> Vec<Trial> {
     }
     sample::of(generated)
         .into_iter()
-        .chain(by_hand::trials())
+        .chain(sample::of(by_hand::trials()))
         .chain(sample::of(tutorials::trials()))
         .collect()
 }
