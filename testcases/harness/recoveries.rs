@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::process::Command;
 
 use libtest_mimic::Trial;
 use serde::Deserialize;
@@ -11,6 +12,9 @@ use serde_json::Value;
 use super::view::text;
 use super::{Complaints, case, cli, recorded, run, trial};
 
+const REPAIRS: &str = "--select=KL951,KL952,KL975";
+const REVISIONS: [&str; 4] = ["--isolated", "--before", "before", "after"];
+const PAGE: &str = "rules/KL975-repair-needs-format.md";
 const IN_PLACE: &str = "back in place";
 const AFTER_COPY: &str = "back after a copy";
 
@@ -23,6 +27,19 @@ struct Recovery {
     outcome: Outcome,
     before: BTreeMap<String, String>,
     after: BTreeMap<String, String>,
+    #[serde(default)]
+    asked: Vec<Asked>,
+    /// The sections of KL975's page that were followed, by their headings.
+    #[serde(default)]
+    sections: BTreeMap<String, String>,
+}
+
+/// A later help that was followed, or the plan of an accepted undo.
+#[derive(Deserialize)]
+struct Asked {
+    after: BTreeMap<String, String>,
+    steps: Vec<String>,
+    is_plan: bool,
 }
 
 #[derive(Deserialize)]
@@ -32,7 +49,7 @@ struct Outcome {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("recoveries::pages", pages)];
+    let mut trials = vec![trial("recoveries::pages", pages), trial("recoveries::copy command", copy_command)];
     for (number, recovery) in recording().into_iter().enumerate() {
         trials.push(trial(format!("recoveries::{}", recovery.name), move |c| {
             replay(c, &recovery, &cli::empty(&format!("recovery-{number}")));
@@ -57,21 +74,72 @@ fn numbered(steps: &[String]) -> String {
 fn replay(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
     let Recovery { outcome, before, after, .. } = recovery;
     c.check([IN_PLACE, AFTER_COPY].contains(&outcome.result.as_str()), || outcome.result.clone());
-    for (revision, files) in [("before", before), ("after", after)] {
-        files.iter().for_each(|(path, content)| run::write(&folder.join(revision), path, content));
+    write(&folder.join("before"), before);
+    for asked in &recovery.asked {
+        write(&folder.join("after"), &asked.after);
+        let check = if asked.is_plan { check_plan } else { check_help };
+        check(c, &asked.steps, folder);
+    }
+    for (heading, followed) in &recovery.sections {
+        c.equal(&format!("the section {heading:?}"), &Some(followed.clone()), &section(heading));
     }
 
-    let repairs = findings(folder, &["--select", "KL951,KL975", "--before", "before", "after"]);
-    c.check(repairs.is_empty() == recovery.steps.is_empty(), || {
-        format!("the repair has {} findings", repairs.len())
-    });
+    write(&folder.join("after"), after);
+    check_help(c, &recovery.steps, folder);
+    if !recovery.asks.is_empty() {
+        check_edit(c, recovery, folder);
+    }
+}
+
+fn write(folder: &Path, files: &BTreeMap<String, String>) {
+    files.iter().for_each(|(path, content)| run::write(folder, path, content));
+}
+
+fn check_help(c: &mut Complaints, steps: &[String], folder: &Path) {
+    let repairs = findings(folder, &[REPAIRS, "--before", "before", "after"]);
+    c.check(repairs.is_empty() == steps.is_empty(), || format!("the repair has {} findings", repairs.len()));
     for help in repairs.iter().map(|repair| text(&repair["help"])) {
-        // That of KL951 has no numbers.
-        c.check(help.ends_with(&numbered(&recovery.steps)) || recovery.steps == [help], || {
+        // Those of KL951 and KL952 have no numbers.
+        c.check(help.ends_with(&numbered(steps)) || steps == [help], || {
             format!("these steps were not booted: {help}")
         });
     }
-    check_edit(c, recovery, folder);
+}
+
+fn check_plan(c: &mut Complaints, steps: &[String], folder: &Path) {
+    run::run(folder, &[&["--add-ignore=undo", REPAIRS], REVISIONS.as_slice()].concat());
+    let plan = run::run(folder, &[&["changes", "--format=json"], REVISIONS.as_slice()].concat());
+    let plan: Value = serde_json::from_str(&plan.out).unwrap();
+    c.equal("the plan", &Value::from(steps), &plan["clusters"][0]["instructions"]);
+}
+
+fn page(path: &str) -> String {
+    std::fs::read_to_string(case::root().join(path)).unwrap().replace("\r\n", "\n")
+}
+
+/// The text below a heading of KL975's page.
+fn section(heading: &str) -> Option<String> {
+    let page = page(PAGE);
+    let (_, below) = page.split_once(&format!("### {heading}\n"))?;
+    Some(below.split("\n#").next()?.trim().to_owned())
+}
+
+/// The command on the page of KL952 fills an empty directory, and leaves one with messages alone.
+fn copy_command(c: &mut Complaints) {
+    let page = page("rules/KL952-data-directory-changed.md");
+    let command = page.split('`').find(|words| words.contains("cp -a")).unwrap();
+    let folder = cli::empty("copy-command");
+    let copy =
+        || Command::new("sh").args(["-c", command]).current_dir(&folder).output().unwrap().status.success();
+
+    run::write(&folder, "OLD/orders-0/0.log", "first");
+    std::fs::create_dir(folder.join("NEW")).unwrap();
+    c.check(copy(), || "it does not copy into an empty directory".to_owned());
+
+    run::write(&folder, "OLD/orders-0/0.log", "");
+    c.check(!copy(), || "it copies into a directory that has data".to_owned());
+    let kept = std::fs::read_to_string(folder.join("NEW/orders-0/0.log")).unwrap();
+    c.equal("the segment", &"first", &kept.as_str());
 }
 
 /// The finding asks for the edit that was made, and its fix makes the same.
@@ -100,12 +168,16 @@ fn findings(folder: &Path, args: &[&str]) -> Vec<Value> {
     cli::json(&ran).0["diagnostics"].as_array().unwrap().clone()
 }
 
-/// The page of the rule has the command that was run, and the manual has the figures.
+/// The page of the rule has the command that was run and each section that a step names, and the manual has the figures.
 fn pages(c: &mut Complaints) {
-    let page = |path: &str| std::fs::read_to_string(case::root().join(path)).unwrap();
     let boots = recording();
     let check = boots.iter().flat_map(|boot| &boot.steps).find(|step| step.starts_with("Look for messages"));
-    c.has(&page("rules/KL975-repair-needs-format.md"), &[check.unwrap().split('`').nth(1).unwrap()]);
+    c.has(&page(PAGE), &[check.unwrap().split('`').nth(1).unwrap()]);
+    for step in boots.iter().flat_map(|boot| &boot.steps) {
+        for heading in step.split("see \"").skip(1).filter_map(|rest| rest.split('"').next()) {
+            c.check(section(heading).is_some(), || format!("the page has no section {heading:?}"));
+        }
+    }
 
     let (later, boots): (Vec<_>, Vec<_>) =
         boots.iter().partition(|boot| boot.name.starts_with("was healthy"));

@@ -31,6 +31,7 @@ mod sparse;
 mod steps;
 mod tracked;
 mod understanding;
+mod undo;
 mod unreadable;
 
 use std::fs;
@@ -68,6 +69,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         deletions::TESTS,
         deployed::TESTS,
         steps::TESTS,
+        undo::TESTS,
         add_ignore::TESTS,
         comments::TESTS,
         outputs::TESTS,

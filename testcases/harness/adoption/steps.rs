@@ -33,7 +33,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 const SIDES: [&str; 3] = ["--before", "before", "after"];
 
 /// The controllers `c1` to `cN`, and the brokers `b11` to `b13`.
-fn project(controllers: u32) -> String {
+pub(super) fn project(controllers: u32) -> String {
     let voters = Vec::from_iter((1..=controllers).map(|id| format!("{id}@c{id}:9093"))).join(",");
     let (mut services, mut volumes) = (String::new(), String::new());
     for id in (1..=controllers).chain(11..=13) {
@@ -62,7 +62,7 @@ fn project(controllers: u32) -> String {
     format!("name: shop\nservices:\n{services}volumes:\n{volumes}")
 }
 
-fn tuned(files: &str) -> String {
+pub(super) fn tuned(files: &str) -> String {
     files.replace("THREADS: 8", "THREADS: 16")
 }
 
@@ -207,7 +207,7 @@ fn switched_off(c: &mut Complaints) {
     c.equal("they have nothing to say", &0, &changes(&tuned(&project(1)), "--strict").code);
 }
 
-fn instructions(file: &str, before: &str, after: &str) -> String {
+pub(super) fn instructions(file: &str, before: &str, after: &str) -> String {
     plan(&sides(file, file, before, after), &SIDES)["clusters"][0]["instructions"].to_string()
 }
 

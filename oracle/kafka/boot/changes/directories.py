@@ -38,7 +38,8 @@ def pages_followed(name: str, release: str, is_dynamic: bool) -> Change:
 
     second = "/var/lib/kafka/second"
     both = nodes(f"{OTHER},{second}")
-    copy = "for node in kafka-a kafka-b kafka-c; do (cd ../$node/data && cp -a data/. other); done"
+    into_empty = 'mkdir other && test -z "$(ls -A other)" && cp -av data/. other'
+    copy = f"for node in kafka-a kafka-b kafka-c; do (cd ../$node/data && {into_empty}); done"
     return Change(
         name,
         "Three voters copy their directory, get a second one, and leave the first to the metadata log.",

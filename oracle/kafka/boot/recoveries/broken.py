@@ -2,7 +2,7 @@
 
 import contextlib
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from case import properties
 from change import Change, Files
@@ -58,12 +58,15 @@ class Broken(Rollout):
     def run_with_slip(self) -> None:
         self.prepare()
         self.put(self.slip.before)
-        if self.slip.late:
+        if self.slip.late and not self.slip.leads:
             self.let_first_node_lead()
         first = [node for node in self.nodes if node not in self.slip.late]
         self.launch(first)
         if self.slip.serving:
             self.wait_for([server(node) for node in first], SETTLE)
+        if leader := self.slip.leads:
+            until("no election", lambda: "" if "Completed transition to Leader" in self.log(server(leader)) else leader)
+            time.sleep(SETTLE)
         self.add_voters()
         self.launch(list(self.slip.late))
         if self.slip.crashes:
@@ -138,6 +141,22 @@ class Broken(Rollout):
     def resume(self, nodes: list[str]) -> None:
         self.bring_up([server(node) for node in nodes])
 
+    @contextlib.contextmanager
+    def cut_off(self, node: str) -> Iterator[None]:
+        """Moves a node to an address that only the clients know, and leads it to no other node."""
+        hosts = {machine: self.home(machine) / "hosts" for machine in (node, "app")}
+        usual = {machine: file.read_text() for machine, file in hosts.items()}
+        for machine, moved in (node, self.nodes), ("app", [node]):
+            text = usual[machine]
+            for other in moved:
+                text = text.replace(f"{self.address(other)} ", f"{self.loopback(other)} ")
+            hosts[machine].write_text(text)
+        try:
+            yield
+        finally:
+            for machine, file in hosts.items():
+                file.write_text(usual[machine])
+
     def has_role(self, node: str, role: str) -> bool:
         return role in self.files[server(node)].splitlines()[0]
 
@@ -164,8 +183,9 @@ class Broken(Rollout):
 
     def copy_out(self, brokers: list[str]) -> set[str]:
         """Copies what clients of these brokers can read."""
-        self.put(formats(cluster(both=(5,)), cluster_id=OTHER_ID))
-        self.resume([BACKUP])
+        if self.is_down(BACKUP):
+            self.put(formats(cluster(both=(5,)), cluster_id=OTHER_ID))
+            self.resume([BACKUP])
         copied = set()
         for broker in brokers:
             messages = self.readable(broker)

@@ -1,64 +1,45 @@
-"""Does what the printed steps say. Commands run as they are printed, and a step that is not known is an error.
+"""Does what the printed steps say. Commands run as they are printed, and a step that is not known is an error."""
 
-Two answers come from the slip, because a user knows them: which node is older, and whether clients have written.
-"""
-
-import contextlib
 import re
 from collections.abc import Callable
 
-from change import Files
-from changes.states import DATA
-from changes.voters import QUORUM
-from rollout import Failed, folder
+from rollout import Failed
 
-from recoveries.broken import BACKUP, CAUGHT_UP, Broken, server, until
-
-# Gives the steps for the repair that has these files.
-Advisor = Callable[[Files], list[str]]
+from recoveries import sections
+from recoveries.advisor import Advisor, named, quoted
+from recoveries.broken import BACKUP, Broken, server, until
+from recoveries.operator import Operator, Row
+from recoveries.plan import accept_and_roll_out
 
 
-class Operator:
-    def __init__(self, cluster: Broken, advisor: Advisor) -> None:
-        self.cluster = cluster
-        self.advisor = advisor
-        self.files = dict(cluster.slip.after)
-        self.steps = advisor(self.files)
-        self.has_older = bool(cluster.slip.healthy)
-        self.serving = ""
-        self.offsets_command = ""
-        self.offsets: dict[str, int] = {}
-        self.has_copy = False
-        self.only_in_copy: set[str] = set()
-        self.copied: set[str] = set()
-        self.moved: list[str] = []
-
+class Follower(Operator):
     def follow(self) -> None:
-        actions = {
-            "If meta.properties has another id": self.read_ids,
-            "See what is on the disk": self.read_ids,
-            "See which node serves": self.see_who_serves,
-            r"If \S+ no longer serves": self.save_new_messages,
+        actions: dict[str, Callable[[str], object]] = {
+            "If meta.properties has another id": self.look_for_undone_id,
+            "Nothing moves the files": self.look_into_both,
+            "See what is on the disk": self.first_look,
+            r"If \S+ had the id first": self.see_who_is_older,
+            "Run `kafka-broker-api-versions": self.see_who_serves,
+            "Run .* Only go on if it lists the directory.id": self.require_directory,
             "This repair does not work each time": lambda _: self.copy_out(["kafka-a"]),
-            "Note the end offsets": self.note_offsets,
-            "Look for messages": self.look_for_messages,
-            "Check that a majority": self.require_topics,
-            "A majority of the voters must run": self.stop_voter,
-            "Stop Kafka on the host": lambda step: self.cluster.halt(named(step)),
+            "To note the end offsets": self.note_offsets,
+            "Look for messages|All topics, users and ACLs will go": self.look_for_messages,
+            "Only go on if a majority": self.require_majority,
+            "Stop Kafka on the host": self.stop,
             r"Stop all nodes\.": lambda _: self.cluster.halt(self.cluster.nodes),
             "Restart all nodes except": self.restart_others,
-            r"Unless \S+ serves, restart it": self.bring_back,
-            "Check that all topics work": self.check_topics,
-            "Move the data to a backup": self.move_aside,
-            r"Format \S+ again": self.format,
-            "Install the new files": lambda step: self.start(named(step)),
+            "Run `kafka-leader-election": lambda step: self.check_topics(step, *re.findall(r"broker (\d+)", step)),
+            "Move the data to a backup": lambda step: self.moved.extend(self.on_hosts(step)),
+            r"Format \S+ again": lambda step: [self.format(node, step) for node in self.remaining(step)],
+            "Install the new files": lambda step: self.start(self.remaining(step)),
             "Format each node again": lambda _: self.start(self.cluster.nodes),
-            "If .*the quorum still has its old directory": self.remove_controller,
-            "Add .* to the voters": self.add_controllers,
+            ".* with an old directory": self.remove_old_directories,
+            "Add .* to the voters": lambda step: [self.add_controller(node, step) for node in self.remaining(step)],
             "If you made a copy": self.copy_back,
-            "See who is in that quorum": self.require_members,
-            "Run `kafka-metadata-quorum.sh": self.require_followers,
-            "Stop all nodes, install the new files": self.restart_all,
+            "(Do not start or restart .*)?See who is in the quorum": self.see_who_has_joined,
+            "Run .* Only go on if it lists every node": self.require_followers,
+            "Run .* If it lists every node": self.require_separate_quorums,
+            "Stop all nodes, install the new files": lambda _: self.restart(self.cluster.nodes),
         }
         if not self.steps:
             self.restart_changed()
@@ -67,184 +48,141 @@ class Operator:
             [action] = [action for start, action in actions.items() if re.match(start, step)]
             action(step)
 
-    def restart_changed(self) -> None:
-        """The nodes that run, and whose files stay the same, are left alone."""
-        cluster = self.cluster
-        running = [path for path in cluster.running if cluster.state(path) == "runs"]
-        untouched = [path for path in running if folder(cluster.files, path) == folder(self.files, path)]
-        nodes = [node for node in cluster.nodes if server(node) not in untouched]
-        cluster.halt(nodes)
-        self.start(nodes)
+    def look_for_undone_id(self, step: str) -> None:
+        [line] = re.findall(r"If it has (cluster\.id=[\w-]+)", step)
+        if not all(line in disk.split() for disk in self.on_hosts(step).values()):
+            raise Failed("not an undo", step)
+        accept_and_roll_out(self)
 
-    def on_hosts(self, step: str) -> dict[str, str]:
-        """Runs its commands for disks, and returns the output on each host."""
-        found = re.findall(r"Run `([^`]+)` on the hosts? of (.*?), as root", step)
-        assert found, step
-        return {node: self.cluster.command(node, command) for command, hosts in found for node in named(hosts)}
+    def look_into_both(self, step: str) -> None:
+        """The listing has the old directory first, because `ls` sorts them."""
+        [listing] = self.on_hosts(step).values()
+        if listing.count("meta.properties") != 2 or "orders-" not in listing.split("\n\n")[0]:
+            raise Failed("not an undo", listing)
+        accept_and_roll_out(self)
 
-    def try_tool(self, command: str) -> str:
-        with contextlib.suppress(Failed):
-            return self.cluster.command("kafka-a", command)
-        return ""
-
-    def read_ids(self, step: str) -> None:
-        disks = self.on_hosts(step)
-        wanted = re.findall(r"(\S+) has ((?:node|cluster)\.id=[\w-]+)", step)
-        if all(line in disks[node].split() for who, line in wanted for node in named(who) or disks):
+    def first_look(self, step: str) -> None:
+        disks = {node: text.split() for node, text in self.on_hosts(step).items()}
+        own, _, majority = step.partition("Only go on if")
+        wanted = re.findall(r"(\S+) has ((?:node|cluster)\.id=[\w-]+)", own)
+        nodes = [node for who, _ in wanted for node in named(who)]
+        if all(line in disks[node] for who, line in wanted for node in named(who) or nodes):
+            self.require_own_directories(own, nodes)
             self.steps = []
             self.restart_changed()
+        elif majority:
+            self.check_majority(majority, disks)
+
+    def require_own_directories(self, step: str, nodes: list[str]) -> None:
+        rows = self.rows() if "no other directory.id" in step else []
+        for node in nodes:
+            if any(row.id == self.id_of(node) and row.directory != self.directory_of(node) for row in rows):
+                raise Failed("another directory", node)
+
+    def check_majority(self, text: str, disks: dict[str, list[str]]) -> None:
+        witness, odd, *_ = named(text)
+        [expected] = re.findall(r"has cluster\.id=([\w-]+)", text)
+        [real] = [line.removeprefix("cluster.id=") for line in disks[witness] if line.startswith("cluster.id=")]
+        if real == expected:
+            return
+        if f"cluster.id={real}" not in disks[odd]:
+            raise Failed("a third cluster id", real)
+        self.files = {path: text.replace(expected, real) for path, text in self.cluster.slip.before.items()}
+        self.steps = self.advisor.help_again(self.files)
+
+    def see_who_is_older(self, step: str) -> None:
+        if self.has_older:
+            sections.empty_newer_voter(self, named(step)[0], self.copy())
+
+    def copy(self) -> str:
+        """The node that the files give another id."""
+        before = self.cluster.slip.before
+        return next(node for node in self.cluster.nodes if f"id={self.id_of(node)}\n" not in before[server(node)])
 
     def see_who_serves(self, step: str) -> None:
-        [shared] = re.findall(r"serves as broker (\d+)", step)
-        self.serving = "".join(re.findall(rf"(kafka-\w):9092 \(id: {shared} ", self.try_tool(quoted(step))))
-        if "no longer serves" in step:
-            self.save_new_messages(step)
-        elif not self.has_older:
-            self.choose_keeper(step, shared)
+        [(keeper, shared)] = re.findall(r"Only go on if (kafka-\w)\S* serves as broker (\d+)", step)
+        brokers = dict(re.findall(r"(kafka-\w):9092 \(id: (\d+) ", self.try_tool(quoted(step))))
+        serving = "".join(node for node, number in brokers.items() if number == shared)
+        if not brokers and not self.was_used and "never used" in step:
+            sections.start_all_empty(self)
+        elif serving != keeper:
+            sections.choose_keeper(self, keeper, self.copy(), serving)
+        elif "directory.id" in step:
+            self.require_directory(step)
 
-    def choose_keeper(self, step: str, shared: str) -> None:
-        def last_registered(node: str) -> str:
-            """The lines of a log start with their time."""
-            lines = self.cluster.log(server(node)).splitlines()
-            return max((line for line in lines if quoted(step, 1) in line), default="")
-
-        [(copy, free, keeper)] = re.findall(r"If (kafka-\w)\S* keeps the id, give (\d+) to (kafka-\w)", step)
-        if (self.serving or max(keeper, copy, key=last_registered)) == keeper:
-            return
-        for node, number in (copy, shared), (keeper, free):
-            self.files[server(node)] = re.sub(r"node\.id=\d+", f"node.id={number}", self.files[server(node)])
-            if "swap their addresses" in step:
-                for path, text in self.files.items():
-                    self.files[path] = re.sub(rf"\b{number}@kafka-\w", f"{number}@{node}", text)
-        self.steps = self.advisor(self.files)
-
-    def save_new_messages(self, step: str) -> None:
-        [keeper] = re.findall(r"If (kafka-\w)\S* no longer serves", step)
-        if self.serving != keeper:
-            self.cluster.halt([keeper])
-            self.cluster.command(keeper, f"cp -R {DATA} older")
-        if self.serving != keeper and self.cluster.slip.writes:
-            [election] = [quoted(later) for later in self.steps if "leader-election" in later]
-            self.try_tool(election)
-            self.copy_out(["kafka-a"])
-            self.only_in_copy = {message for message in self.copied if "/later-" in message}
-        elif not self.has_older and any(self.on_hosts(step).values()):
-            self.copy_out(["kafka-a"])
-
-    def copy_out(self, brokers: list[str]) -> None:
-        self.copied = self.cluster.copy_out(brokers)
-        self.has_copy = True
-
-    def end_offsets(self) -> dict[str, int]:
-        lines = re.findall(r"^(\S+:\d+):(\d+)$", self.try_tool(self.offsets_command), re.MULTILINE)
-        return {partition: int(offset) for partition, offset in lines}
-
-    def note_offsets(self, step: str) -> None:
-        self.offsets_command = quoted(step)
-        self.offsets = self.end_offsets()
+    def require_directory(self, step: str) -> None:
+        keeper = named(step)[0]
+        if self.directory_of(keeper) not in [row.directory for row in self.rows()]:
+            raise Failed("the quorum does not list the directory", keeper)
 
     def look_for_messages(self, step: str) -> None:
-        if nodes := [node for node, files in self.on_hosts(step).items() if files]:
+        nodes = [node for node, files in self.on_hosts(step).items() if files]
+        if nodes and "only while that node is cut off" in step:
+            sections.copy_while_cut_off(self, nodes)
+        elif nodes:
             self.copy_out(nodes if len(self.cluster.acknowledged) > 1 else ["kafka-a"])
-        if "Check that a majority" in step:
-            self.require_topics(step)
+        if "Only go on if a majority" in step:
+            self.require_majority(step)
 
-    def stop_voter(self, step: str) -> None:
-        cluster = self.cluster
-        voters = [node for node in cluster.nodes if cluster.has_role(node, "controller") and node not in named(step)]
-        cluster.launch([node for node in voters if cluster.is_down(node)])
-        cluster.halt(named(step))
+    def require_majority(self, step: str) -> None:
+        cluster, [without] = self.cluster, re.findall(r"runs without (kafka-\w)", step)
+        others = [node for node in cluster.nodes if cluster.has_role(node, "controller") and node != without]
+        if 2 * sum(not cluster.is_down(node) for node in others) <= len(others):
+            sections.start_real_voters(self)
+        self.require_topics()
 
-    def bring_back(self, step: str) -> None:
-        [keeper] = named(step)
-        if self.serving != keeper or self.cluster.is_down(keeper):
-            self.cluster.halt([keeper])
-            self.cluster.resume([keeper])
-
-    def check_topics(self, step: str) -> None:
-        def unavailable() -> str:
-            self.try_tool(quoted(step))
-            return " ".join(re.findall("Topic: .*", self.cluster.command("kafka-a", quoted(step, 1))))
-
-        until("partitions offline", unavailable)
-        now = self.end_offsets()
-        fallen = [partition for partition, noted in self.offsets.items() if now.get(partition, -1) < noted]
-        if fallen and not self.has_copy:
-            raise Failed("end offsets have fallen", " ".join(fallen))
-
-    def require_topics(self, _: str) -> None:
-        command = "kafka-topics.sh --bootstrap-server kafka-a:9092 --list"
-        until("topics missing", lambda: "" if "orders" in self.try_tool(command).split() else "orders")
-
-    def lags(self, step: str) -> dict[str, str]:
-        return dict(re.findall(r"^(\d+)\s+\S+\s+\d+\s+(\d+)", self.try_tool(quoted(step)), re.MULTILINE))
-
-    def require_followers(self, step: str) -> None:
-        def error() -> str:
-            lags = self.lags(step)
-            return "" if list(lags.values()) == ["0"] * len(self.cluster.nodes) else f"lags: {lags}"
-
-        until("separate quorums", error)
-
-    def require_members(self, step: str) -> None:
-        [wanted] = re.findall(r"lists NodeId ([^;]+);", step)
-        if (members := sorted(self.lags(step))) != re.findall(r"\d+", wanted):
-            raise Failed("other members", " ".join(members))
+    def stop(self, step: str) -> None:
+        self.cluster.halt(self.remaining(step))
+        if not any(later.startswith("Restart all") for later in self.steps):
+            self.cluster.resume(self.waiting)
 
     def restart_others(self, step: str) -> None:
-        others = [node for node in self.cluster.nodes if node not in named(step)]
-        self.cluster.halt(others)
-        self.start(others)
-        self.require_topics(step)
+        self.restart([node for node in self.cluster.nodes if node not in named(step)])
+        self.require_topics()
 
-    def restart_all(self, _: str) -> None:
-        self.cluster.halt(self.cluster.nodes)
-        self.start(self.cluster.nodes)
+    def require_followers(self, step: str) -> None:
+        until("separate quorums", lambda: "" if self.all_follow(step) else "some lag")
 
-    def move_aside(self, step: str) -> None:
-        self.moved += self.on_hosts(step)
+    def require_separate_quorums(self, step: str) -> None:
+        if self.all_follow(step):
+            raise Failed("one quorum", "")
 
-    def format(self, step: str) -> None:
-        self.cluster.put(self.files)
-        self.cluster.command(named(step)[0], quoted(step))
+    def all_follow(self, step: str) -> bool:
+        return [row.lag for row in self.rows(quoted(step))] == ["0"] * len(self.cluster.nodes)
 
-    def start(self, nodes: list[str]) -> None:
-        self.cluster.put(self.files)
-        self.cluster.resume(nodes)
+    def see_who_has_joined(self, step: str) -> None:
+        wanted = re.findall(r"\d+", re.findall(r"lists NodeId (.*?) with", step)[0])
+        rows: list[Row] = []
 
-    def add_controllers(self, step: str) -> None:
-        for node in named(step):
-            self.cluster.command(node, CAUGHT_UP)
-            self.cluster.command(node, quoted(step))
+        def missing() -> str:
+            rows[:] = self.rows(quoted(step))
+            return " ".join(set(wanted) - {row.id for row in rows if row.lag == "0"})
 
-    def remove_controller(self, step: str) -> None:
-        if "neither node is older" in step and self.has_older:
-            return
-        [node] = self.moved
-        [number] = re.findall(r"node\.id=(\d+)", self.files[server(node)])
-        status = self.cluster.command(node, f"{QUORUM} describe --status")
-        for directory in re.findall(rf'CurrentVoters.*"id": {number}, "directoryId": "([^"]+)"', status):
-            command = quoted(step).replace(" ID", f" {number}").replace("DIRECTORY_ID", directory)
-            self.cluster.command(node, command)
+        if missing() and not rows:
+            sections.start_real_voters(self)
+        until("other members", missing)
+        self.require_topics()
+
+        if "directory.id" in step:
+            voters = [f"directory.id={row.directory}" for row in rows if row.votes()]
+            self.keep([node for node, disk in self.on_hosts(step).items() if set(disk.split()) & set(voters)])
+        elif listed := [row.id for row in rows if row.id not in wanted]:
+            raise Failed("other members", " ".join(listed))
+
+    def keep(self, joined: list[str]) -> None:
+        self.joined = joined
+        self.start([node for node in joined if self.cluster.is_down(node)])
+        if not any(self.remaining(step) for step in self.steps if step.startswith("Format")):
+            self.steps = []
 
     def copy_back(self, _: str) -> None:
         if self.has_copy:
             self.cluster.mirror(BACKUP, "kafka-a", self.copied)
 
 
-def quoted(step: str, number: int = 0) -> str:
-    """One of its commands or lines of a log, with the blank filled in."""
-    return step.split("`")[1::2][number].replace("FILE", "server.properties")
-
-
-def named(step: str) -> list[str]:
-    """The machines in its prose."""
-    return list(dict.fromkeys(re.findall(r"kafka-\w\b", " ".join(step.split("`")[::2]))))
-
-
 def recover(cluster: Broken, advisor: Advisor) -> dict[str, object]:
     """Boots the slip, follows the steps, and says what came of it."""
-    operator = Operator(cluster, advisor)
+    operator = Follower(cluster, advisor)
     try:
         cluster.run_with_slip()
         operator.follow()

@@ -25,7 +25,7 @@ class Slip:
     name: str
     release: str
     before: Files
-    # The words in a help that ask for the edit.
+    # The words in a help that ask for the edit. Empty if the files with the slip have no finding.
     asks: str
     after: Files
     # These machines start after the others. The topic is created while they try to join.
@@ -42,6 +42,11 @@ class Slip:
     cloned: str = ""
     # Clients of a cluster that was healthy go on writing after the slip.
     writes: bool = False
+    # The late machines only start when this one has been elected.
+    leads: str = ""
+    # A machine that loses its disk before the slip, and how often it is started with the slip.
+    rebuilt: str = ""
+    starts: int = 1
 
 
 def three(*changes: Settings, copies: int = 1) -> Files:
@@ -86,6 +91,12 @@ def same_id(files: Files) -> Files:
     return {path: text.replace("node.id=3", "node.id=2") for path, text in files.items()}
 
 
+def twin_leads(release: str) -> Slip:
+    """The first election is without the second voter, so only its twin can win."""
+    name = f"voters share an id/the twin was elected on {release}"
+    return Slip(name, release, same_id(three()), "node.id=3", three(), late=("kafka-b",), serving=(), leads="kafka-c")
+
+
 def without_service(name: str, release: str, before: Files, asks: str, after: Files) -> Slip:
     return Slip(name, release, before, asks, after, serving=())
 
@@ -113,6 +124,8 @@ FIRST_SLIPS = [
     *twins("voters share an id/one replica", OLD, three()),
     *twins("voters share an id/two replicas", NEW, three(copies=2)),
     on_third("voters share an id/only controllers", NEW, with_controllers(), same_id(with_controllers()), "node.id=3"),
+    twin_leads(OLD),
+    twin_leads(NEW),
     *twins("brokers share an id/one replica", NEW, with_brokers(), "no node in these files has 3"),
     *twins("brokers share an id/two replicas", OLD, with_brokers(copies=2), "no node in these files has 3"),
     *twins("dynamic voters share an id/one replica", NEW, founded()),

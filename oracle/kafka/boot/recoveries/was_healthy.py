@@ -5,6 +5,7 @@ import shutil
 import time
 
 from case import CLUSTER_ID
+from change import Files
 from changes.identity import OTHER_ID
 from changes.states import BOOTSTRAP, NEW, OLD, cluster, dynamic, formats, voters
 from changes.voters import JOINING, STANDALONE, only
@@ -14,6 +15,12 @@ from recoveries.broken import SETTLE, Broken, server, until
 from recoveries.slips import ALL, FOUNDING, ONE_FOUNDER, VOTERS, Slip, founded, same_id, three, with_brokers
 
 ELECTION = "--election-type preferred --all-topic-partitions"
+UNIT = """\
+[Service]
+WorkingDirectory=/etc/kafka
+ExecStartPre=/etc/kafka/format.sh
+ExecStart=/opt/kafka_2.13-{release}/bin/kafka-server-start.sh /etc/kafka/server.properties
+"""
 
 
 class WasHealthy(Broken):
@@ -47,17 +54,53 @@ class WasHealthy(Broken):
         changed = [node for node in self.nodes if folder(self.files, node) != folder(slip.before, node)]
         self.halt(changed)
         self.put(slip.before)
+        if slip.rebuilt:
+            self.lose_disk(slip.rebuilt)
         if slip.cloned:
             shutil.copytree(self.home(slip.cloned) / "data", self.home(slip.late[0]) / "data")
         self.launch(changed)
         time.sleep(SETTLE)
+        for _ in range(1, slip.starts):
+            self.launch([node for node in changed if self.is_down(node)])
+            time.sleep(SETTLE)
+
+    def lose_disk(self, node: str) -> None:
+        """The messages that have no other replica go with it."""
+        data = self.home(node) / "data"
+        lost = tuple(f"/{partition.name.removeprefix('orders-')}" for partition in data.glob("*/orders-*"))
+        for messages in self.acknowledged.values():
+            messages -= {one for one in messages if one.startswith("orders/") and one.endswith(lost)}
+        shutil.rmtree(data)
+
+
+def with_units(files: Files, release: str) -> Files:
+    """Each machine formats its node at each start, and the files show that."""
+    return files | {f"{machine_of(path)}/kafka.service": UNIT.format(release=release) for path in servers(files)}
 
 
 def edited(release: str) -> list[Slip]:
-    other_id = formats(three(), cluster_id=OTHER_ID) | only("kafka-c", three())
+    right, wrong = with_units(three(), release), with_units(formats(three(), cluster_id=OTHER_ID), release)
+    two_wrong = wrong | only("kafka-c", right)
+    elsewhere = right | only("kafka-b", three({"log.dirs": "/var/lib/kafka/other"}))
     return [
         Slip("node id put back", release, same_id(three()), "node.id=3", three(), healthy=three()),
-        Slip("cluster id put back", release, other_id, "meta.properties", three(), healthy=three()),
+        Slip("cluster id put back", release, two_wrong, "meta.properties", right, healthy=right),
+        Slip("wrong majority", release, two_wrong, OTHER_ID, wrong, healthy=right),
+        Slip("log.dirs put back", release, elsewhere, "", right, healthy=right),
+    ]
+
+
+def rebuilt(release: str) -> list[Slip]:
+    alone = ONE_FOUNDER | only("kafka-c", founded(options=STANDALONE))
+    asks, added = "--no-initial-controllers", ("kafka-b", "kafka-c")
+    kept = Slip("voter gets --standalone", release, alone, asks, ONE_FOUNDER, added=added, healthy=ONE_FOUNDER)
+    lost = dataclasses.replace(kept, name="voter rebuilt with --standalone", rebuilt="kafka-c")
+    name = "voter rebuilt as a copy"
+    return [
+        kept,
+        lost,
+        dataclasses.replace(lost, name="rebuilt voter takes the lead", starts=2),
+        Slip(name, release, same_id(founded()), "node.id=3", founded(), healthy=founded(), rebuilt="kafka-c"),
     ]
 
 
@@ -120,7 +163,7 @@ def variations(release: str) -> list[Slip]:
 
 LATER_SLIPS = [
     dataclasses.replace(slip, name=f"was healthy: {slip.name}/{release}")
-    for kind in (copied_broker, fourth_host, grown, edited, variations)
+    for kind in (copied_broker, fourth_host, grown, edited, rebuilt, variations)
     for release in ((NEW,) if kind is variations else (OLD, NEW))
     for slip in kind(release)
 ]

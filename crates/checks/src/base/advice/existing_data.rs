@@ -10,10 +10,8 @@ pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters t
     the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
 const KEEP_IDS_AND_VOTERS: &str = "If the cluster has data, keep the ids and voters that it has run with \
     (`kraftlint explain KL116` says why).";
-const COPY_DATA: &str =
-    "If the node has data, first stop it (without removing it) and copy the data to the new place.";
-const MAY_MOVE: &str =
-    "If this moves the directory of a node that has data, first stop the node and copy the data there.";
+pub(crate) const COPY_DATA: &str = "If the node has data, first stop it (without removing it) and copy the data to the new place, unless that has data too.";
+const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data there, unless that place has data too.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
 pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id that is in its meta.properties.";
 const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
@@ -25,8 +23,8 @@ pub(crate) const OTHER_CLUSTER_ID: &str = "If the cluster has data, use the clus
 pub(crate) const OLD_FIRST_VOTERS: &str = "A formatted directory keeps the old voters. If the quorum has never had a leader, \
     move all directories aside; `kraftlint explain KL975` shows how to do that without losing messages.";
 const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
-const SAVE_TOPICS: &str = "If nodes have data, first copy the topics that you need to another cluster: quorums cannot be merged. \
-    Then their directories must be moved aside, as `kraftlint explain KL975` shows.";
+const SAVE_TOPICS: &str = "If nodes have data, do not start or restart one yet: quorums cannot be merged, and one can erase \
+    the topics of another. `kraftlint explain KL975` shows how to save the topics, and whose directories to move aside.";
 pub(crate) const CHECK_RETENTION: &str = "If the cluster has data, check the value first: once it takes \
     effect, Kafka may permanently delete older messages.";
 

@@ -5,6 +5,7 @@
 use super::command::argument;
 use super::downgrade::pinned_metadata_version;
 use super::form::Form;
+use super::repair_page::REAL_VOTERS;
 use super::run_tool;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::finding::task::ToolRun;
@@ -14,6 +15,7 @@ use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::script::Format;
 use model::change::NodeChange;
+use model::storage::disks::DataDir;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";
 const NO_WAY_BACK: &str = "After that, there is no way back to an older release.";
@@ -66,7 +68,11 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
         let tools = tools_among(&self.cluster.before.model, self.cluster.earlier())?;
         let lead = "This quorum began with one voter. To check that the other controllers vote too,";
-        Some(sentence(&tools, lead, Task::command("metadata-quorum", "describe --status")))
+        let describe = sentence(&tools, lead, Task::command("metadata-quorum", "describe --status"));
+        Some(format!(
+            "{describe} Do not start or restart a voter whose directoryId there is not the directory.id in its \
+             meta.properties: see {REAL_VOTERS}."
+        ))
     }
 
     /// Before the platform's lines for `step`.
@@ -129,6 +135,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
         if self.has_data() {
             lines.extend(self.check_listed_voters());
+            lines.extend(self.elect_leaders());
             lines.extend(self.fill_brokers());
             lines.extend(self.finalize());
         }
@@ -242,6 +249,29 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     /// These vendors have procedures of their own for voters.
     fn is_managed(&self, new: &Node) -> bool {
         new.member.is_some() || Form::in_revision(self.cluster.model, new) == Form::CpAnsible
+    }
+
+    /// A broker may report its other directory too late for the election at its start.
+    fn elect_leaders(&self) -> Option<String> {
+        if !self.cluster.nodes.iter().any(|node| self.replaces_directory(node)) {
+            return None;
+        }
+        let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
+        Some(sentence(
+            &self.tools(None)?,
+            "If a partition of a broker with another directory has no leader,",
+            elect,
+        ))
+    }
+
+    fn replaces_directory(&self, node: &NodeChange<'m>) -> bool {
+        let Some((old, new)) = node.before.zip(node.after).filter(|(old, _)| old.is_broker()) else {
+            return false;
+        };
+        let later = self.cluster.model.data_dirs(new);
+        let is_gone = |was: &DataDir<'_>| later.iter().all(|is| was.is_same(is) == Some(false));
+        !later.is_empty()
+            && self.cluster.before.model.data_dirs(old).iter().any(|was| was.lasts() && is_gone(was))
     }
 
     fn fill_brokers(&self) -> Option<String> {

@@ -18,6 +18,7 @@ pub(crate) mod old_place;
 pub(crate) mod on_disk;
 mod open_port;
 pub(crate) mod probe;
+pub(crate) mod repair_page;
 mod run_tool;
 pub(crate) mod save_state;
 pub(crate) mod set_key;

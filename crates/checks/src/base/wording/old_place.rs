@@ -5,30 +5,31 @@ use super::generated::{Part, input_of, workload_name};
 use super::target::seen_from;
 use crate::base::advice::assignments::Assignments;
 use crate::base::changes::view::Pair;
+use crate::base::english::sentence;
 use crate::base::prelude::*;
 use knowledge::image::LogDirs;
 use model::project_name::ProjectName;
 use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk, dir_at, has_guessed_name, on_host};
 
-/// The edits that lead the later node to `from` again.
-pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>) -> Advice {
+/// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
+pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
     let now = dir_at(cx.model, pair.new, from.path);
     if from.is_same(&now) == Some(true) {
-        return old_paths(cx, pair, "To keep the old directory,");
+        return old_paths(cx, pair, &sentence(lead, "to keep the old directory,"));
     }
 
     if let (Disk::Claim(old), Disk::Claim(new)) = (&from.disk, &now.disk)
         && let Some(names) = keep_names(cx, pair, old, new)
     {
-        return names.into();
+        return sentence(lead, &names).into();
     }
     if let Some(input) = input_of(cx, pair.new, Part::Disk) {
-        return format!("Keep the old directory, and leave {input} unchanged.").into();
+        return sentence(lead, &format!("keep the old directory, and leave {input} unchanged.")).into();
     }
 
-    let mount = old_mount(cx, pair, from, &now).unwrap_or_else(|| format!("Keep {from}."));
-    Advice::from(mount).then(old_paths(cx, pair, "Also"))
+    let mount = old_mount(cx, pair, from, &now).unwrap_or_else(|| format!("keep {from}."));
+    Advice::from(sentence(lead, &mount)).then(old_paths(cx, pair, "Also"))
 }
 
 /// Empty if the node has these paths already.
@@ -75,7 +76,7 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
         };
         let (name, target) = (&volume.name, volume.path());
         return Some(format!(
-            "Keep the old volume, and mount it as before: `{{name: {name}, mountPath: {target}{part}}}`."
+            "keep the old volume, and mount it as before: `{{name: {name}, mountPath: {target}{part}}}`."
         ));
     }
 
@@ -87,28 +88,28 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
     let is_declared = ProjectName::of(cx.model, pair.new).is_some();
     Some(match (&mount.source, &from.disk) {
         (MountSource::Volume(key), _) if is_guess && only_leaves_key(cx, pair, key, now) => {
-            format!("Mount the old volume as `{key}:{target}`, and declare it as before.")
+            format!("mount the old volume as `{key}:{target}`, and declare it as before.")
         }
         (MountSource::Volume(key), Disk::Volume(name)) if is_guess || name.contains(HOLE) => {
             match is_declared {
                 true => look_up_volume(pair.new, key, target, is_mounted),
                 false => format!(
-                    "Mount the old volume at {target}. To see its name, run `docker volume ls` on the node's host."
+                    "mount the old volume at {target}. To see its name, run `docker volume ls` on the node's host."
                 ),
             }
         }
         (MountSource::Volume(key), Disk::Volume(name)) if is_declared => match is_mounted {
-            true => format!("Keep the old volume; `name: {name}` in its declaration does that."),
+            true => format!("keep the old volume; `name: {name}` in its declaration does that."),
             false => {
-                format!("Mount the old volume as `{key}:{target}`, with `name: {name}` in its declaration.")
+                format!("mount the old volume as `{key}:{target}`, with `name: {name}` in its declaration.")
             }
         },
-        (MountSource::Volume(_), Disk::Volume(name)) => format!("Mount the old volume: `{name}:{target}`."),
+        (MountSource::Volume(_), Disk::Volume(name)) => format!("mount the old volume: `{name}:{target}`."),
         (MountSource::Bind(written, Some(found)), _) if is_compose && written.as_str().starts_with('.') => {
             relative_mount(cx, pair, written.as_str(), found, target)?
         }
         (MountSource::Bind(written, _), _) => {
-            format!("Mount the old folder: `{}:{target}`.", written.known()?)
+            format!("mount the old folder: `{}:{target}`.", written.known()?)
         }
         _ => return None,
     })
@@ -122,14 +123,15 @@ fn keep_names(cx: &OneChange<'_>, pair: Pair<'_>, old_claim: &str, new_claim: &s
     let is_renamed = cx.process_of(pair.new)?.name.as_str() != old_workload;
     if is_renamed && old_claim.contains(&format!("-{old_workload}-")) {
         let name = workload_name(cx, pair.new);
-        sentences.push(format!("The claims are named after {old_workload}, so keep {name}."));
+        sentences.push(format!("the claims are named after {old_workload}, so keep {name}."));
     }
 
     if let (Some((was, _)), Some((is, _))) = (old_claim.split_once('/'), new_claim.split_once('/'))
         && was != is
     {
+        let article = if sentences.is_empty() { "a" } else { "A" };
         sentences.push(format!(
-            "A pod can only use the claims in its own namespace, so keep the namespace {was}."
+            "{article} pod can only use the claims in its own namespace, so keep the namespace {was}."
         ));
     }
 
@@ -159,7 +161,7 @@ fn look_up_volume(new: &Node, key: &Text, target: &str, is_mounted: bool) -> Str
     let mount = if is_mounted { String::new() } else { format!(", and mount it as `{key}:{target}`") };
     let each = if new.host.is_some() { " If it differs between the hosts, use a variable." } else { "" };
     format!(
-        "To look up the old volume's real name, run `docker volume ls --filter dangling=false` on each host \
+        "to look up the old volume's real name, run `docker volume ls --filter dangling=false` on each host \
          before you deploy. Write that as `name:` in the volume's declaration{mount}.{each} If this finding is \
          left then, accept it."
     )
@@ -174,7 +176,7 @@ fn relative_mount(
     target: &str,
 ) -> Option<String> {
     if let Some(folder) = on_host(&cx.before.model, pair.old, written, Some(found)) {
-        return Some(format!("Mount the old folder: `{folder}:{target}`."));
+        return Some(format!("mount the old folder: `{folder}:{target}`."));
     }
 
     let project = &cx.model.deployment_of(pair.new.process)?.folder;
@@ -182,10 +184,10 @@ fn relative_mount(
     let start = if folder.starts_with("../") || path::is_absolute(&folder) { "" } else { "./" };
     let mount = format!("`{start}{folder}:{target}`");
     if cx.before.model.deployment_of(pair.old.process)?.folder == *project {
-        return Some(format!("Mount the old folder: {mount}."));
+        return Some(format!("mount the old folder: {mount}."));
     }
     Some(format!(
-        "If the compose file also moves on the host, as in a checkout, mount the old folder: {mount}. If it stays \
+        "if the compose file also moves on the host, as in a checkout, mount the old folder: {mount}. If it stays \
          in its folder there, keep `{written}:{target}`, and accept this finding."
     ))
 }

@@ -11,6 +11,7 @@ use super::target::{AS_STARTED, compose_command};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
+use model::storage::disks::{DataDir, dir_at};
 use model::storage::keeper::{Keeper, keeper};
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
@@ -23,6 +24,8 @@ pub(crate) const MOST_COMMANDS: usize = 6;
 struct Access<'m> {
     /// As words for a shell.
     dirs: Vec<String>,
+    /// The one with the metadata log, or the first if the node has none.
+    metadata_dir: String,
     container: Option<Container<'m>>,
 }
 
@@ -32,14 +35,25 @@ struct Container<'m> {
     argument: String,
 }
 
-/// Shows the ids on the disks of these earlier nodes.
+/// Shows the ids on the disks of these earlier nodes. A dynamic quorum only knows the metadata directory.
 pub(crate) fn read_ids(before: &Revision, nodes: &[&Node]) -> String {
-    let cat = |access: &Access<'_>| {
-        let files = Vec::from_iter(access.dirs.iter().map(|dir| format!("{dir}/meta.properties")));
-        access.run("", &format!("cat {}", files.join(" ")))
-    };
-    commands(before, nodes, cat)
-        .unwrap_or_else(|| format!("Read meta.properties in {}.", places(before, nodes)))
+    let cat = |access: &Access<'_>| access.run("", &format!("cat {}/meta.properties", access.metadata_dir));
+    commands(before, nodes, cat).unwrap_or_else(|| {
+        let each = if nodes.iter().all(|node| node.is_kraft()) { "the metadata" } else { "a data" };
+        format!("Read meta.properties in {}.", places(before, nodes, each))
+    })
+}
+
+/// Lists what is in `dirs`, which may be those of the later revision. `None` if the `old` node does not see them all.
+pub(crate) fn list_contents(before: &Revision, old: &Node, dirs: &[&DataDir<'_>]) -> Option<String> {
+    let mut paths = Vec::new();
+    for dir in dirs {
+        if dir_at(&before.model, old, dir.path).is_same(dir) != Some(true) {
+            return None;
+        }
+        paths.push(as_word(dir.path)?);
+    }
+    commands(before, &[old], |access| access.run("", &format!("ls -lH {}", paths.join(" "))))
 }
 
 /// Lists their files that have messages.
@@ -48,13 +62,13 @@ pub(crate) fn find_messages(before: &Revision, nodes: &[&Node]) -> String {
     let find =
         |access: &Access<'_>| access.run("", &format!("find -H {} {WITH_MESSAGES}", access.dirs.join(" ")));
     commands(before, nodes, find)
-        .unwrap_or_else(|| format!("Run `find . {WITH_MESSAGES}` in {}.", places(before, nodes)))
+        .unwrap_or_else(|| format!("Run `find . {WITH_MESSAGES}` in {}.", places(before, nodes, "each data")))
 }
 
 /// Empties their directories into new ones. `mkdir` fails before an earlier backup is overwritten.
 pub(crate) fn move_aside(before: &Revision, nodes: &[&Node]) -> String {
     commands(before, nodes, |access| access.move_aside())
-        .unwrap_or_else(|| format!("That is everything in {}.", places(before, nodes)))
+        .unwrap_or_else(|| format!("That is everything in {}.", places(before, nodes, "each data")))
 }
 
 /// One sentence for each command. `None` if there is no command for some node.
@@ -81,38 +95,41 @@ fn commands(before: &Revision, nodes: &[&Node], command: impl Fn(&Access<'_>) ->
     Some(explained(sentences.join(" ")))
 }
 
-fn places(before: &Revision, nodes: &[&Node]) -> String {
+/// `/data of kafka1`, or else `WHICH directory of kafka1`.
+fn places(before: &Revision, nodes: &[&Node], which: &str) -> String {
     let paths = distinct(nodes.iter().flat_map(|node| before.model.data_dirs(node)).map(|dir| dir.path));
     let is_known = |node: &&Node| !before.model.data_dirs(node).is_empty();
     match paths.as_slice() {
         [only] if nodes.iter().all(is_known) && !only.contains(HOLE) => {
             format!("{only} of {}", join_nodes(nodes))
         }
-        _ => format!("each data directory of {}", join_nodes(nodes)),
+        _ => format!("{which} directory of {}", join_nodes(nodes)),
     }
+}
+
+/// An absolute path as a word for a shell.
+fn as_word(path: &str) -> Option<String> {
+    let word = argument(path.trim_end_matches('/'), "");
+    (path.starts_with('/') && !word.is_empty()).then(|| word.into_owned())
 }
 
 impl<'m> Access<'m> {
     fn to(before: &'m Revision, node: &'m Node) -> Option<Access<'m>> {
-        let paths =
-            Vec::from_iter(before.model.data_dirs(node).iter().map(|dir| dir.path.trim_end_matches('/')));
-        let is_usable = |path: &&str| path.starts_with('/') && !argument(path, "").is_empty();
-        if paths.is_empty()
-            || !paths.iter().all(is_usable)
-            || node.member.is_some()
-            || !node.run_volumes.is_empty()
+        if node.member.is_some() || !node.run_volumes.is_empty() {
+            return None;
+        }
+        let all = before.model.data_dirs(node);
+        let dirs = all.iter().map(|dir| as_word(dir.path)).collect::<Option<_>>()?;
+        let metadata_dir = as_word(all.iter().min_by_key(|dir| !dir.has_metadata)?.path)?;
+
+        let Some(process) = before.model.process_of(node) else {
+            return Some(Access { dirs, metadata_dir, container: None });
+        };
+        if all.iter().any(|dir| matches!(keeper(node, process, dir.path), Keeper::Container | Keeper::Other))
         {
             return None;
         }
-
-        let dirs = paths.iter().map(|path| argument(path, "").into_owned()).collect();
-        let Some(process) = before.model.process_of(node) else {
-            return Some(Access { dirs, container: None });
-        };
-        if paths.iter().any(|path| matches!(keeper(node, process, path), Keeper::Container | Keeper::Other)) {
-            return None;
-        }
-        Some(Access { dirs, container: Some(Container::of(before, node, process)?) })
+        Some(Access { dirs, metadata_dir, container: Some(Container::of(before, node, process)?) })
     }
 
     fn run(&self, options: &str, command: &str) -> String {

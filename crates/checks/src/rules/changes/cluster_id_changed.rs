@@ -1,9 +1,10 @@
 //! KL951: the id with which a node is formatted at its start is no longer the one on its disk.
 
 use super::cluster_ids::{DiskId, disk_id, format_id};
-use super::own_disk::{self, accept_if_undone, pairs_with_disk, stored_ids};
+use super::own_disk::{self, pairs_with_disk, stored_ids};
 use super::repairs::Repairs;
 use super::together::{Found, once_per_value};
+use super::undo::accept_if_disk_has;
 use crate::base::changes::view::Pair;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
@@ -113,7 +114,7 @@ fn advice(cx: &OneChange<'_>, pair: Pair<'_>, id: &str, on_disk: Option<&str>, w
         return capitalized(&restore(&format!("the id {stored}")));
     }
 
-    let undo = accept_if_undone(cx, pair.old, &format!("cluster.id={id}"));
+    let undo = accept_if_disk_has(cx, pair.old, &format!("cluster.id={id}"));
     let likely = was.map_or(String::new(), |was| format!(", probably {was}"));
     format!("{undo} Otherwise {}", restore(&format!("the id that it has{likely}")))
 }

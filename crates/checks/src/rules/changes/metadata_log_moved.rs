@@ -1,5 +1,6 @@
 //! KL953: Kafka looks for the metadata log in another directory, and still reads the one that has it.
 
+use super::undo::accept_if_log_is_in;
 use crate::base::advice::assignments::Assignments;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
@@ -24,7 +25,10 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let finding = Finding::new(Code::KL953, to.set.unwrap_or(new.anchor), message)
         .label(format!("the log was in {from}"))
         .help("Kafka finds the log in the old directory, and does not start.")
-        .advise(Assignments::one(new, METADATA_DIR, from).advice_after("To keep the log where it is,"))
+        .advise(accept_if_log_is_in(cx, old, &old_dir, to))
+        .advise(
+            Assignments::one(new, METADATA_DIR, from).advice_after("Otherwise, to keep the log where it is,"),
+        )
         .advise("If you want a disk for the log alone, see `kraftlint explain KL953`.")
         .node(new)
         .key(if has_own_dir { METADATA_DIR } else { "log.dirs" });

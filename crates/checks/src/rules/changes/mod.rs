@@ -34,6 +34,7 @@ pub(super) mod retention_lowered;
 pub(super) mod rollout;
 pub(crate) mod save_data;
 mod together;
+mod undo;
 pub(super) mod values;
 mod voters_changed;
 mod what_is_left;

@@ -1,8 +1,9 @@
 //! KL950: a node that keeps its disk gets another id.
 
 use super::advice::NEW_CLUSTER;
-use super::own_disk::{self, accept_if_undone, pairs_with_disk, stored_ids};
+use super::own_disk::{self, pairs_with_disk, stored_ids};
 use super::repairs::Repairs;
+use super::undo::accept_if_disk_has;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::english::capitalized;
@@ -38,7 +39,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let (disk, advice) = match stored {
         Some(id) => (format!("{dir} was formatted for node {id}"), capitalized(&keep)),
         None => {
-            let undo = accept_if_undone(cx, old, &format!("node.id={is}"));
+            let undo = accept_if_disk_has(cx, old, &format!("node.id={is}"));
             (format!("it keeps {dir}"), format!("{undo} If it has {was}, {keep}"))
         }
     };
@@ -71,7 +72,7 @@ fn disk_of_another_node(
         .label(format!("was the disk of {old}"))
         .related_value(id.place(), "its id")
         .help(WHY)
-        .advise(accept_if_undone(cx, old, &format!("node.id={own_id}")))
+        .advise(accept_if_disk_has(cx, old, &format!("node.id={own_id}")))
         .advise("Otherwise give each node the disk that it had.")
         .node(new)
         .key(id.key())

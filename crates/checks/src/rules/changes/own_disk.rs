@@ -4,11 +4,9 @@
 
 use super::cluster_ids::known_id;
 use crate::base::changes::view::Pair;
-use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
-use crate::base::wording::on_disk::read_ids;
 use model::storage::disks::DataDir;
 use model::storage::keeper::{Keeper, keeper};
 use reading::source::Sources;
@@ -73,10 +71,4 @@ fn originals<'n>(sources: &Sources, node: &'n Node) -> Option<Vec<Option<&'n str
 pub(super) fn has_new_ids(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
     let Some(ids) = stored_ids(cx, pair) else { return false };
     pair.new.id() == Some(ids.node) && known_id(pair.new, cx.cluster).is_none_or(|id| id == ids.cluster)
-}
-
-/// How to tell an undo from a harmful change. After an undo, the disk of this earlier node has `line`.
-pub(super) fn accept_if_undone(cx: &OneChange<'_>, old: &Node, line: &str) -> String {
-    let read = read_ids(cx.before, &[old]);
-    format!("{read} If it has {line}, this change undoes a mistake: accept it with {ACCEPT}.")
 }

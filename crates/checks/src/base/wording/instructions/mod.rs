@@ -1,5 +1,6 @@
 //! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
 
+mod down_nodes;
 mod machines;
 mod operators;
 mod pods;
@@ -35,6 +36,9 @@ impl Instructions<'_> {
 
         let mut lines = kafka.at_start();
         lines.extend(self.about_images(steps));
+        if first_pod.is_none() {
+            lines.extend(self.start_down_nodes(steps));
+        }
         if first_pod.is_none()
             && let Some(round) = self.for_each_node(steps, &kafka)
         {

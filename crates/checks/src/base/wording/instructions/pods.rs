@@ -61,6 +61,7 @@ impl Instructions<'_> {
             true => self.apply(first),
             false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
         }];
+        lines.extend(self.delete_down_pods(steps));
         for step in steps.iter().filter(|step| step.action != Action::Stop) {
             for node in step.latest() {
                 let Some(workload) = workload(model, node) else { continue };

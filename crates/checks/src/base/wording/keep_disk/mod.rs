@@ -5,6 +5,7 @@ mod data;
 mod pod;
 
 use super::form::Form;
+use crate::base::advice::existing_data::COPY_DATA;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use container::in_container;
@@ -32,8 +33,6 @@ pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
 
 /// The same for a node of any revision.
 pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
-    const COPY_FILES: &str =
-        "If the node has data, first stop it (without removing it) and copy the data to the new place.";
     const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
                                cluster, because stopping the node deletes its files.";
 
@@ -44,7 +43,7 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
         loss: "replacing the container",
         volume: "a named volume",
         unnamed: "in an unnamed volume",
-        precaution: if is_removed || is_in_memory { COPY_TOPICS } else { COPY_FILES },
+        precaution: if is_removed || is_in_memory { COPY_TOPICS } else { COPY_DATA },
     };
     match Form::in_revision(model, node) {
         Form::Compose => Terms { loss: "`docker compose down`", ..container },

@@ -7,6 +7,7 @@ use super::advice::{LEAVE_SHARED_DIR, TO_MOVE};
 use super::image_family_changed;
 use super::repairs::Repairs;
 use super::together::once_per_place;
+use super::undo::{accept_if_data_is_in, accept_if_unused};
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
@@ -47,7 +48,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     };
     let mut advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
         true => LEAVE_SHARED_DIR.into(),
-        false => old_place::keep(cx, pair, from).then(TO_MOVE),
+        false => undo_or_keep(cx, pair, from, successor).then(TO_MOVE),
     };
     // Whoever moves the data stops the node first.
     if old_disks::deleted_with_replicas(&cx.before.model, pair.old).is_some() {
@@ -59,6 +60,20 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     } else {
         "metadata.log.dir"
     }))
+}
+
+fn undo_or_keep(
+    cx: &OneChange<'_>,
+    pair: Pair<'_>,
+    from: &DataDir<'_>,
+    successor: Option<&DataDir<'_>>,
+) -> Advice {
+    let undo = match successor {
+        Some(to) if !to.may_last() => return old_place::keep(cx, pair, from, ""),
+        Some(to) => accept_if_data_is_in(cx, pair.old, from, to),
+        None => accept_if_unused(cx, pair.old, from),
+    };
+    Advice::from(undo).then(old_place::keep(cx, pair, from, "Otherwise,"))
 }
 
 /// Another directory takes the place of `from`.

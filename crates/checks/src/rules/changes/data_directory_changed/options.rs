@@ -3,6 +3,7 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
+use crate::rules::changes::undo::accept_if_new_place_has;
 use model::launch::{Launch, Start};
 use model::project_name::{NameSource, ProjectName};
 
@@ -72,6 +73,7 @@ fn finding(was: &Start, is: &Start, message: String) -> Finding {
     Finding::new(Code::KL952, is.place, message)
         .label(label)
         .help("Nothing moves the files, so the nodes start without their data.")
-        .advise(format!("To keep the old disks, start the project {keep}."))
+        .advise(accept_if_new_place_has("data"))
+        .advise(format!("Otherwise, to keep the old disks, start the project {keep}."))
         .advise(TO_MOVE)
 }

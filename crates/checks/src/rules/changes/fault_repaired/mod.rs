@@ -1,7 +1,9 @@
 //! KL975: the change repairs the ids or the voters of a node, but its disk may still have the wrong ones.
 
+mod first_look;
 mod quorums;
 mod steps;
+mod strays;
 mod twins;
 
 use super::advice::LEAVE_SHARED_DIR;
@@ -14,6 +16,8 @@ use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::extra_controller::is_extra;
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
+use crate::base::wording::repair_page::TWINS;
+use first_look::{first_look, look_at_majority};
 use model::storage::volumes;
 use twins::Twins;
 
@@ -48,10 +52,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let pairs = Vec::from_iter(cx.pairs().filter(|pair| repairs.has_wrong_disk(pair.new)));
-    let for_all = why_all_start_empty(cx, &pairs).map(|why| {
-        let lead = format!("Otherwise all nodes may have to start empty, because {why}:");
-        procedure(cx, &repairs, &pairs, &lead, steps::for_all_nodes(cx))
-    });
+    let for_all = for_all(cx, &repairs, &pairs);
     for pair in pairs {
         out.extend(wrong_disk(cx, &repairs, pair, for_all.as_ref()));
     }
@@ -62,22 +63,38 @@ fn may_have_voted(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
     new.is_controller() && !is_extra(&cx.before.model, old, cx.earlier())
 }
 
-/// `None` if the quorum outlasts the repair of the nodes in `pairs`.
-fn why_all_start_empty(cx: &OneChange<'_>, pairs: &[Pair<'_>]) -> Option<&'static str> {
-    let controllers = Vec::from_iter(pairs.iter().filter(|pair| may_have_voted(cx, **pair)));
-    let first = controllers.first()?.new;
+/// The way back if the quorum does not outlast the repair of the nodes in `pairs`.
+fn for_all<'m>(cx: &OneChange<'m>, repairs: &Repairs, pairs: &[Pair<'m>]) -> Option<Advice> {
+    let controllers = Vec::from_iter(pairs.iter().copied().filter(|pair| may_have_voted(cx, *pair)));
     // The first voters of a dynamic quorum work without those that were to join later.
     if controllers.iter().all(|pair| is_founder(&cx.before.model, pair.old) == Some(false)) {
         return None;
     }
-    let had_twin = |pair: Pair<'_>| twins::keeper(cx, pair).is_some_and(|keeper| keeper.old.is_controller());
-    if controllers.iter().any(|pair| steps::is_dynamic_voter(pair.new) && had_twin(**pair)) {
-        return Some("no other repair of a shared id in a dynamic quorum works each time");
-    }
 
+    let mut steps = Vec::from_iter(first_look(cx, repairs, pairs, None));
+    let why = if let Some(keeper) = controllers.iter().find_map(|pair| dynamic_twin(cx, *pair)) {
+        steps
+            .push(format!("If {keeper} had the id first and still runs, stop here, and see {TWINS}.").into());
+        "no other repair of a shared id in a dynamic quorum works each time"
+    } else if loses_majority(cx, &controllers) {
+        "too few voters keep their disks to elect a leader"
+    } else {
+        return None;
+    };
+    steps.extend(steps::for_all_nodes(cx, None));
+    Some(procedure(&format!("Otherwise all nodes may have to start empty, because {why}:"), steps))
+}
+
+/// The controller that keeps the id which this voter of a dynamic quorum gives up.
+fn dynamic_twin<'m>(cx: &OneChange<'m>, pair: Pair<'_>) -> Option<&'m Node> {
+    let keeper = twins::keeper(cx, pair)?;
+    (steps::is_dynamic_voter(pair.new) && keeper.old.is_controller()).then_some(keeper.new)
+}
+
+fn loses_majority(cx: &OneChange<'_>, emptied: &[Pair<'_>]) -> bool {
     let in_files = cx.later().filter(|new| new.is_controller()).count();
-    let voters = first.voter_ids().map_or(in_files, |ids| ids.len());
-    (2 * controllers.len() >= voters).then_some("too few voters keep their disks to elect a leader")
+    let listed = emptied.first().and_then(|pair| pair.new.voter_ids());
+    2 * emptied.len() >= listed.map_or(in_files, |ids| ids.len())
 }
 
 /// A static voter whose own id is unique can keep its disk, if the other side of the mismatch is corrected.
@@ -112,14 +129,14 @@ fn repaired_values(cx: &OneChange<'_>, repairs: &Repairs, new: &Node) -> Vec<Rep
     values
 }
 
-fn wrong_disk(
-    cx: &OneChange<'_>,
+fn wrong_disk<'m>(
+    cx: &OneChange<'m>,
     repairs: &Repairs,
-    pair: Pair<'_>,
+    pair: Pair<'m>,
     for_all: Option<&Advice>,
 ) -> Option<Finding> {
     let values = repaired_values(cx, repairs, pair.new);
-    let (Pair { old, new }, (first, others)) = (pair, values.split_first()?);
+    let (new, (first, others)) = (pair.new, values.split_first()?);
     let what = join_names(&Vec::from_iter(values.iter().map(|value| value.what)));
     let is_shared = had_shared_dir(cx, pair);
     let has_new_disk =
@@ -141,49 +158,45 @@ fn wrong_disk(
         return Some(finding.help(LEAVE_SHARED_DIR));
     }
     if has_new_disk {
-        let help = "The node starts empty. Keep the old disk as a backup, and do not copy it to the new one.";
-        return Some(
-            finding.effect(Effect::DataAtRisk, None).help(help).advise(steps::check_for_data(cx, old)),
-        );
+        return Some(on_new_disk(cx, repairs, pair, finding));
     }
 
     finding.advice.extend(other_repair(cx, pair).map(Advice::from));
     Some(finding.advise(for_all.cloned().unwrap_or_else(|| for_one(cx, repairs, pair))))
 }
 
-/// The way back if the other nodes keep their disks.
-fn for_one(cx: &OneChange<'_>, repairs: &Repairs, pair: Pair<'_>) -> Advice {
-    // With another cluster id as well, it has never served.
-    let had_twin = twins::keeper(cx, pair).is_some() && !repairs.cluster_ids.contains(&pair.new.at);
-    if had_twin && let Some(twins) = Twins::of(cx, pair) {
-        return procedure(
-            cx,
-            repairs,
-            &[pair],
-            &format!("{IF_USED}, and before any broker restarts:"),
-            twins.steps(),
-        );
+/// The change itself lets the node start empty.
+fn on_new_disk<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>, finding: Finding) -> Finding {
+    let help = "The node starts empty. Keep the old disk as a backup, and do not copy it to the new one.";
+    let mut finding = finding.effect(Effect::DataAtRisk, None).help(help);
+    finding.advice.extend(look_at_majority(cx, repairs, pair).map(Advice::from));
+    finding.advice.push(steps::check_for_data(cx, pair.old).into());
+    if steps::is_dynamic_voter(pair.new) {
+        finding.advice.extend(steps::format_again(cx, pair.new));
+        finding.advice.push("Only then start it.".into());
+        finding.advice.extend(steps::vote_again(cx, &[pair]));
     }
-
-    let may_be_voter = may_have_voted(cx, pair);
-    let mut steps = steps::for_one_node(cx, pair, may_be_voter);
-    if had_twin && may_be_voter && steps::is_dynamic_voter(pair.new) {
-        steps.insert(0, format!("This repair does not work each time, so {}", steps::COPY_TOPICS).into());
-    }
-    procedure(cx, repairs, &[pair], &format!("{IF_USED}:"), steps)
+    finding
 }
 
-/// The `steps` for these nodes, after a look at their disks. The right ids there say nothing about stored voters.
-fn procedure(
-    cx: &OneChange<'_>,
-    repairs: &Repairs,
-    pairs: &[Pair<'_>],
-    lead: &str,
-    steps: Vec<Advice>,
-) -> Advice {
-    let are_only_ids = pairs.iter().all(|pair| !repairs.stored_voters.contains(&pair.new.at));
-    let look = if are_only_ids { steps::read_ids(cx, pairs) } else { None };
-    Advice::from(format!("{IF_UNUSED} {lead}")).then(Advice::Steps(look.into_iter().chain(steps).collect()))
+/// The way back if the other nodes keep their disks.
+fn for_one<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>) -> Advice {
+    // With another cluster id as well, it has never served.
+    let twins = Twins::find(cx, pair).filter(|_| !repairs.cluster_ids.contains(&pair.new.at));
+    let unproven_voter = twins.as_ref().and_then(Twins::unproven_voter);
+    let mut steps = Vec::from_iter(first_look(cx, repairs, &[pair], unproven_voter));
+
+    let Some(twins) = twins else {
+        steps.extend(steps::for_one_node(cx, pair));
+        return procedure(&format!("{IF_USED}:"), steps);
+    };
+    steps.extend(twins.steps());
+    let when = if twins.were_brokers() { ", and before any broker restarts" } else { "" };
+    procedure(&format!("{IF_USED}{when}:"), steps)
+}
+
+fn procedure(lead: &str, steps: Vec<Advice>) -> Advice {
+    Advice::from(format!("{IF_UNUSED} {lead}")).then(Advice::Steps(steps))
 }
 
 /// KL302 takes files with one id for versions of one node, so these are compared here.

@@ -1,13 +1,14 @@
 //! The repair of voters with which some nodes could elect a leader of their own, or none at all.
 
-use super::steps::{self, COPY_BACK};
+use super::steps::{self, describe_quorum};
+use super::strays::Strays;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::own_commands::ACCEPT;
-use crate::base::english::join_all;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::formats;
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
+use crate::base::wording::repair_page::ONE_QUORUM;
 use crate::rules::changes::advice::{full_stop, tools_before};
 use crate::rules::changes::repairs::{Repairs, stores_voters};
 use model::links::initial;
@@ -24,7 +25,7 @@ pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Find
         .help(
             "If the disks are not formatted yet, or the quorum has ever had a leader, just apply the change. Otherwise all nodes must start empty:",
         )
-        .advise(Advice::Steps(steps::for_all_nodes(cx)))
+        .advise(Advice::Steps(steps::for_all_nodes(cx, None)))
         .key(VOTERS);
     Some(nodes.into_iter().fold(finding, Finding::node))
 }
@@ -66,23 +67,24 @@ pub(super) fn joined(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
 }
 
 /// The steps that keep the most disks, and the sentence that leads to them. The `strays` had the wrong voters.
-fn way_back(
-    cx: &OneChange<'_>,
+fn way_back<'m>(
+    cx: &OneChange<'m>,
     repairs: &Repairs,
-    strays: &[Pair<'_>],
+    strays: &[Pair<'m>],
     is_static: bool,
 ) -> (String, Vec<Advice>) {
-    let all_empty = || ("Otherwise, start again with empty disks:".to_owned(), steps::for_all_nodes(cx));
     let others = Vec::from_iter(cx.pairs().filter(|pair| !repairs.own_quorums.contains(&pair.new.at)));
     if others.iter().any(|pair| repairs.has_wrong_disk(pair.new)) {
-        return all_empty();
+        return all_empty(cx);
     }
 
     if let [stray] = *strays
         && elect_without(cx, stray.old)
+        && let Some(voter) = others.iter().find(|pair| pair.old.is_controller())
     {
-        let only_this = "Otherwise it must start empty. If a broker has followed it, see `kraftlint explain KL975`. If not, the other nodes keep their disks:";
-        return (only_this.to_owned(), steps::for_one_node(cx, stray, true));
+        let steps =
+            Strays { cx, nodes: strays, others: &others, voter: *voter, may_have_joined: true }.steps();
+        return ("Otherwise the other nodes keep their disks:".to_owned(), steps);
     }
 
     let fit_disks = strays.iter().all(|pair| !repairs.has_wrong_disk(pair.new) && !stores_voters(pair.new));
@@ -93,7 +95,7 @@ fn way_back(
                 "Otherwise keep its directory, which may have the only metadata:".to_owned(),
                 keep_disks(cx, *stray),
             ),
-            _ => all_empty(),
+            _ => all_empty(cx),
         };
     };
 
@@ -107,10 +109,19 @@ fn way_back(
             keep_disks(cx, *voter),
         );
     }
-    (
-        format!("Otherwise the quorum of {names} stays as it is:"),
-        reset_strays(cx, *voter, &others, strays, fit_disks),
-    )
+    let may_have_joined = fit_disks || voter.new.voters().is_none();
+    let steps = Strays { cx, nodes: strays, others: &others, voter: *voter, may_have_joined }.steps();
+    (format!("Otherwise the quorum of {names} stays as it is:"), steps)
+}
+
+/// The earlier files may never have been deployed, so the first step looks for a healthy quorum.
+fn all_empty(cx: &OneChange<'_>) -> (String, Vec<Advice>) {
+    let one_quorum = format!("If it lists every node with a Lag of 0, stop here, and see {ONE_QUORUM}.");
+    let check = cx.earlier().next().map(|old| describe_quorum(&tools_before(cx, old)).then(one_quorum));
+    let from_each = "If the nodes run as separate clusters, copy from each of them, and only start one that is down \
+        while it is cut off from the others.";
+    let steps = check.into_iter().chain(steps::for_all_nodes(cx, Some(from_each))).collect();
+    ("Otherwise, start again with empty disks:".to_owned(), steps)
 }
 
 /// Those of the `others` that vote before and after the change. Empty unless the `strays` only join them.
@@ -127,52 +138,14 @@ fn lasting_voters<'m>(cx: &OneChange<'_>, others: &[Pair<'m>], strays: &[Pair<'_
     others.iter().copied().filter(|pair| pair.old.is_controller()).filter(stays_voter).collect()
 }
 
-/// Lists the quorum that this earlier controller is in, or else that of the first broker.
-fn describe_quorum(cx: &OneChange<'_>, old: &Node) -> Advice {
-    let tools =
-        if old.is_broker() { Tools::in_revision(&cx.before.model, old) } else { tools_before(cx, old) };
-    tools.run(Task::command("metadata-quorum", "describe --replication"))
-}
-
 /// All nodes may have followed `leader`.
 fn keep_disks(cx: &OneChange<'_>, leader: Pair<'_>) -> Vec<Advice> {
-    let check = describe_quorum(cx, leader.old).then(
-        "Only go on if it lists every node with a Lag of 0. If not, they are separate quorums: see \
-         `kraftlint explain KL975`.",
-    );
-    vec![check, full_stop(leader.new)]
-}
-
-/// Only the `strays` start empty. A wrong format command may never have run, because the disk was formatted before.
-fn reset_strays(
-    cx: &OneChange<'_>,
-    voter: Pair<'_>,
-    others: &[Pair<'_>],
-    strays: &[Pair<'_>],
-    fit_disks: bool,
-) -> Vec<Advice> {
-    let ids = |pairs: &[Pair<'_>]| {
-        let id = |pair: &Pair<'_>| pair.new.id().map_or(pair.new.to_string(), |id| id.to_string());
-        Vec::from_iter(pairs.iter().map(id))
+    let tools = match leader.old.is_broker() {
+        true => Tools::in_revision(&cx.before.model, leader.old),
+        false => tools_before(cx, leader.old),
     };
-    let mut check =
-        Advice::from("See who is in that quorum.").then(describe_quorum(cx, voter.old)).then(format!(
-            "Only go on if it lists NodeId {}; if not, see `kraftlint explain KL975`.",
-            join_all(&ids(others))
-        ));
-    if fit_disks || voter.new.voters().is_none() {
-        let listed = ids(strays).join(" or ");
-        check = check.then(format!(
-            "If it lists {listed}, that node has joined and keeps its disk: leave it out of the other steps."
-        ));
-    }
-
-    let mut steps = vec![check, steps::check_each_for_messages(cx, &steps::earlier(strays))];
-    steps.push(steps::for_each(cx, strays, Apply::StopNode));
-    steps.extend(steps::start_empty(cx, strays));
-    steps.extend(steps::add_voters(cx, &Vec::from_iter(strays.iter().map(|pair| pair.new))));
-    steps.push(COPY_BACK.into());
-    steps
+    let check = format!("Only go on if it lists every node with a Lag of 0. Otherwise see {ONE_QUORUM}.");
+    vec![describe_quorum(&tools).then(check), full_stop(leader.new)]
 }
 
 /// Did the other initial controllers have a majority, while `stray` ran by itself?

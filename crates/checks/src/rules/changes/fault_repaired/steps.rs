@@ -3,68 +3,40 @@
 //! None of them deletes anything. `oracle/kafka/boot/record-recoveries` follows them, word for word.
 
 use crate::base::changes::view::Pair;
-use crate::base::english::join_all;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::lookups::founders::is_founder;
 use crate::base::platform::one_node::is_container;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use crate::base::wording::on_disk::{self, MOST_COMMANDS};
+use crate::base::wording::repair_page::REAL_VOTERS;
 use crate::rules::changes::advice::{remove_voter, tools_after};
 use crate::rules::changes::cluster_ids::known_id;
-use crate::rules::changes::own_disk::stored_ids;
 
 const WITHOUT_COPY: &str = "If you cannot read them, do not go on.";
 
 pub(super) const COPY_TOPICS: &str = "first copy the topics that you need to another cluster, with MirrorMaker 2 and its \
-    IdentityReplicationPolicy, which keeps their names.";
+    IdentityReplicationPolicy.";
 
 pub(super) const COPY_BACK: &str = "If you made a copy, copy the topics back. Create any users and ACLs again, and set the \
     offsets of consumer groups, which MirrorMaker 2 does not write by default.";
 
-/// The first step if only ids are repaired: the earlier files may never have reached the disks. `None` if these
-/// are in view.
-pub(super) fn read_ids(cx: &OneChange<'_>, pairs: &[Pair<'_>]) -> Option<Advice> {
-    if pairs.iter().all(|pair| stored_ids(cx, *pair).is_some()) {
-        return None;
-    }
-    let read = on_disk::read_ids(cx.before, &earlier(pairs));
-    let ids = join_all(&Vec::from_iter(pairs.iter().map(|pair| new_ids(cx, *pair))));
-    let (fit, them) = match pairs.len() {
-        1 => (ids, "it"),
-        ..=MOST_COMMANDS => (ids, "them"),
-        _ => ("each has the ids of the new files".to_owned(), "them"),
-    };
-    Some(format!("See what is on the disk. {read} If {fit}, just start {them} with the new files, and skip the other steps.").into())
-}
-
-/// `kafka3 has node.id=3`
-fn new_ids(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> String {
-    let node = new.id().filter(|id| old.id() != Some(*id)).map(|id| format!("node.id={id}"));
-    let cluster = known_id(new, cx.cluster).filter(|id| known_id(old, cx.old_cluster).as_ref() != Some(id));
-    let lines = Vec::from_iter(node.into_iter().chain(cluster.map(|id| format!("cluster.id={id}"))));
-    format!("{new} has {}", lines.join(" and "))
-}
-
 /// One node starts empty, and the others keep running.
-pub(super) fn for_one_node(cx: &OneChange<'_>, pair: Pair<'_>, may_be_voter: bool) -> Vec<Advice> {
+pub(super) fn for_one_node(cx: &OneChange<'_>, pair: Pair<'_>) -> Vec<Advice> {
     let mut steps = vec![check_for_data(cx, pair.old).into(), Advice::Apply(pair.new.at, Apply::StopNode)];
     steps.extend(start_empty(cx, &[pair]));
-    // Formatting gives the directory another id, and the quorum refuses a second voter with the same node id.
-    if may_be_voter && is_dynamic_voter(pair.new) {
-        steps.push(remove_voter(
-            &tools_after(cx, pair.new),
-            "If the quorum still has its old directory as a voter,",
-        ));
-    }
-    steps.extend(add_voters(cx, &[pair.new]));
+    steps.extend(vote_again(cx, &[pair]));
     steps
 }
 
-/// All nodes start empty.
-pub(super) fn for_all_nodes(cx: &OneChange<'_>) -> Vec<Advice> {
+/// All nodes start empty. `on_copies` adds to the advice about copying their topics.
+pub(super) fn for_all_nodes(cx: &OneChange<'_>, on_copies: Option<&'static str>) -> Vec<Advice> {
     let (all, pairs) = (Vec::from_iter(cx.earlier()), Vec::from_iter(cx.pairs()));
-    let mut steps = vec![check_each_for_messages(cx, &all)];
+    let mut check = vec!["All topics, users and ACLs will go.".into(), check_for_messages(cx, &all).into()];
+    check.extend(on_copies.map(Advice::from));
+    check.push("Note the offsets of consumer groups, too.".into());
+
+    let mut steps = vec![Advice::All(check)];
     steps.extend(retain_claims(&cx.before.model, cx.earlier()).map(Advice::from));
     steps.extend(lift_partition(cx.model, cx.later()).map(Advice::from));
 
@@ -91,13 +63,22 @@ pub(super) fn for_each(cx: &OneChange<'_>, pairs: &[Pair<'_>], step: Apply) -> A
 
 /// What must be true before a node starts empty.
 pub(super) fn check_for_data(cx: &OneChange<'_>, old: &Node) -> String {
-    let quorum =
-        format!("Check that a majority of the voters runs without {old}, and has all of your topics.");
     match (old.is_broker(), old.is_controller()) {
         (true, false) => check_for_messages(cx, &[old]),
-        (false, true) => format!("{quorum} If not, {COPY_TOPICS} {WITHOUT_COPY}"),
-        _ => format!("{} {quorum} If not, you also need that copy.", check_for_messages(cx, &[old])),
+        (false, true) => check_for_majority(old),
+        _ => format!("{} {}", check_for_messages(cx, &[old]), check_for_majority(old)),
     }
+}
+
+pub(super) fn check_for_majority(old: &Node) -> String {
+    let disks = match is_dynamic_voter(old) {
+        true => " A node only counts if the quorum lists its directory.id.",
+        false => "",
+    };
+    format!(
+        "Only go on if a majority of the voters runs without {old}, and has all of your topics.{disks} Otherwise \
+         see {REAL_VOTERS}."
+    )
 }
 
 pub(super) fn check_for_messages(cx: &OneChange<'_>, nodes: &[&Node]) -> String {
@@ -105,10 +86,9 @@ pub(super) fn check_for_messages(cx: &OneChange<'_>, nodes: &[&Node]) -> String 
     format!("Look for messages. {find} If a file is listed, {COPY_TOPICS} {WITHOUT_COPY}")
 }
 
-/// The same for nodes that may each have a history of their own.
-pub(super) fn check_each_for_messages(cx: &OneChange<'_>, nodes: &[&Node]) -> Advice {
-    let each = "If the nodes run as separate clusters, copy from each of them. Note the offsets of their consumer groups, too.";
-    Advice::from(check_for_messages(cx, nodes)).then(each)
+/// Lists the id, the directory and the lag of each node that the leader knows.
+pub(super) fn describe_quorum(tools: &Tools) -> Advice {
+    tools.run(Task::command("metadata-quorum", "describe --replication"))
 }
 
 /// For nodes that are stopped.
@@ -127,26 +107,40 @@ fn move_aside(cx: &OneChange<'_>, nodes: &[&Node]) -> Advice {
     format!("Move the data to a backup, and keep that. {}", on_disk::move_aside(cx.before, nodes)).into()
 }
 
-fn format_again(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
+pub(super) fn format_again(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
     let tools = Tools::of(cx, new);
     let option = if is_dynamic_voter(new) { "--no-initial-controllers" } else { "--ignore-formatted" };
     let task = Task::Format { option, cluster_id: known_id(new, cx.cluster) };
-    let lead = Advice::from(format!("Format {new} again."));
 
-    if is_dynamic_voter(new) && is_founder(cx.model, new) != Some(false) {
-        let format = lead.then(tools.run_after("If the quorum has a leader,", task));
-        return Some(format.then("If it never had one, format the node like the other voters."));
-    }
+    // Its own format command would give an empty disk the vote of the old one, or a quorum of its own.
+    let may_found_quorum = is_dynamic_voter(new) && is_founder(cx.model, new) != Some(false);
     let formats_itself = new.entry.is_some() || (new.process.is_some() && !new.formats.is_empty());
-    (!formats_itself).then(|| lead.then(tools.run(task)))
+    (may_found_quorum || !formats_itself)
+        .then(|| Advice::from(format!("Format {new} again.")).then(tools.run(task)))
 }
 
 pub(super) fn is_dynamic_voter(node: &Node) -> bool {
     node.is_controller() && bootstrap_servers(node).is_some()
 }
 
-/// The last step for those of the later `nodes` that are to vote in a dynamic quorum.
-pub(super) fn add_voters(cx: &OneChange<'_>, nodes: &[&Node]) -> Option<Advice> {
+/// The last steps for nodes that have started empty beside a dynamic quorum.
+///
+/// The quorum refuses a second voter with the same node id. It may have one whatever the earlier files say, because a
+/// disk that was lost stays a voter.
+pub(super) fn vote_again(cx: &OneChange<'_>, pairs: &[Pair<'_>]) -> Vec<Advice> {
+    let voters = Vec::from_iter(pairs.iter().map(|pair| pair.new).filter(|new| is_dynamic_voter(new)));
+    let Some(first) = voters.first() else { return Vec::new() };
+
+    let lead = match voters.len() {
+        1 => "If the quorum still has its id as a voter, with an old directory,",
+        _ => "For each whose id the quorum still has as a voter, with an old directory,",
+    };
+    let remove = remove_voter(&tools_after(cx, first), lead);
+    [remove].into_iter().chain(add_voters(cx, &voters)).collect()
+}
+
+/// The step for those of the later `nodes` that are to vote in a dynamic quorum.
+fn add_voters(cx: &OneChange<'_>, nodes: &[&Node]) -> Option<Advice> {
     let voters = Vec::from_iter(nodes.iter().filter(|new| is_dynamic_voter(new)));
     let lead = match voters.len() {
         1 => "When it has caught up, and unless it votes already,",

@@ -1,23 +1,22 @@
-//! The steps for brokers that had one id. The older one keeps it.
+//! The steps for nodes that had one id. They are for the usual history, in which the node that keeps the id serves.
 //!
-//! Its disk does not show whether the newer one has messages of its own: it may be a clone, and a broker fetches
-//! replicas even while it is refused. So it is stopped, and the cluster shows whether anything is missing.
+//! The disk of the other broker does not show whether it has messages of its own: it may be a clone, and a broker
+//! fetches replicas even while it is refused. So it is stopped, and the cluster shows whether anything is missing.
 
 use super::steps::{self, COPY_TOPICS, is_dynamic_voter};
 use crate::base::changes::view::Pair;
 use crate::base::lookups::extra_controller::{has_own_place, is_extra};
 use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
-use crate::base::wording::on_disk::find_messages;
-use crate::rules::changes::advice::remove_voter;
+use crate::base::wording::repair_page::{ALL_START_EMPTY, KEEPS_THE_ID};
 
+/// Two nodes that had one id.
 pub(super) struct Twins<'c, 'm> {
     cx: &'c OneChange<'m>,
     /// The node that gives up the id.
     copy: Pair<'m>,
     keeper: Pair<'m>,
     shared_id: i32,
-    free_id: i32,
     /// Those of a broker that runs whichever of the two is stopped, or else those of the keeper.
     tools: Tools,
 }
@@ -29,28 +28,31 @@ pub(super) fn keeper<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> Opt
 }
 
 impl<'c, 'm> Twins<'c, 'm> {
-    /// `None` unless both were brokers.
-    pub(super) fn of(cx: &'c OneChange<'m>, copy: Pair<'m>) -> Option<Twins<'c, 'm>> {
-        let keeper = keeper(cx, copy).filter(|keeper| keeper.old.is_broker() && copy.old.is_broker())?;
-        let (shared_id, free_id) = copy.old.id().zip(copy.new.id())?;
+    /// `None` unless another node keeps the id that `copy` gives up.
+    pub(super) fn find(cx: &'c OneChange<'m>, copy: Pair<'m>) -> Option<Twins<'c, 'm>> {
+        let (keeper, shared_id) = keeper(cx, copy).zip(copy.old.id())?;
         let third = cx.pairs().find(|other| other.old.is_broker() && other.old.id() != Some(shared_id));
         let tools = Tools::in_revision(&cx.before.model, third.unwrap_or(keeper).old);
-        Some(Twins { cx, copy, keeper, shared_id, free_id, tools })
+        Some(Twins { cx, copy, keeper, shared_id, tools })
+    }
+
+    pub(super) fn were_brokers(&self) -> bool {
+        self.copy.old.is_broker() && self.keeper.old.is_broker()
+    }
+
+    /// The keeper, if only its directory id shows that it is the voter, and not the copy.
+    pub(super) fn unproven_voter(&self) -> Option<Pair<'m>> {
+        (self.may_both_vote() && is_dynamic_voter(self.copy.old)).then_some(self.keeper)
     }
 
     pub(super) fn steps(&self) -> Vec<Advice> {
-        let Twins { cx, copy, .. } = *self;
-        let mut steps = if stands_alone(&cx.before.model, copy.old) {
-            self.try_without_copy()
-        } else {
-            self.stop_workload()
+        let mut steps = match self.were_brokers() {
+            true if stands_alone(&self.cx.before.model, self.copy.old) => self.try_without_copy(),
+            true => self.stop_workload(),
+            false => self.stop_controller(),
         };
-        steps.extend(steps::start_empty(cx, &[copy]));
-        if is_dynamic_voter(copy.new) && !self.is_copy_newer() {
-            let lead = "If neither node is older, and the quorum still has its old directory as a voter,";
-            steps.push(remove_voter(&self.tools, lead));
-        }
-        steps.extend(steps::add_voters(cx, &[copy.new]));
+        steps.extend(steps::start_empty(self.cx, &[self.copy]));
+        steps.extend(steps::vote_again(self.cx, &[self.copy]));
         steps
     }
 
@@ -60,105 +62,100 @@ impl<'c, 'm> Twins<'c, 'm> {
         has_own_place(before, self.keeper.old) && is_extra(before, self.copy.old, self.cx.earlier())
     }
 
+    fn may_both_vote(&self) -> bool {
+        self.copy.old.is_controller() && self.keeper.old.is_controller() && !self.is_copy_newer()
+    }
+
     fn are_static_voters(&self) -> bool {
         self.copy.new.is_controller() && !is_dynamic_voter(self.copy.new) && !self.is_copy_newer()
     }
 
     fn try_without_copy(&self) -> Vec<Advice> {
-        let mut steps = match self.is_copy_newer() {
-            true => vec![self.see_who_serves().then(self.save_new_messages())],
-            false => vec![self.choose_keeper(), self.save_new_messages().then(self.if_neither_is_older())],
-        };
-        let offsets = self.tools.run(Task::command("get-offsets", "--time -1"));
-        steps.push(Advice::from("Note the end offsets, if a broker answers.").then(offsets));
-        steps.extend([self.stop_copies(), self.bring_back_keeper(), self.check_topics()]);
+        let offsets =
+            self.tools.run_after("To note the end offsets,", Task::command("get-offsets", "--time -1"));
+        let mut steps = vec![self.see_who_serves(), offsets];
+        if self.copy.old.is_controller() && !self.is_copy_newer() && !self.are_static_voters() {
+            steps.push(steps::check_for_majority(self.copy.old).into());
+        }
+        steps.push(self.stop_copies());
+        steps.extend(self.restart_voters());
+        steps.push(self.check_topics());
         steps
     }
 
     /// The other pods stop too, so the cluster cannot be tried without the copy.
     fn stop_workload(&self) -> Vec<Advice> {
-        let Twins { cx, copy, .. } = *self;
-        let check = steps::check_for_messages(cx, &[copy.old]);
-        let mut steps = vec![self.choose_keeper(), check.into(), Advice::Apply(copy.new.at, Apply::StopNode)];
-        if self.are_static_voters() {
-            steps.push(self.bring_back_keeper());
+        let check = steps::check_for_messages(self.cx, &[self.copy.old]);
+        let stop = Advice::Apply(self.copy.new.at, Apply::StopNode);
+        [self.see_who_serves(), check.into(), stop].into_iter().chain(self.restart_voters()).collect()
+    }
+
+    /// At most one of the two was a broker, so they have not fought over partitions.
+    fn stop_controller(&self) -> Vec<Advice> {
+        let mut steps = Vec::new();
+        if let Some(keeper) = self.unproven_voter() {
+            let check = format!("Only go on if it lists the directory.id of {}.", keeper.new);
+            let otherwise = format!("Otherwise see {KEEPS_THE_ID}.");
+            steps.push(steps::describe_quorum(&self.tools).then(check).then(otherwise));
+            steps.push(format!("This repair does not work each time, so {COPY_TOPICS}").into());
         }
+        steps.push(Advice::from(steps::check_for_data(self.cx, self.copy.old)).then(self.if_never_used()));
+        steps.push(Advice::Apply(self.copy.new.at, Apply::StopNode));
         steps
     }
 
     fn see_who_serves(&self) -> Advice {
+        let (keeper, shared) = (self.keeper.new, self.shared_id);
+        let also = match self.unproven_voter() {
+            Some(_) => ", is the older node, and has a directory.id that the quorum lists",
+            None if self.is_copy_newer() => "",
+            None => ", and is not the newer node",
+        };
         let ask = self.tools.run(Task::command("broker-api-versions", "| grep id:"));
-        Advice::from(format!("See which node serves as broker {}.", self.shared_id)).then(ask)
-    }
-
-    fn choose_keeper(&self) -> Advice {
-        let (copy, keeper, shared, free) = (self.copy.new, self.keeper.new, self.shared_id, self.free_id);
-        let lists = if self.are_static_voters() { " swap their addresses in every voter list," } else { "" };
-        self.see_who_serves().then(format!(
-            "The older of {keeper} and {copy} keeps this id and its disk. If neither is older, choose the one that \
-             serves, or else the last to log `Successfully registered broker {shared}`. If {copy} keeps the id, give \
-             {free} to {keeper} instead,{lists} and run kraftlint again."
+        ask.then(format!(
+            "Only go on if {keeper} serves as broker {shared}{also}. Otherwise see {KEEPS_THE_ID}."
         ))
+        .then(self.if_never_used())
     }
 
-    fn save_new_messages(&self) -> Advice {
-        let keeper = self.keeper.new;
-        let unless = if keeper.is_controller() { " unless the majority needs it," } else { "" };
+    /// If the copy won the first election, the keeper exits at each start, and no step in place goes on from there.
+    fn if_never_used(&self) -> Advice {
+        if !self.may_both_vote() || is_dynamic_voter(self.copy.old) {
+            return Advice::All(Vec::new());
+        }
         format!(
-            "If {keeper} no longer serves, stop it{unless} and back up its data: it drops what the other replicas \
-             have lost. If clients may have written without it, both disks have messages of their own: {COPY_TOPICS} \
-             If you cannot read them even after the leader election below, do not go on."
+            "If no broker serves, and you know that the cluster was never used, see \"{}\" there: topics, users and \
+             ACLs go, and every disk is kept as a backup. Logs and empty disks do not prove that it is unused.",
+            ALL_START_EMPTY.0
         )
         .into()
     }
 
-    fn if_neither_is_older(&self) -> String {
-        // No repair in place has worked each time.
-        if is_dynamic_voter(self.copy.old) {
-            return "If neither node is older, you also need that copy.".to_owned();
-        }
-        let find = find_messages(self.cx.before, &[self.copy.old]);
-        format!(
-            "If neither node is older, look for messages. {find} If a file is listed, you also need that copy."
-        )
-    }
-
     /// A second copy would take the id next.
     fn stop_copies(&self) -> Advice {
-        let gives_up =
-            |pair: &Pair<'_>| pair.old.id() == Some(self.shared_id) && pair.new.id() != pair.old.id();
-        let copies = Vec::from_iter(self.cx.pairs().filter(gives_up));
-        let stop = steps::for_each(self.cx, &copies, Apply::StopNode);
-        if !copies.iter().any(|pair| pair.old.is_controller()) {
-            return stop;
-        }
-        let names = join_nodes(copies.iter().map(|pair| pair.new));
-        Advice::from(format!(
-            "A majority of the voters must run without {names}, so first start those that are down."
-        ))
-        .then(stop)
+        let mut copies = Vec::from_iter(self.cx.pairs());
+        copies.retain(|pair| pair.old.id() == Some(self.shared_id) && pair.new.id() != pair.old.id());
+        steps::for_each(self.cx, &copies, Apply::StopNode)
     }
 
-    fn bring_back_keeper(&self) -> Advice {
-        // An empty voter would also vote for one whose metadata is behind.
-        if self.are_static_voters() {
-            return format!("Restart all nodes except {} with the new files. Only go on when they list all of your topics.", self.copy.new).into();
-        }
-        format!("Unless {} serves, restart it.", self.keeper.new).into()
+    /// An empty voter would also vote for one whose metadata is behind.
+    fn restart_voters(&self) -> Option<Advice> {
+        let copy = self.copy.new;
+        let step = format!(
+            "Restart all nodes except {copy} with the new files, and wait until they list all of your topics."
+        );
+        self.are_static_voters().then(|| step.into())
     }
 
     /// The two have fought over the directory of each replica. That leaves partitions without a leader, on 3.9 even
     /// after a restart.
     fn check_topics(&self) -> Advice {
-        let copy = self.copy.new;
-        let elect = self
-            .tools
-            .run(Task::command("leader-election", "--election-type preferred --all-topic-partitions"));
-        let list =
-            self.tools.run_after("Then", Task::command("topics", "--describe --unavailable-partitions"));
-        Advice::from(format!("Check that all topics work without {copy}.")).then(elect).then(list).then(format!(
-            "It must list nothing, and no end offset may be lower than you noted. Otherwise {copy} may have the \
-             only replica: do not go on without a copy of that topic."
+        let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
+        let list = Task::command("topics", "--describe --unavailable-partitions");
+        self.tools.run(elect).then(self.tools.run_after("Then", list)).then(format!(
+            "Only go on if it lists no partition of broker {}, and no end offset has fallen: {} may have the only \
+             replica. Otherwise see {KEEPS_THE_ID}.",
+            self.shared_id, self.copy.new
         ))
     }
 }

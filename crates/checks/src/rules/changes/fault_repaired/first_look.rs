@@ -1,0 +1,111 @@
+//! The first step of a repair of ids. The earlier files only suggest what is on the disks, so it reads them.
+
+use super::steps::is_dynamic_voter;
+use crate::base::changes::view::Pair;
+use crate::base::english::join_all;
+use crate::base::prelude::*;
+use crate::base::wording::on_disk::{self, MOST_COMMANDS};
+use crate::base::wording::repair_page::ONE_STARTS_EMPTY;
+use crate::rules::changes::cluster_ids::known_id;
+use crate::rules::changes::own_disk::stored_ids;
+use crate::rules::changes::repairs::Repairs;
+
+/// A node that keeps the cluster id which the repaired nodes get.
+struct Majority<'m> {
+    node: Pair<'m>,
+    cluster_id: String,
+}
+
+/// Reads the disks of the `repaired` nodes, and that of a twin whose disk a later step asks about. `None` if all
+/// that it could learn is in view.
+pub(super) fn first_look<'m>(
+    cx: &OneChange<'m>,
+    repairs: &Repairs,
+    repaired: &[Pair<'m>],
+    twin: Option<Pair<'m>>,
+) -> Option<Advice> {
+    let may_fit = may_fit_already(cx, repairs, repaired);
+    let majority = unseen_majority(cx, repairs, repaired);
+    if !may_fit && majority.is_none() && twin.is_none() {
+        return None;
+    }
+
+    let others = majority.iter().map(|majority| majority.node).chain(twin);
+    let mut nodes = Vec::from_iter(repaired.iter().copied().chain(others).map(|pair| pair.old));
+    nodes.dedup();
+    let disks = if nodes.len() == 1 { "disk" } else { "disks" };
+    let mut step =
+        Advice::from(format!("See what is on the {disks}. {}", on_disk::read_ids(cx.before, &nodes)));
+    if may_fit {
+        step = step.then(start_if_they_fit(cx, repaired));
+    }
+    if let Some(majority) = majority {
+        step = step.then(check_majority(&majority, repaired));
+    }
+    Some(step)
+}
+
+/// Only the check of the majority, for a node that gets a new disk whatever its old one has.
+pub(super) fn look_at_majority<'m>(
+    cx: &OneChange<'m>,
+    repairs: &Repairs,
+    repaired: Pair<'m>,
+) -> Option<String> {
+    let majority = unseen_majority(cx, repairs, &[repaired])?;
+    let read = on_disk::read_ids(cx.before, &[repaired.old, majority.node.old]);
+    Some(format!("{read} {}", check_majority(&majority, &[repaired])))
+}
+
+/// May the mistake never have reached these disks? The right ids there say nothing about stored voters.
+fn may_fit_already(cx: &OneChange<'_>, repairs: &Repairs, repaired: &[Pair<'_>]) -> bool {
+    let are_only_ids = repaired.iter().all(|pair| !repairs.stored_voters.contains(&pair.new.at));
+    are_only_ids && repaired.iter().any(|pair| stored_ids(cx, *pair).is_none())
+}
+
+fn start_if_they_fit(cx: &OneChange<'_>, repaired: &[Pair<'_>]) -> String {
+    let fit = match repaired.len() {
+        ..=MOST_COMMANDS => join_all(&Vec::from_iter(repaired.iter().map(|pair| new_ids(cx, *pair)))),
+        _ => "each has the ids of the new files".to_owned(),
+    };
+    let (them, only_some) = match repaired.len() {
+        1 => ("it", String::new()),
+        _ => ("them", format!(" If that only holds for some, stop here, and see {ONE_STARTS_EMPTY}.")),
+    };
+    let same_disk = match repaired.iter().any(|pair| is_dynamic_voter(pair.old)) {
+        true => format!(", and `describe --replication` lists no other directory.id for {them}"),
+        false => String::new(),
+    };
+    format!("If {fit}{same_disk}, just start {them} with the new files, and skip the other steps.{only_some}")
+}
+
+/// `kafka3 has node.id=3`
+fn new_ids(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> String {
+    let node = new.id().filter(|id| old.id() != Some(*id)).map(|id| format!("node.id={id}"));
+    let cluster = known_id(new, cx.cluster).filter(|id| known_id(old, cx.old_cluster).as_ref() != Some(id));
+    let lines = Vec::from_iter(node.into_iter().chain(cluster.map(|id| format!("cluster.id={id}"))));
+    format!("{new} has {}", lines.join(" and "))
+}
+
+/// `None` if no cluster id is repaired, or if a disk in view confirms the new one.
+fn unseen_majority<'m>(cx: &OneChange<'m>, repairs: &Repairs, repaired: &[Pair<'_>]) -> Option<Majority<'m>> {
+    let first = repaired.iter().find(|pair| repairs.cluster_ids.contains(&pair.new.at))?;
+    let cluster_id = known_id(first.new, cx.cluster)?;
+
+    let mut keepers = Vec::from_iter(cx.pairs());
+    keepers.retain(|pair| known_id(pair.old, cx.old_cluster).as_ref() == Some(&cluster_id));
+    if keepers.iter().any(|pair| stored_ids(cx, *pair).is_some_and(|ids| ids.cluster == cluster_id)) {
+        return None;
+    }
+    let node = keepers.into_iter().min_by_key(|pair| !pair.old.is_controller())?;
+    Some(Majority { node, cluster_id })
+}
+
+/// The files of the majority may be the mistake, and the odd node the only one that still runs.
+fn check_majority(Majority { node, cluster_id }: &Majority<'_>, repaired: &[Pair<'_>]) -> String {
+    let odd = Vec::from_iter(repaired.iter().map(|pair| pair.new.to_string())).join(" or ");
+    format!(
+        "Only go on if {} has cluster.id={cluster_id}. If it has the same id as {odd} instead, the majority has the \
+         mistake: undo this change, and give that id to the other nodes.",
+        node.new
+    )
+}

@@ -1,0 +1,116 @@
+//! The steps for nodes that may have a quorum of their own, beside one that keeps its disks.
+//!
+//! A dynamic quorum goes on listing a voter whose disk is lost. If that node is rebuilt with a quorum of its own, each
+//! start raises its epoch, until the real voters follow it and cut their metadata logs.
+
+use super::steps::{self, COPY_BACK, describe_quorum, is_dynamic_voter};
+use crate::base::changes::view::{Pair, has_partitions};
+use crate::base::english::join_all;
+use crate::base::prelude::*;
+use crate::base::wording::on_disk;
+use crate::base::wording::repair_page::{CUT_OFF, REAL_VOTERS};
+
+/// The nodes whose earlier files gave them a quorum of their own.
+pub(super) struct Strays<'s, 'm> {
+    pub(super) cx: &'s OneChange<'m>,
+    pub(super) nodes: &'s [Pair<'m>],
+    /// The rest of the cluster, and one of its voters.
+    pub(super) others: &'s [Pair<'m>],
+    pub(super) voter: Pair<'m>,
+    /// The mistake may never have reached their disks.
+    pub(super) may_have_joined: bool,
+}
+
+impl Strays<'_, '_> {
+    pub(super) fn steps(&self) -> Vec<Advice> {
+        let mut steps = match self.can_stop_first() {
+            true => vec![self.stop(), self.see_who_has_joined("")],
+            false => vec![self.see_who_has_joined(&self.do_not_start()), self.stop()],
+        };
+        steps.push(self.save_messages());
+        steps.extend(steps::start_empty(self.cx, self.nodes));
+        steps.extend(steps::vote_again(self.cx, self.nodes));
+        steps.push(COPY_BACK.into());
+        steps
+    }
+
+    /// Does the cluster still answer without them, even if they turn out to be voters?
+    fn can_stop_first(&self) -> bool {
+        let controllers = self.others.iter().filter(|pair| pair.old.is_controller()).count();
+        let stop_alone = self.nodes.iter().all(|pair| !self.cx.model.is_pod(pair.new));
+        self.is_dynamic() && stop_alone && controllers > self.nodes.len() && self.other_broker().is_some()
+    }
+
+    /// If possible the voter, which cannot have followed them.
+    fn other_broker(&self) -> Option<&Node> {
+        let others = [&self.voter].into_iter().chain(self.others);
+        others.map(|pair| pair.old).find(|old| has_partitions(old))
+    }
+
+    fn is_dynamic(&self) -> bool {
+        is_dynamic_voter(self.voter.new)
+    }
+
+    /// `bus2 or bus3`
+    fn any_of_them(&self) -> String {
+        match self.nodes {
+            [_] | [_, _] => Vec::from_iter(self.nodes.iter().map(|pair| pair.new.to_string())).join(" or "),
+            _ => format!("any of {}", join_nodes(self.nodes.iter().map(|pair| pair.new))),
+        }
+    }
+
+    fn do_not_start(&self) -> String {
+        format!("Do not start or restart {} yet. ", self.any_of_them())
+    }
+
+    fn stop(&self) -> Advice {
+        let it = if self.nodes.len() == 1 { "it" } else { "them" };
+        steps::for_each(self.cx, self.nodes, Apply::StopNode).then(format!(
+            "Keep {it} from restarting: a node with a quorum of its own can take the lead and erase all topics."
+        ))
+    }
+
+    fn see_who_has_joined(&self, warning: &str) -> Advice {
+        let tools = Tools::in_revision(&self.cx.before.model, self.other_broker().unwrap_or(self.voter.old));
+        let check = format!(
+            "Only go on if it lists NodeId {} with a Lag of 0, and that cluster has the topics from before the \
+             mistake. Otherwise see {REAL_VOTERS}.",
+            join_all(&ids(self.others))
+        );
+        let step = Advice::from(format!("{warning}See who is in the quorum."))
+            .then(describe_quorum(&tools))
+            .then(check);
+        if self.may_have_joined { step.then(self.keep_if_joined()) } else { step }
+    }
+
+    /// A stray may fetch as an observer for a moment, so only a voter's row is proof.
+    fn keep_if_joined(&self) -> String {
+        const KEEP: &str =
+            "Such a node keeps its disk: start it with the new files, and leave it out of the other steps.";
+        if !self.is_dynamic() {
+            return format!(
+                "A node has joined if it is listed as {} with a Lag of 0. {KEEP}",
+                ids(self.nodes).join(" or ")
+            );
+        }
+        let read = on_disk::read_ids(self.cx.before, &steps::earlier(self.nodes));
+        format!(
+            "{read} A node has only joined if its row has that directory.id, and the Status Leader or Follower: a \
+             lost disk stays listed under its NodeId. {KEEP}"
+        )
+    }
+
+    fn save_messages(&self) -> Advice {
+        let find = on_disk::find_messages(self.cx.before, &steps::earlier(self.nodes));
+        format!(
+            "Look for messages. {find} If a file is listed, first copy the topics that you need to another cluster, \
+             but only while that node is cut off from the others: see {CUT_OFF}."
+        )
+        .into()
+    }
+}
+
+/// The id of each later node, or else its name.
+fn ids(pairs: &[Pair<'_>]) -> Vec<String> {
+    pairs.iter().map(|pair| pair.new.id().map_or(pair.new.to_string(), |id| id.to_string())).collect()
+}
