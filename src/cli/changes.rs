@@ -3,7 +3,7 @@
 use super::args::{Changes, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
-use super::{Failure, Outcome, print, read, saved_state, unmerged};
+use super::{Failure, Outcome, gate, print, read, saved_state, unmerged};
 use crate::input::baseline;
 use crate::output::plan;
 use crate::plan::{Cluster, Plan};
@@ -55,11 +55,20 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     plan.unknown.extend(remarks.unknown);
 
     // A merge brings many changes at once that were rolled out one by one, so only its own findings count.
-    let outcome = if input.known.merged.is_empty() && fails(&plan, &input.settings, before, &after) {
+    let objections = if input.known.merged.is_empty() {
+        objections(&plan, &input.settings, before, &after)
+    } else {
+        Vec::new()
+    };
+    let outcome = if objections.iter().any(Objection::fails) {
         Outcome::Findings
     } else {
         outcome(&input, &after.report, &after.model)
     };
+    if outcome == Outcome::Clean {
+        let on_refusal = objections.iter().find_map(Objection::why_it_passes);
+        plan.notes.extend(gate::note_on_findings(&input, &after.report, &after.model).or(on_refusal));
+    }
     // The output of the hook is shown at every commit.
     let is_silent = args.brief && !has_news && outcome == Outcome::Clean;
     print(|out| match args.format {
@@ -74,43 +83,66 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     Ok(outcome)
 }
 
-/// Each cluster is judged by the settings of its nodes. A doubt about no cluster may concern any folder.
-fn fails(plan: &Plan<'_>, top: &Settings, before: &Revision, after: &Revision) -> bool {
-    let owners = Owners::new(top, &after.model, &after.report.sources);
-    if plan.harm_outside().any(|finding| fails_on_refusal(owners.settings(finding))) {
-        return true;
+/// What speaks against a plan, with the settings that decide whether it fails the run.
+enum Objection<'s> {
+    Refusal(&'s Settings),
+    Doubt(&'s Settings),
+}
+
+impl Objection<'_> {
+    fn fails(&self) -> bool {
+        match self {
+            // A step that fails counts as a warning.
+            Objection::Refusal(settings) => settings.fail_on.is_some_and(|least| least <= Severity::Warning),
+            // With `--strict`, a doubt counts as an error.
+            Objection::Doubt(settings) => settings.strict && settings.fail_on.is_some(),
+        }
     }
-    if !plan.unknown.is_empty() && nested::all(top).any(fails_on_doubt) {
-        return true;
+
+    /// A doubt passes by default, so that needs no word.
+    fn why_it_passes(&self) -> Option<String> {
+        match self {
+            Objection::Refusal(settings) => Some(gate::note_on_refusal(settings)),
+            Objection::Doubt(_) => None,
+        }
+    }
+}
+
+/// Each cluster is judged by the settings of its nodes. A doubt about no cluster may concern any folder.
+fn objections<'s>(
+    plan: &Plan<'_>,
+    top: &'s Settings,
+    before: &Revision,
+    after: &'s Revision,
+) -> Vec<Objection<'s>> {
+    let owners = Owners::new(top, &after.model, &after.report.sources);
+    let mut all =
+        Vec::from_iter(plan.harm_outside().map(|finding| Objection::Refusal(owners.settings(finding))));
+    if !plan.unknown.is_empty() {
+        all.extend(nested::all(top).map(Objection::Doubt));
     }
 
     for cluster in &plan.clusters {
-        let nodes = &cluster.nodes;
-        let later = nodes.kept.iter().chain(&nodes.added).map(|node| (node, after));
-        let mut all = later.chain(nodes.removed.iter().map(|node| (node, before))).peekable();
-        if all.peek().is_none() && cluster_fails(cluster, top) {
-            return true;
-        }
-        for (node, revision) in all {
-            if cluster_fails(cluster, nested::at(top, homes::of_node(&revision.report.sources, node))) {
-                return true;
-            }
+        for settings in settings_of_nodes(cluster, top, before, after) {
+            all.extend(cluster.rollout.is_refused().then_some(Objection::Refusal(settings)));
+            all.extend((!cluster.unknown.is_empty()).then_some(Objection::Doubt(settings)));
         }
     }
-    false
+    all
 }
 
-fn cluster_fails(cluster: &Cluster<'_>, settings: &Settings) -> bool {
-    (cluster.rollout.is_refused() && fails_on_refusal(settings))
-        || (!cluster.unknown.is_empty() && fails_on_doubt(settings))
-}
-
-/// A step that fails counts as a warning.
-fn fails_on_refusal(settings: &Settings) -> bool {
-    settings.fail_on.is_some_and(|least| least <= Severity::Warning)
-}
-
-/// With `--strict`, a doubt counts as an error.
-fn fails_on_doubt(settings: &Settings) -> bool {
-    settings.strict && settings.fail_on.is_some()
+/// Those at the top if the cluster has no nodes.
+fn settings_of_nodes<'s>(
+    cluster: &Cluster<'_>,
+    top: &'s Settings,
+    before: &Revision,
+    after: &Revision,
+) -> Vec<&'s Settings> {
+    let nodes = &cluster.nodes;
+    let later = nodes.kept.iter().chain(&nodes.added).map(|node| (node, after));
+    let all = later.chain(nodes.removed.iter().map(|node| (node, before)));
+    let found = Vec::from_iter(
+        all.map(|(node, revision)| nested::at(top, homes::of_node(&revision.report.sources, node))),
+    );
+    if found.is_empty() { vec![top] } else { found }
 }

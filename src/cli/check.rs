@@ -7,7 +7,7 @@ use terminal_size::{Height, Width, terminal_size_of};
 use super::args::{Check, Color, FormatName};
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, file_ending, note, read, review, saved_state, unmerged};
+use super::{Failure, Outcome, add_ignore, file_ending, gate, note, read, review, saved_state, unmerged};
 use crate::config;
 use crate::fix::{
     self,
@@ -142,6 +142,13 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                 note(&output::summary(&report));
             }
         }
+    }
+    if !args.quiet
+        && input.known.before.is_some()
+        && outcome == Outcome::Clean
+        && let Some(why) = gate::note_on_findings(&input, &report, &model)
+    {
+        note(&format!("note: {why}"));
     }
     if let Some(review) = review {
         let is_redirected = !io::stderr().is_terminal();

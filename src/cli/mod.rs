@@ -12,6 +12,7 @@ mod completions;
 mod example;
 pub(crate) mod explain;
 mod file_ending;
+mod gate;
 mod graph;
 mod hook;
 mod init;

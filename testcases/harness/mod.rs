@@ -22,6 +22,7 @@ mod fingerprints;
 mod firewalls;
 mod followed_plans;
 mod formats;
+mod gate;
 mod harmless;
 mod harmless_additions;
 mod hidden_variables;
@@ -127,6 +128,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(gate::trials());
     trials.extend(stages::trials());
     trials.extend(project_names::trials());
     trials.extend(pasted_commands::trials(&cases));

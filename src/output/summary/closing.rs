@@ -8,7 +8,7 @@ use crate::output::full::sections::Fault;
 use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
 use crate::output::{BOLD, Options, count};
-use engine::diagnostic::{Safety, Severity};
+use engine::diagnostic::{Diagnostic, Effect, Safety, Severity};
 use engine::report::Report;
 
 const ADD_NODES: &str =
@@ -105,11 +105,20 @@ fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, scr
 /// Everybody expects an error to fail a run.
 fn why_it_fails(run: Run, summary: &Summary<'_>) -> Option<&'static str> {
     let counts = summary.totals.counts;
+    let warns_of_harm =
+        |fault: &Fault<'_>| fault.first.severity == Severity::Warning && is_about_harm(fault.first);
     match counts.warnings {
         _ if !run.fails || counts.errors > 0 => None,
         0 => Some("Hints fail the run, because fail-on is set to info."),
+        // That option would let the next such warning pass, too.
+        _ if summary.faults().any(warns_of_harm) => Some("Warnings fail the run."),
         _ => Some("Warnings fail the run, unless you add --fail-on error."),
     }
+}
+
+/// Does a finding say that data is at risk, or that a change harms a cluster that runs?
+pub(crate) fn is_about_harm(finding: &Diagnostic) -> bool {
+    finding.effect == Effect::DataAtRisk || finding.code.is_about_change()
 }
 
 /// It follows the count. The command also applies the fixes of hints, which its preview shows.

@@ -23,7 +23,7 @@ use engine::diagnostic::{Code, Diagnostic, Severity};
 use reading::source::Span;
 
 pub use closing::closing;
-pub(crate) use closing::{Run, closing_after, not_checked};
+pub(crate) use closing::{Run, closing_after, is_about_harm, not_checked};
 pub use line::summary;
 pub(crate) use line::with_verdicts;
 pub(super) use notes::{NOT_CHECKED, Notes};

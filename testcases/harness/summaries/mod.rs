@@ -92,7 +92,8 @@ fn exit_codes(c: &mut Complaints) {
 
     let ran = run::run(folder.path(), &["."]);
     c.equal("exit code", &1, &ran.code);
-    c.has(&ran.err, &[WARNINGS, "add --fail-on error"]);
+    c.has(&ran.err, &[WARNINGS]);
+    c.lacks(&ran.err, &["--fail-on"]);
 
     let ran = run::run(folder.path(), &["--fail-on", "error"]);
     c.equal("exit code with that option", &0, &ran.code);

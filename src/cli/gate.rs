@@ -1,0 +1,36 @@
+//! Says why a run passes although its change is not safe, so that nobody switches the gate off by accident.
+
+use crate::input::Input;
+use engine::cluster::Model;
+use engine::diagnostic::{Diagnostic, Effect, Severity};
+use engine::nested::Owners;
+use engine::report::Report;
+use engine::rules::rollout::is_harmless_repair;
+use engine::settings::Settings;
+
+/// The note for a comparison with exit code 0, if only `fail-on` lets its findings pass.
+pub(super) fn note_on_findings(input: &Input, report: &Report, model: &Model) -> Option<String> {
+    let owners = Owners::new(&input.settings, model, &report.sources);
+    let unsafe_ones = report.diagnostics.iter().filter(|finding| makes_change_unsafe(finding));
+    let worst = unsafe_ones.max_by_key(|finding| finding.effect == Effect::DataAtRisk)?;
+    if worst.effect != Effect::DataAtRisk {
+        return Some(note("this change is not safe to apply as it is", owners.settings(worst)));
+    }
+    Some(note("data is at risk", owners.settings(worst)))
+}
+
+/// The same for a plan that is refused under these `settings`.
+pub(super) fn note_on_refusal(settings: &Settings) -> String {
+    note("these files must not be applied yet", settings)
+}
+
+fn makes_change_unsafe(finding: &Diagnostic) -> bool {
+    crate::output::is_about_harm(finding)
+        && finding.severity >= Severity::Warning
+        && !is_harmless_repair(finding)
+}
+
+fn note(danger: &str, settings: &Settings) -> String {
+    let least = if settings.fail_on.is_some() { "error" } else { "never" };
+    format!("{danger}, and the exit code is 0 only because fail-on is set to {least}.")
+}
