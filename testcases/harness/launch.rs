@@ -31,7 +31,6 @@ const STEPS: &[(&str, &str, Option<&str>)] = &[
     ("up.sh", "DC -p \"$1\" up -d", None),
     ("up.sh", "DC --env-file \"$1\" up -d", None),
     ("up.sh", "DC --env-file /etc/shop.env up -d", None),
-    ("up.sh", "DATA=/mnt/a DC up -d", None),
     ("up.sh", "cd web\nDC -p web up -d", None),
     ("Makefile", "a:\n\tDC -p a up\nb:\n\tDC -p b up", None),
 ];

@@ -87,6 +87,7 @@ mod snapshot;
 mod spares;
 mod stages;
 mod start_steps;
+mod start_variables;
 mod starts;
 mod storage;
 mod storage_tool;
@@ -128,6 +129,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(start_variables::trials());
     trials.extend(gate::trials());
     trials.extend(stages::trials());
     trials.extend(project_names::trials());

@@ -64,7 +64,7 @@ fn paste_plan(c: &mut Complaints, folder: &Path) -> String {
 fn with_kinds(plan: &str) -> Vec<(bool, &str)> {
     let lines = plan.lines().map(str::trim);
     let is_command = |line: &str| {
-        let program = line.split(' ').find(|word| !word.ends_with('=')).unwrap_or_default();
+        let program = program_of(line);
         line.contains(" -") && is_tool(program) || PROGRAMS.split(' ').any(|known| known == program)
     };
     lines
@@ -72,6 +72,15 @@ fn with_kinds(plan: &str) -> Vec<(bool, &str)> {
         .zip(lines.skip(1))
         .map(|(above, line)| (above.ends_with(':') && is_command(line), line))
         .collect()
+}
+
+/// The first word behind the variables of a command.
+fn program_of(command: &str) -> &str {
+    let has_variables = command.split_once('=').is_some_and(|(name, _)| is_blank(name));
+    if has_variables && command.contains(" docker compose ") {
+        return "docker";
+    }
+    command.split(' ').find(|word| !word.ends_with('=')).unwrap_or_default()
 }
 
 fn is_tool(word: &str) -> bool {
@@ -84,7 +93,7 @@ fn is_blank(word: &str) -> bool {
 
 fn shell(command: &str) -> run::Ran {
     // A function cannot have the name of a tool.
-    let program = command.split(' ').find(|word| !word.ends_with('=')).unwrap();
+    let program = program_of(command);
     let command = if is_tool(program) { command.replacen(program, "kafka", 1) } else { command.to_owned() };
     let stand_ins = PROGRAMS.split(' ').map(|name| format!("{name}() {{ printf '<%s>' \"$@\"; }}\n"));
     let script = format!("PATH=/nowhere\n{}{command}", String::from_iter(stand_ins));

@@ -22,6 +22,7 @@ mod setup_scripts;
 
 mod project_names;
 mod release;
+mod start_environments;
 
 mod application;
 

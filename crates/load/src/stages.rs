@@ -7,7 +7,8 @@ use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
     account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs,
-    paths, project_names, release, select, setup_scripts, size_limits, state, test_data, unread,
+    paths, project_names, release, select, setup_scripts, size_limits, start_environments, state, test_data,
+    unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -104,6 +105,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         project_names::add(&reader, &mut model, &clusters, &found.files);
         handling::collect(&reader, &mut model, &manifests.objects);
     }
+    // The commands that start a project on a host are only known once it has its name.
+    start_environments::add(&reader, &mut model, &found.files);
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
         // No rule reads the inputs, and no file that is only among them becomes a source.

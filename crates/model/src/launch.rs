@@ -12,6 +12,8 @@ pub struct Launch {
     pub key: String,
     /// The options with which the project was read.
     pub options: StartOptions,
+    /// The word `up` in each command that leaves this very project running.
+    pub own_commands: Vec<Span>,
     /// Each `docker compose up` of its files. Only collected when two revisions are compared.
     pub starts: Vec<Start>,
     /// The routines that deploy it. Only collected then, too.

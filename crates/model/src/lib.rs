@@ -64,6 +64,7 @@ pub mod slip;
 pub mod spread;
 mod stack;
 pub mod stage;
+pub mod start_environment;
 pub mod started;
 pub mod state;
 pub mod storage;

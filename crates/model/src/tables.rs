@@ -27,6 +27,7 @@ use crate::project_name::ProjectName;
 use crate::scripted::Scripted;
 use crate::scripts::Scripts;
 use crate::stage::{Stage, Stages};
+use crate::start_environment::StartEnvironment;
 use crate::strimzi_details::StrimziDetails;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
@@ -70,6 +71,8 @@ pub struct Model {
     pub nodes: Table<NodeRef, Node>,
     /// How each is deployed and started.
     handling: HashMap<NodeRef, Handling>,
+    /// What each start gives to a Compose project with nodes.
+    start_environments: HashMap<DeploymentRef, Vec<StartEnvironment>>,
     /// What is likely, but not proven.
     pub(crate) inferred: Inferred,
     /// What the saved files of running nodes have added.
@@ -247,6 +250,18 @@ impl Launch {
     /// That of the Compose project of a node.
     pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Launch> {
         model.inferred.launches.get(&node.process?.deployment)
+    }
+}
+
+impl StartEnvironment {
+    /// One for each known start of a project.
+    pub fn all(model: &Model, project: DeploymentRef) -> &[StartEnvironment] {
+        model.start_environments.get(&project).map_or(&[], Vec::as_slice)
+    }
+
+    /// Keeps those of all projects.
+    pub fn record(model: &mut Model, all: HashMap<DeploymentRef, Vec<StartEnvironment>>) {
+        model.start_environments = all;
     }
 }
 

@@ -38,7 +38,8 @@ pub(super) fn choose(
         let id = loaded.sources.add(&file.name, file.text.as_str());
         suppression::unknown_in_settings(id, file, &mut about_ignoring);
     }
-    let cx = Context::new(loaded, settings);
+    let mut cx = Context::new(loaded, settings);
+    cx.running = before;
     let owners = Owners::new(settings, cx.model, cx.sources);
 
     found.retain(|finding| !cx.is_hidden(finding));

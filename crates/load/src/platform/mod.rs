@@ -12,7 +12,7 @@ mod gitlab;
 mod host_paths;
 mod job;
 pub(crate) mod kubernetes;
-mod launch;
+pub(crate) mod launch;
 mod lone_dockerfiles;
 mod machines;
 mod workflows;

@@ -43,16 +43,22 @@ pub(crate) fn add(
     let sites = sites::find(&reader.sources, model, clusters, &scripts);
     let earlier = reader.options.earlier.map(|side| by_key(side.model)).unwrap_or_default();
 
-    let mut names = HashMap::default();
+    let (mut names, mut commands) = (HashMap::default(), Vec::new());
     for (at, launch) in launches.iter().filter(|(at, _)| model.nodes_of(**at).next().is_some()) {
         let Some(deployment) = model.deployments.get(*at) else { continue };
-        let mut sites = sites.get(at).cloned().unwrap_or_default();
+        let mut on_hosts = sites.get(at).cloned().unwrap_or_default();
         let stages = Stages::of(model);
         if let Some(starts) =
             stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some())
         {
-            sites.retain(|site| starts.all.iter().any(|start| may_be_start(&reader.sources, site, start)));
+            on_hosts
+                .retain(|one| starts.all.iter().any(|start| may_be_start(&reader.sources, &one.site, start)));
         }
+        // A site only has files and options, so it may be that of a stage or a host with other variables.
+        if launch.own_commands.is_empty() {
+            commands.push((*at, Vec::from_iter(on_hosts.iter().map(|one| one.place))));
+        }
+        let sites = Vec::from_iter(on_hosts.iter().map(|one| &one.site));
         let project = Project { reader, deployment, launch, sites: &sites, copies: &scripts.copies };
 
         let site = match (project.site(), earlier.get(launch.key.as_str())) {
@@ -62,7 +68,12 @@ pub(crate) fn add(
         };
         names.insert(*at, project.name(site));
     }
-    Inferred::of_mut(model).project_names = names;
+
+    let inferred = Inferred::of_mut(model);
+    inferred.project_names = names;
+    for (at, places) in commands {
+        inferred.launches.entry(at).or_default().own_commands = places;
+    }
 }
 
 fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {

@@ -11,11 +11,18 @@ const HOME: &str = "~";
 /// The commands of all routines.
 #[derive(Default)]
 pub(super) struct Scripts {
-    /// Each with the file that has it.
-    pub(super) starts: Vec<(FileId, Site)>,
+    pub(super) starts: Vec<StartOnHost>,
     pub(super) copies: Vec<Transfer>,
     /// The files whose commands run in a copy of the repository: units, and those that update one.
     pub(super) in_checkout: HashSet<FileId>,
+}
+
+/// A `docker compose up` in a folder of a host.
+pub(super) struct StartOnHost {
+    pub(super) script: FileId,
+    /// The word `up`.
+    pub(super) place: Span,
+    pub(super) site: Site,
 }
 
 /// One source of `rsync`, `scp` or `cp`.
@@ -69,7 +76,7 @@ impl Scripts {
             }
             let session = if command.hosts.is_empty() { &mut own } else { &mut remote };
             session.follow(command);
-            self.starts.extend(session.start(command).map(|site| (script, site)));
+            self.starts.extend(session.start(script, command));
         }
     }
 }
@@ -88,7 +95,7 @@ impl Session {
         }
     }
 
-    fn start(&self, command: &Command) -> Option<Site> {
+    fn start(&self, script: FileId, command: &Command) -> Option<StartOnHost> {
         let words = without_wrappers(command, |word| word.ends_with("compose"));
         let line = CommandLine::of(&words)
             .filter(|line| words.get(line.verb) == Some(&"up") && !command.delegates)?;
@@ -107,7 +114,12 @@ impl Session {
             (None, None) => self.folder.clone(),
         };
         let working_directory = if is_on_host(&self.folder) { self.folder.clone() } else { folder.clone() };
-        is_on_host(&folder).then_some(Site { folder, working_directory, options })
+        let place = command.words.get(command.words.len() - words.len() + line.verb)?.span;
+        is_on_host(&folder).then_some(StartOnHost {
+            script,
+            place,
+            site: Site { folder, working_directory, options },
+        })
     }
 
     fn copies(&self, script: FileId, command: &Command) -> Vec<Transfer> {

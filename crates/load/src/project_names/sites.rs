@@ -2,7 +2,7 @@
 //!
 //! Without a copy, the path on the host must end in the same folder as in git, unless a unit or a `git pull` shows a checkout.
 
-use super::scripts::{Scripts, Transfer, resolve};
+use super::scripts::{Scripts, StartOnHost, Transfer, resolve};
 use crate::shared::prelude::*;
 use model::project_name::Site;
 use model::{ClusterRef, Clusters, DeploymentRef, Platform};
@@ -31,15 +31,15 @@ pub(super) fn find<'s>(
     model: &Model,
     clusters: &Clusters,
     scripts: &'s Scripts,
-) -> HashMap<DeploymentRef, Vec<&'s Site>> {
+) -> HashMap<DeploymentRef, Vec<&'s StartOnHost>> {
     let budget = Budget::default();
     let projects = Projects { all: projects(sources, model, clusters), sources, budget: &budget };
 
-    let mut sites: HashMap<DeploymentRef, Vec<&Site>> = HashMap::default();
+    let mut sites: HashMap<DeploymentRef, Vec<&StartOnHost>> = HashMap::default();
     let search = budget.part(|| {
-        for (script, site) in scripts.starts.iter().take_while(|_| budget.spend(scripts.copies.len())) {
-            for project in projects.started_by(*script, site, scripts) {
-                sites.entry(project.at).or_default().push(site);
+        for start in scripts.starts.iter().take_while(|_| budget.spend(scripts.copies.len())) {
+            for project in projects.started_by(start.script, &start.site, scripts) {
+                sites.entry(project.at).or_default().push(start);
             }
         }
     });

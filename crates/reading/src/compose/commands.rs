@@ -27,9 +27,9 @@ pub struct Command {
     pub profiles: Vec<String>,
     /// What its shell exports.
     pub variables: Vec<(Text, Text)>,
-    pub(super) env_files: Vec<String>,
     /// The words after its verb.
-    pub(super) services: Vec<String>,
+    pub services: Vec<String>,
+    pub(super) env_files: Vec<String>,
     /// In a text, the variables right before it.
     pub(super) assignments: Vec<(String, String)>,
     has_project_directory: bool,

@@ -29,6 +29,7 @@ use reading::hash::HashMap;
 use reading::source::{FileId, Sources, Span};
 use reading::state::State;
 use reading::text::Text;
+use revision::Revision;
 
 /// What all checks can look up.
 pub(crate) struct Context<'m> {
@@ -36,6 +37,8 @@ pub(crate) struct Context<'m> {
     pub(crate) model: &'m Model,
     /// Those of the whole run. For what a settings file can set, ask [`Context::settings_of`] and the like.
     pub(crate) settings: &'m Settings,
+    /// The revision that runs, for a help that stops its nodes. Checks get none.
+    pub(crate) running: Option<&'m Revision>,
     all_clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
@@ -50,6 +53,7 @@ impl<'m> Context<'m> {
             sources,
             model,
             settings,
+            running: None,
             all_clusters: clusters,
             cluster_of,
             mirrors: HashMap::default(),

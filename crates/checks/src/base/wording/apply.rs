@@ -14,10 +14,13 @@ use super::applier::Applier;
 use super::command::{argument, explained};
 use super::form::Form;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
-use super::target::{AS_STARTED, compose_command, scale_to_zero};
+use super::start_variables::NodeStarts;
+use super::target::{AS_STARTED, ComposeCall, option_words, scale_to_zero};
+use crate::base::context::revision::Revision;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use model::handling::Handling;
+use model::launch::Launch;
 use reading::source::Sources;
 
 pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
@@ -28,6 +31,9 @@ pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let is_for_one_workload = matches!(step, Apply::StopNode | Apply::StartNode)
         || step != Apply::AllAtOnce && cx.model.is_pod(node);
     let nodes = if is_for_one_workload { vec![node] } else { cx.cluster_around(node) };
+    if uses_compose(cx.model, node) {
+        return explained(with_compose(cx.model, cx.sources, cx.running, node, &nodes, step));
+    }
     explained(in_revision(cx.model, cx.sources, node, &nodes, step))
 }
 
@@ -42,7 +48,7 @@ pub(super) fn in_revision(
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
         Form::Compose if is_in_swarm(model, node) => with_swarm(step),
-        Form::Compose => with_compose(model, node, step, &shared_command(model, sources, nodes)),
+        Form::Compose => with_compose(model, sources, None, node, nodes, step),
         Form::DockerRun | Form::Workflow => with_docker(model, node, step),
         Form::Host => on_hosts(node, step),
         Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
@@ -61,28 +67,58 @@ pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
     model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
 }
 
-/// `docker compose` with its options, or with a blank if they differ between the nodes.
-fn shared_command(model: &Model, sources: &Sources, nodes: &[&Node]) -> String {
-    match distinct(nodes.iter().map(|node| compose_command(model, sources, node))).as_slice() {
+pub(super) fn uses_compose(model: &Model, node: &Node) -> bool {
+    Form::in_revision(model, node) == Form::Compose && !is_in_swarm(model, node)
+}
+
+/// The options for Compose, or a blank if they differ between the nodes.
+fn shared_options(model: &Model, sources: &Sources, nodes: &[&Node]) -> String {
+    match distinct(nodes.iter().map(|node| option_words(model, sources, node))).as_slice() {
         [Some(only)] => only.clone(),
-        _ => "docker compose OPTIONS".to_owned(),
+        _ => " OPTIONS".to_owned(),
     }
 }
 
+/// How these nodes were started in the revision that runs. `None` if it has none of them.
+fn earlier_starts<'m>(running: &'m Revision, model: &Model, nodes: &[&Node]) -> Option<NodeStarts<'m>> {
+    let services: HashSet<_> = nodes.iter().filter_map(|node| project_and_service(model, node)).collect();
+    let is_among =
+        |old: &&Node| project_and_service(&running.model, old).is_some_and(|own| services.contains(&own));
+    let earlier = Vec::from_iter(running.model.nodes.iter().filter(is_among));
+    (!earlier.is_empty()).then(|| NodeStarts::earlier(running, &earlier))
+}
+
+/// What a service is known by in both revisions.
+fn project_and_service<'m>(model: &'m Model, node: &Node) -> Option<(&'m str, &'m str)> {
+    Some((&Launch::of(model, node)?.key, model.process(node.process?)?.name.as_str()))
+}
+
 /// `docker compose restart` would keep the old settings.
-fn with_compose(model: &Model, node: &Node, step: Apply, compose: &str) -> String {
+fn with_compose(
+    model: &Model,
+    sources: &Sources,
+    running: Option<&Revision>,
+    node: &Node,
+    nodes: &[&Node],
+    step: Apply,
+) -> String {
     let service = argument(model.process_of(node).map_or("", |process| process.name.as_str()), "SERVICE");
+    let (options, starts) = (shared_options(model, sources, nodes), NodeStarts::new(model, sources, nodes));
+    let earlier = running.and_then(|running| earlier_starts(running, model, nodes));
+    let ComposeCall { command: old, reminder: for_old } =
+        ComposeCall::new(&options, earlier.as_ref().unwrap_or(&starts));
+    let ComposeCall { command: new, reminder: for_new } = ComposeCall::new(&options, &starts);
     match step {
         Apply::AllAtOnce => format!(
-            "Stop all nodes. On each host, run `{compose} stop` {AS_STARTED}. When all have stopped, run \
-             `{compose} up -d` in the same way."
+            "Stop all nodes. On each host, run `{old} stop` {AS_STARTED}{for_old}. When all have stopped, run \
+             `{new} up -d` in the same way{for_new}."
         ),
         Apply::WithoutRestart => {
-            format!("Apply this change: run `{compose} up -d --no-deps SERVICE` {AS_STARTED}.")
+            format!("Apply this change: run `{new} up -d --no-deps SERVICE` {AS_STARTED}{for_new}.")
         }
-        Apply::StopNode => format!("Stop {node}: run `{compose} stop {service}` {AS_STARTED}."),
+        Apply::StopNode => format!("Stop {node}: run `{old} stop {service}` {AS_STARTED}{for_old}."),
         Apply::StartNode => format!(
-            "Start {node} from the new files: run `{compose} up -d --no-deps {service}` {AS_STARTED}."
+            "Start {node} from the new files: run `{new} up -d --no-deps {service}` {AS_STARTED}{for_new}."
         ),
     }
 }

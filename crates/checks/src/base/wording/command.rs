@@ -69,12 +69,14 @@ pub(crate) fn kubectl(namespace: Option<&str>) -> String {
 /// `text`, and a sentence on the blanks in its code that it does not explain itself.
 pub(crate) fn explained(text: String) -> String {
     let is_gap = |c: char| c.is_ascii() && !c.is_ascii_alphanumeric() && c != '_';
-    let words = |first| text.split('`').skip(first).step_by(2).flat_map(|part| part.split(is_gap));
+    let parts = |first| text.split('`').skip(first).step_by(2);
+    let code = parts(1).flat_map(around_variables).flat_map(|part| part.split(is_gap));
+    let prose = || parts(0).flat_map(|part| part.split(is_gap));
 
     let mut parts = Vec::new();
-    for word in reading::sort::distinct(words(1)) {
+    for word in reading::sort::distinct(code) {
         if let Some((blank, meaning)) = BLANKS.iter().find(|(blank, _)| *blank == word)
-            && !words(0).any(|prose| prose == word)
+            && !prose().any(|own| own == word)
         {
             parts.push(format!("{blank} with {meaning}"));
         }
@@ -84,4 +86,10 @@ pub(crate) fn explained(text: String) -> String {
         [only] => format!("{text} Replace {only}."),
         [others @ .., last] => format!("{text} Replace {}, and {last}.", others.join(", ")),
     }
+}
+
+/// The parts of a command before and behind the variables for Compose. `HOST=kafka1` has no blank.
+fn around_variables(code: &str) -> [&str; 2] {
+    let Some((lead, rest)) = code.split_once(" docker compose") else { return [code, ""] };
+    [lead.split_once("\"$(").map_or("", |(outer, _)| outer), rest]
 }

@@ -21,6 +21,7 @@ pub(crate) mod probe;
 mod run_tool;
 pub(crate) mod save_state;
 pub(crate) mod set_key;
+mod start_variables;
 pub(crate) mod supply;
 mod target;
 mod tools;

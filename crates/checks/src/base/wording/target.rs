@@ -1,6 +1,7 @@
 //! The options that lead `docker compose` and `kubectl` to a node.
 
 use super::command::{kubectl, object_name, path_or};
+use super::start_variables::{NodeStarts, StartVariables};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
 use model::deployer;
@@ -14,15 +15,40 @@ use reading::source::Sources;
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
 
-/// `docker compose`, with the options of its script on the host, or else with what it does not find by itself in the
-/// folder of the project.
+/// `docker compose` with all that leads it to the right project and stage.
+pub(super) struct ComposeCall {
+    /// `DIR=prod docker compose -p shop`
+    pub(super) command: String,
+    /// The end of its sentence: `, after you export TOKEN (deploy.sh:3)`. Empty if the command has everything.
+    pub(super) reminder: String,
+}
+
+impl ComposeCall {
+    pub(super) fn new(options: &str, starts: &NodeStarts<'_>) -> ComposeCall {
+        let StartVariables { assignments, profiles, to_export } =
+            starts.variables(|option| options.split(' ').any(|word| word == option));
+        ComposeCall {
+            command: format!("{assignments}docker compose{options}{profiles}"),
+            reminder: to_export.map(|what| format!(", after you export {what}")).unwrap_or_default(),
+        }
+    }
+}
+
+/// The command of a [`ComposeCall`] for one node.
 pub(super) fn compose_command(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
+    let options = option_words(model, sources, node)?;
+    Some(ComposeCall::new(&options, &NodeStarts::new(model, sources, &[node])).command)
+}
+
+/// The options of the node's script on the host, or else what Compose does not find by itself in the folder of the
+/// project. Each has a space before it.
+pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
     let project = model.deployment_of(node.process)?;
-    let mut command = "docker compose".to_owned();
     let options = match ProjectName::of(model, node).and_then(|name| name.site.as_ref()) {
         Some(site) => site.options.clone(),
         None => compose_options(model, sources, project, node, Some(&project.folder)),
     };
+    let mut words = String::new();
     for (option, value) in options {
         let blank = match option {
             "-p" => "PROJECT",
@@ -30,9 +56,9 @@ pub(super) fn compose_command(model: &Model, sources: &Sources, node: &Node) -> 
             "--env-file" => "ENV_FILE",
             _ => "PATH",
         };
-        command += &format!(" {option} {}", path_or(&value, blank));
+        words += &format!(" {option} {}", path_or(&value, blank));
     }
-    Some(command)
+    Some(words)
 }
 
 /// Each option with its value, for what Compose does not find by itself when it starts in `folder`, or else in
@@ -54,7 +80,9 @@ pub(super) fn compose_options(
     let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
     let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));
     // Without `-f`, the override file or `COMPOSE_FILE` may start another stage.
-    if Stage::of(model, node).is_some() || !files.iter().all(|name| compose::is_default_file(name)) {
+    let has_choice =
+        Stage::of(model, node).is_some() || NodeStarts::new(model, sources, &[node]).name_files();
+    if has_choice || !files.iter().all(|name| compose::is_default_file(name)) {
         options.extend(files.into_iter().map(|name| ("-f", name)));
     }
     // Compose only finds the `.env` of a home when it starts there.

@@ -1,9 +1,9 @@
 //! Finds `docker compose up` and `down` in a routine, and the project that each is for.
 
-use std::collections::BTreeMap;
+use std::rc::Rc;
 
+use super::exports::{Export, Exports, Shells, WRAPPERS};
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use crate::shared::routines::{Purpose, Routine, Shell, assigned_name};
 use model::launch::StartOptions;
 use reading::compose::{self, Basis, CommandLine};
@@ -18,7 +18,7 @@ pub(super) struct Projects {
 }
 
 /// One call of Compose.
-pub(super) struct Call {
+pub(crate) struct Call {
     pub(super) project: FileId,
     pub(super) verb: Verb,
     /// The word to point at.
@@ -38,12 +38,23 @@ pub(super) enum Verb {
 }
 
 /// What a routine does.
-pub(super) enum Action {
+pub(crate) enum Action {
     Call(Call),
     /// It runs the target of make with this name.
     Make(String),
     /// It runs the script with this path.
     Script(String),
+}
+
+/// A command that hands its variables to Compose, or to other routines.
+pub(crate) struct Handover {
+    /// For Compose, its verb.
+    pub(crate) place: Span,
+    pub(crate) compose: Option<compose::Command>,
+    pub(crate) others: Vec<Action>,
+    pub(crate) exports: Rc<Exports>,
+    /// Where it may run, the likeliest first.
+    pub(crate) folders: Vec<String>,
 }
 
 impl Projects {
@@ -103,8 +114,22 @@ pub(super) fn commands(sources: &Sources, routine: &Routine) -> Vec<compose::Com
         let mut state = State::new(sources, routine, shell);
         for command in shell.commands() {
             state.follow(command);
-            state.note_exports(command);
+            state.shells.follow(command);
             found.extend(state.compose_command(routine, command));
+        }
+    }
+    found
+}
+
+/// All commands of a routine that may lead to Compose, also those in branches.
+pub(crate) fn handovers(sources: &Sources, routine: &Routine) -> Vec<Handover> {
+    let mut found = Vec::new();
+    for shell in &routine.shells {
+        let mut state = State::new(sources, routine, shell);
+        for command in shell.commands() {
+            state.follow(command);
+            state.shells.follow(command);
+            found.extend(state.handover(routine, command));
         }
     }
     found
@@ -117,32 +142,31 @@ struct State<'s> {
     /// Where it has gone from the folder in which it began.
     folder: String,
     project_name: Option<String>,
-    /// What it certainly exports, as far as the values are known.
-    exports: BTreeMap<String, (Text, Text)>,
+    shells: Shells,
 }
 
 impl<'s> State<'s> {
     fn new(sources: &'s Sources, routine: &Routine, shell: &Shell) -> State<'s> {
         let (file, folder) = (sources.name(routine.file), path_in("", &shell.folder));
-        State { sources, file, folder, project_name: shell.project_name.clone(), exports: BTreeMap::new() }
+        State { sources, file, folder, project_name: shell.project_name.clone(), shells: Shells::default() }
     }
 
-    fn note_exports(&mut self, command: &Command) {
-        if command.program() == "unset" {
-            command.texts().for_each(|name| _ = self.exports.remove(name));
+    fn handover(&self, routine: &Routine, command: &Command) -> Option<Handover> {
+        let (compose, others) = (self.compose_command(routine, command), self.other_routines(command));
+        if compose.is_none() && others.is_empty() {
+            return None;
         }
-        for (name, value) in
-            command.assignments.iter().filter(|_| command.is_export || command.words.is_empty())
-        {
-            let is_exported = self.exports.remove(name.as_str()).is_some() || command.is_export;
-            if is_exported && !command.is_conditional && command.hosts.is_empty() && value.known().is_some() {
-                self.exports.insert(name.to_string(), (name.clone(), value.clone()));
-            }
+        let mut exports = self.shells.exports_for(command);
+        if matches!(others.first(), Some(Action::Make(_))) {
+            Rc::make_mut(&mut exports).add_arguments(command);
         }
+        let place =
+            compose.as_ref().and_then(|call| call.place).or(command.words.last().map(|word| word.span))?;
+        Some(Handover { place, compose, others, exports, folders: self.folders() })
     }
 
     fn compose_command(&self, routine: &Routine, command: &Command) -> Option<compose::Command> {
-        let start = first_word(command).filter(|_| !command.delegates)?;
+        let start = self.first_word(command).filter(|_| !command.delegates)?;
         let mut words = Vec::from_iter(command.texts().skip(start));
         let is_variable = self.runs_variable(command, "COMPOSE");
         if is_variable {
@@ -162,23 +186,14 @@ impl<'s> State<'s> {
             (self.file.to_owned(), routine.name.clone(), self.folders());
         found.place = command.words.get(start + line.verb).map(|word| word.span);
 
-        // Neither ssh nor sudo passes variables on.
-        let gets_exports = command.hosts.is_empty() && !self.has_sudo(command);
-        let mut variables = if gets_exports { self.exports.clone() } else { BTreeMap::new() };
-        variables.extend(command.assignments.iter().map(|pair| (pair.0.to_string(), pair.clone())));
-        for (name, value) in variables.into_values() {
-            found.set(name.as_str(), value.as_str());
-            found.variables.extend(value.known().is_some().then_some((name, value)));
+        for Export { name, value, .. } in self.shells.exports_for(command).certain() {
+            // The known part of a path right before the command still says something about its files.
+            if value.known().is_some() || command.span.contains(name.span()) {
+                found.set(name.as_str(), value.as_str());
+            }
+            found.variables.extend(value.known().map(|_| (name.clone(), value.clone())));
         }
         Some(found)
-    }
-
-    /// The parser leaves it out of the words.
-    fn has_sudo(&self, command: &Command) -> bool {
-        let before =
-            self.sources.file(command.span.file).bytes().get(..command.span.range().end).unwrap_or_default();
-        let line = before.rsplit(|byte| b"\n;&".contains(byte)).next().unwrap_or_default();
-        has_any(line, &["sudo "]) && !has_any(line, &["sudo -E"])
     }
 
     fn follow(&mut self, command: &Command) {
@@ -205,7 +220,7 @@ impl<'s> State<'s> {
     }
 
     fn call(&self, projects: &Projects, command: &Command, is_conditional: bool) -> Option<Call> {
-        let start = first_word(command)?;
+        let start = self.first_word(command)?;
         let mut words = Vec::from_iter(command.texts().skip(start));
 
         // `$(COMPOSE) up`: the variable may have options, too.
@@ -267,15 +282,16 @@ impl<'s> State<'s> {
         let Some(first) = command.words.first() else { return false };
         first.text.slice().is_all_hole() && self.sources.text(first.span).to_ascii_uppercase().contains(part)
     }
-}
 
-/// The position of the program, after one that only starts it.
-fn first_word(command: &Command) -> Option<usize> {
-    match command.program() {
-        "env" | "exec" | "nohup" | "sudo" | "time" | "timeout" => {
-            command.texts().position(|word| word.ends_with("compose") || word == "stack")
+    /// The position of the program, after one that only starts it.
+    fn first_word(&self, command: &Command) -> Option<usize> {
+        // What the parser leaves of `env $(cat prod.env) docker compose up`.
+        let is_behind_variables = matches!(command.words.as_slice(), [first, second, ..]
+            if first.text.slice().is_all_hole() && second.text.as_str() == "docker" && self.sources.text(first.span).contains(' '));
+        if is_behind_variables || WRAPPERS.contains(&command.program()) {
+            return command.texts().position(|word| word.ends_with("compose") || word == "stack");
         }
-        _ => Some(0),
+        Some(0)
     }
 }
 

@@ -1,7 +1,8 @@
 //! The calls of Compose in scripts, makefiles, units and pipelines: which files they start, and which disks their `-p` and `--env-file` choose.
 
-mod calls;
+pub(crate) mod calls;
 mod deploys;
+pub(crate) mod exports;
 mod reread;
 
 use std::sync::Arc;
@@ -69,18 +70,18 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
 }
 
+/// A file needs one of these words to start Compose. Only a comparison follows one routine into another.
+pub(crate) fn signs_of_start(reader: &Reader<'_>) -> &'static [&'static str] {
+    if reader.options.is_compared { &["compose", "COMPOSE", "make ", ".sh"] } else { &["compose", "COMPOSE"] }
+}
+
 fn routines_of(
     reader: &Reader<'_>,
     model: &Model,
     projects: &Projects,
     candidates: &[(Candidate, FileId)],
 ) -> Vec<Read> {
-    // Only a comparison follows one routine into another.
-    let words: &[&str] = if reader.options.is_compared {
-        &["compose", "COMPOSE", "make ", ".sh"]
-    } else {
-        &["compose", "COMPOSE"]
-    };
+    let words = signs_of_start(reader);
     let of_projects = model.files_of_deployments();
 
     let mut all = Vec::new();
@@ -159,7 +160,8 @@ fn add_launches(
             reread::rename(reader, project, starts.first(), name);
         }
 
-        let mut launch = Launch { key, options, ..Launch::default() };
+        let own_commands = own.iter().map(|(_, call)| call.place).collect();
+        let mut launch = Launch { key, options, own_commands, ..Launch::default() };
         if is_compared {
             launch.deploys = deploys.get(first).cloned().unwrap_or_default();
             launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();

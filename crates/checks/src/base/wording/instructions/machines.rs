@@ -2,15 +2,15 @@
 
 use super::Instructions;
 use crate::base::changes::transition::{Action, Step};
-use crate::base::context::revision::Revision;
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
-use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, with_cp_ansible};
+use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::{KafkaSteps, has_format_step};
-use crate::base::wording::target::{AS_STARTED, compose_command};
+use crate::base::wording::start_variables::NodeStarts;
+use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 use model::project_name::ProjectName;
@@ -55,12 +55,9 @@ impl Instructions<'_> {
 
     /// What to know before a command of Compose in this step. Files never show all of its options.
     pub(super) fn about_compose(&self, step: &Step<'_>) -> Option<String> {
-        let uses_compose = |revision: &Revision, node: &Node| {
-            Form::in_revision(&revision.model, node) == Form::Compose && !is_in_swarm(&revision.model, node)
-        };
         let has_command = |node: &NodeChange<'_>| match (step.action, node.before, node.after) {
-            (Action::Stop, Some(old), Some(_)) => uses_compose(self.before, old),
-            (_, _, new) => new.is_some_and(|new| uses_compose(self.after, new)),
+            (Action::Stop, Some(old), Some(_)) => uses_compose(&self.before.model, old),
+            (_, _, new) => new.is_some_and(|new| uses_compose(&self.after.model, new)),
         };
 
         step.nodes.iter().any(has_command).then(|| {
@@ -166,14 +163,16 @@ impl Instructions<'_> {
             return first.process.map(|_| format!(": run `docker stop {containers}`"));
         }
 
-        let mut words = vec![compose_command(model, &self.before.report.sources, first)?];
-        words.push("stop".to_owned());
+        let options = option_words(model, &self.before.report.sources, first)?;
+        let ComposeCall { command, reminder } =
+            ComposeCall::new(&options, &NodeStarts::earlier(self.before, nodes));
+        let mut words = vec![command, "stop".to_owned()];
         for node in nodes {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{}{files}", words.join(" "), place(model, first)))
+        Some(format!(": run `{}`{}{files}{reminder}", words.join(" "), place(model, first)))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -185,8 +184,10 @@ impl Instructions<'_> {
     /// `docker compose restart` would keep the old variables.
     fn with_compose(&self, group: &[NodeChange<'_>], nodes: &[&Node]) -> Option<String> {
         let (model, new) = (&self.after.model, *nodes.first()?);
-        let mut words = vec![compose_command(model, &self.after.report.sources, new)?];
-        words.push("up -d --no-deps".to_owned());
+        let sources = &self.after.report.sources;
+        let ComposeCall { command, reminder } =
+            ComposeCall::new(&option_words(model, sources, new)?, &NodeStarts::new(model, sources, nodes));
+        let mut words = vec![command, "up -d --no-deps".to_owned()];
         if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
         }
@@ -197,7 +198,7 @@ impl Instructions<'_> {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
 
-        let start = format!("run `{}`{}", words.join(" "), place(model, new));
+        let start = format!("run `{}`{}{reminder}", words.join(" "), place(model, new));
         let renamed = group.iter().filter(|node| self.is_renamed(node)).filter_map(|node| node.before);
         let removals = distinct(renamed.map(|old| self.remove_container(old))).join(" and run ");
         if removals.is_empty() {

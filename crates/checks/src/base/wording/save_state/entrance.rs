@@ -6,6 +6,7 @@ use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
 use crate::base::wording::apply::is_in_swarm;
 use crate::base::wording::form::Form;
+use crate::base::wording::start_variables::{NodeStarts, StartVariables};
 use crate::base::wording::target::{compose_options, namespace};
 use crate::base::wording::tools::is_made_up;
 use model::{Operator, Phase};
@@ -73,7 +74,7 @@ impl Entrance<'_> {
 
     fn in_container(&self, preamble: &mut Preamble) -> String {
         self.name_host(preamble);
-        match self.with_compose("exec -T") {
+        match self.with_compose("exec -T", preamble) {
             Some(command) => command,
             None => format!("docker exec {}", self.container(preamble)),
         }
@@ -84,7 +85,7 @@ impl Entrance<'_> {
         preamble
             .note("Its image has no tools, so they run in a temporary container that shares its network.");
 
-        let container = match self.with_compose("ps -q") {
+        let container = match self.with_compose("ps -q", preamble) {
             Some(command) => format!("\"$({command} </dev/null)\""),
             None => self.container(preamble),
         };
@@ -97,18 +98,23 @@ impl Entrance<'_> {
     }
 
     /// The command that does `action` with the broker's service, if Compose runs it from these files.
-    fn with_compose(&self, action: &str) -> Option<String> {
+    fn with_compose(&self, action: &str, preamble: &mut Preamble) -> Option<String> {
         let project = self.model.deployment_of(self.node.process)?;
         let service = self.model.process_of(self.node)?.name.as_str();
         if self.form() != Form::Compose || is_in_swarm(self.model, self.node) || !is_name(service) {
             return None;
         }
 
-        let mut words = vec!["docker compose".to_owned()];
-        for (option, file) in compose_options(self.model, self.sources, project, self.node, None) {
-            words.push(format!("{option} {}", quoted(&file)));
+        let options = compose_options(self.model, self.sources, project, self.node, None);
+        let StartVariables { assignments, profiles, to_export } =
+            NodeStarts::new(self.model, self.sources, &[self.node])
+                .variables(|wanted| options.iter().any(|(option, _)| *option == wanted));
+        if let Some(what) = to_export {
+            preamble.note(format!("For Compose, first export {what}."));
         }
-        Some(format!("{} {action} {}", words.join(" "), quoted(service)))
+        let options =
+            String::from_iter(options.iter().map(|(option, file)| format!(" {option} {}", quoted(file))));
+        Some(format!("{assignments}docker compose{options}{profiles} {action} {}", quoted(service)))
     }
 
     fn container(&self, preamble: &mut Preamble) -> String {

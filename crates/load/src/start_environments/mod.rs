@@ -1,0 +1,168 @@
+//! Works out which variables and profiles each start gives to a Compose project with nodes, for the commands that kraftlint prints.
+
+mod collector;
+mod inherited;
+mod routes;
+mod uses;
+
+use std::rc::Rc;
+
+use crate::shared::prelude::*;
+use crate::shared::routines::Routine;
+use collector::Collector;
+use model::inferred::Inferred;
+use model::stage::Stages;
+use model::start_environment::StartEnvironment;
+use model::{DeploymentRef, Platform};
+use reading::compose::{Basis, Start};
+use routes::Routes;
+use uses::Uses;
+
+/// A Compose project with nodes, and what is known about all starts.
+struct Project<'p, 'r> {
+    reader: &'p Reader<'r>,
+    model: &'p Model,
+    routes: &'p Routes<'p>,
+    deployment: &'p Deployment,
+    uses: Uses,
+}
+
+pub(crate) fn add(reader: &Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
+    let started =
+        Vec::from_iter(model.deployments.refs().filter(|at| may_have_variables(reader, model, *at)));
+    if started.is_empty() {
+        return;
+    }
+    let routines = routines_in(reader, model, files);
+    let mut routes = Routes::default();
+    for (role, of_file) in &routines {
+        of_file.iter().for_each(|routine| routes.add(&reader.sources, *role, routine));
+    }
+
+    let mut all = HashMap::default();
+    for at in started {
+        let Some(deployment) = model.deployments.get(at) else { continue };
+        let uses = Uses::find(&reader.sources, deployment);
+        all.insert(
+            at,
+            Project { reader, model, routes: &routes, deployment, uses }.environments(original(model, at)),
+        );
+    }
+    StartEnvironment::record(model, all);
+}
+
+fn may_have_variables(reader: &Reader<'_>, model: &Model, at: DeploymentRef) -> bool {
+    let is_compose =
+        model.deployments.get(at).is_some_and(|project| matches!(project.platform, Platform::Compose));
+    let options = reader.options.compose;
+    let has_start =
+        !starts(model, original(model, at)).is_empty() || !commands(model, original(model, at)).is_empty();
+    is_compose
+        && model.nodes_of(at).next().is_some()
+        && (has_start || !options.env.is_empty() || !options.profiles.is_empty())
+}
+
+/// The project whose starts count. A host that lacks a stage is read once more for it, and that copy has none.
+fn original(model: &Model, at: DeploymentRef) -> DeploymentRef {
+    let stage = Stages::of(model).all.get(&at).filter(|_| starts(model, at).is_empty());
+    stage.map_or(at, |stage| stage.first)
+}
+
+fn starts(model: &Model, at: DeploymentRef) -> &[Start] {
+    Stages::of(model).starts.get(&at).map_or(&[], |starts| &starts.all)
+}
+
+/// The word `up` of each parsed command that starts the project.
+fn commands(model: &Model, at: DeploymentRef) -> Vec<Span> {
+    let of_launch = Inferred::of(model).launches.get(&at).into_iter().flat_map(|launch| &launch.own_commands);
+    let of_starts = starts(model, at).iter().filter(|start| start.basis != Basis::Mentioned);
+    distinct(of_starts.filter_map(|start| start.place).chain(of_launch.copied()))
+}
+
+fn routines_in(
+    reader: &Reader<'_>,
+    model: &Model,
+    files: &[(Candidate, FileId)],
+) -> Vec<(Role, Rc<[Routine]>)> {
+    let (words, of_projects) =
+        (crate::platform::launch::signs_of_start(reader), model.files_of_deployments());
+    let may_start = |(candidate, file): &&(Candidate, FileId)| {
+        let may_have_commands = candidate.role != Role::Yaml
+            || reader.options.is_compared
+            || by_name::has_commands(&candidate.path);
+        may_have_commands && !of_projects.contains(file) && reader.mentions(*file, words)
+    };
+    files.iter().filter(may_start).map(|(one, file)| (one.role, reader.routines(one.role, *file))).collect()
+}
+
+impl Project<'_, '_> {
+    /// One for each start of the project `at`.
+    fn environments(&self, at: DeploymentRef) -> Vec<StartEnvironment> {
+        let mut all =
+            Vec::from_iter(commands(self.model, at).into_iter().filter_map(|up| self.of_command(up)));
+        let has_command = !all.is_empty();
+        for start in starts(self.model, at).iter().filter(|start| start.place.is_none()) {
+            // A guide often shortens the command of a script.
+            let is_described = start.basis == Basis::Described && !has_command;
+            if is_described || start.basis == Basis::User || !start.variables.is_empty() {
+                all.push(self.of_unparsed_start(start));
+            }
+        }
+        if all.is_empty() || self.has_first_command(at) {
+            let profiles = self.reader.options.compose.profiles.clone();
+            all.push(self.of_unparsed_start(&Start { profiles, ..Start::default() }));
+        }
+        all
+    }
+
+    /// Did the earlier revision have the project, but no command for it? Then its cluster may run with other variables.
+    fn has_first_command(&self, at: DeploymentRef) -> bool {
+        let (Some(earlier), Some(was)) =
+            (self.reader.options.earlier, Stages::of(self.model).earlier.get(&at))
+        else {
+            return false;
+        };
+        commands(earlier.model, *was).is_empty()
+            && starts(earlier.model, *was).iter().all(|start| start.variables.is_empty())
+    }
+
+    fn of_command(&self, up: Span) -> Option<StartEnvironment> {
+        let (command, route) = self.routes.to_compose.get(&up)?;
+        let mut collector = Collector::new(self.reader, self.deployment, &self.uses);
+        collector.add_route(route, true);
+        if !route.exports.is_cut_off {
+            for caller in self.routes.callers(&self.reader.sources, route) {
+                collector.add_route(caller, false);
+            }
+        }
+
+        let is_service =
+            |word: &&String| self.deployment.processes.iter().any(|one| one.name.as_str() == *word);
+        let services = command.services.iter().filter(is_service).cloned().collect();
+        Some(StartEnvironment {
+            profiles: command.profiles.clone(),
+            services,
+            ..self.with_options(collector)
+        })
+    }
+
+    /// For a start from a guide or from the settings.
+    fn of_unparsed_start(&self, start: &Start) -> StartEnvironment {
+        let mut collector = Collector::new(self.reader, self.deployment, &self.uses);
+        for (name, value) in &start.variables {
+            collector.add_variable(name.as_str(), Some(value), name.span(), true);
+        }
+        collector.settle();
+        StartEnvironment { profiles: start.profiles.clone(), ..self.with_options(collector) }
+    }
+
+    /// Adds the names of `--env`. Its values may be stand-ins, or those of one host.
+    fn with_options(&self, mut collector: Collector<'_, '_>) -> StartEnvironment {
+        if let Some(file) = self.reader.sources.find("--env") {
+            for (name, _) in &self.reader.options.compose.env {
+                collector.add_variable(name, None, Span::new(file, 0..0), false);
+            }
+        }
+        collector.finish()
+    }
+}

@@ -1,0 +1,64 @@
+//! What Compose gets from the shell when a project is started. A printed command needs the same.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use reading::source::Span;
+use reading::text::Text;
+
+/// The variables and profiles of one `docker compose up`.
+#[derive(Debug, Default)]
+pub struct StartEnvironment {
+    /// The variables that Compose uses for the project. If branches set one, it is here once for each.
+    pub variables: Vec<StartVariable>,
+    /// The files and programs from which the shell may get further variables.
+    pub sources: Vec<VariableSource>,
+    /// `--profile`, or `COMPOSE_PROFILES`. They may have holes.
+    pub profiles: Vec<String>,
+    /// The services of the project that the command names; none for all.
+    pub services: Vec<String>,
+}
+
+/// A variable that a start gives to Compose.
+#[derive(Debug)]
+pub struct StartVariable {
+    /// Its name.
+    pub name: String,
+    /// `None` unless the shell sets it to a known text. The values of make and of pipelines are not read.
+    pub value: Option<Text>,
+    /// Where it is set.
+    pub place: Span,
+    /// False if the start may also run without it.
+    pub is_certain: bool,
+    /// Where the files of the project use it.
+    pub uses: Arc<[VariableUse]>,
+}
+
+/// A place where Compose fills in a variable.
+#[derive(Debug)]
+pub struct VariableUse {
+    /// Its line. If that has no key, the line above is included.
+    pub context: Arc<str>,
+    /// The place of `$NAME` or `${NAME:-default}` in there.
+    pub reference: Range<usize>,
+}
+
+impl VariableUse {
+    /// Its context as it reads with this value.
+    pub fn filled_in(&self, value: &str) -> String {
+        let before = self.context.get(..self.reference.start).unwrap_or_default();
+        let after = self.context.get(self.reference.end..).unwrap_or_default();
+        format!("{before}{value}{after}")
+    }
+}
+
+/// A command such as `source prod.env`, which may set any variable.
+#[derive(Debug)]
+pub struct VariableSource {
+    /// The file that it reads, if that is known.
+    pub file: Option<String>,
+    /// The command.
+    pub place: Span,
+    /// False if the start may also run without it.
+    pub is_certain: bool,
+}
