@@ -1,6 +1,7 @@
 //! One module for each kind of test, and shared code.
 
 mod accounted;
+mod added_nodes;
 mod adoption;
 mod advice;
 mod ansible;
@@ -130,6 +131,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
     trials.extend(start_variables::trials());
+    trials.extend(added_nodes::trials());
     trials.extend(gate::trials());
     trials.extend(stages::trials());
     trials.extend(project_names::trials());

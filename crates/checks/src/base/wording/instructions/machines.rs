@@ -1,6 +1,7 @@
 //! Steps for containers and hosts, which the user takes node by node.
 
 use super::Instructions;
+use super::formatting::Formatting;
 use crate::base::changes::transition::{Action, Step};
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::compose_name;
@@ -8,7 +9,7 @@ use crate::base::prelude::*;
 use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
-use crate::base::wording::kafka_steps::{KafkaSteps, has_format_step};
+use crate::base::wording::kafka_steps::KafkaSteps;
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
@@ -83,7 +84,10 @@ impl Instructions<'_> {
 
     /// A command that waits for one new controller would never end.
     fn start_together(&self, action: Action, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
-        let (Action::Start, Some(one), Some(other)) = (action, one.after, other.after) else { return false };
+        if action != Action::Start || self.formatting(one) != self.formatting(other) {
+            return false;
+        }
+        let (Some(one), Some(other)) = (one.after, other.after) else { return false };
         match [one, other].map(|node| Form::in_revision(&self.after.model, node)) {
             [Form::Compose, Form::Compose] => {
                 one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
@@ -121,12 +125,12 @@ impl Instructions<'_> {
         let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
         Some(match Form::in_revision(model, new) {
             Form::CpAnsible | Form::Workflow => return None,
-            Form::Ansible => with_ansible(action, &nodes),
+            Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
             Form::Compose if is_in_swarm(model, new) => {
                 format!("run {DEPLOY_STACK} with the changes of no other service")
             }
             Form::Compose => self.with_compose(group, &nodes)?,
-            Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
+            Form::Host => self.on_host(action, new, &self.formatting(first)),
             _ if first.before.is_none() => "use its `docker run`".to_owned(),
             _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
         })
@@ -221,7 +225,14 @@ impl Instructions<'_> {
         argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
 
-    fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
+    fn formatting(&self, node: &NodeChange<'_>) -> Formatting {
+        match (node.before, node.after) {
+            (None, Some(new)) => Formatting::of_added(self.after, new),
+            _ => Formatting::TakenCareOf,
+        }
+    }
+
+    fn on_host(&self, action: Action, new: &Node, formatting: &Formatting) -> String {
         let verb = if action == Action::Restart { "restart" } else { "start" };
         let start = match self.unit(new) {
             Some(unit) => {
@@ -230,10 +241,10 @@ impl Instructions<'_> {
             None => format!("{verb} Kafka"),
         };
 
-        if is_added && new.is_kraft() && new.formats.is_empty() && !has_format_step(new) {
-            return format!("install the files, format the storage with the cluster's id, and {start}");
+        match formatting.step() {
+            Some(format) => format!("install the files, {format}, and {start}"),
+            None => format!("install the new files, and {start}"),
         }
-        format!("install the new files, and {start}")
     }
 
     /// The systemd unit that starts a node. A template needs the name of an instance.
@@ -264,13 +275,16 @@ fn place(model: &Model, node: &Node) -> String {
     }
 }
 
-fn with_ansible(action: Action, nodes: &[&Node]) -> String {
+fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
     let hosts = nodes
         .iter()
         .map(|node| node.host.as_ref().map_or("HOST".into(), |host| argument(&host.name, "HOST")));
     let verb = if action == Action::Restart { "restarts" } else { "starts" };
-    format!(
-        "run the playbook with `--limit {}`, and check that Kafka {verb}",
-        Vec::from_iter(hosts).join(",")
-    )
+    let run = format!("run the playbook with `--limit {}`", Vec::from_iter(hosts).join(","));
+    match formatting.step() {
+        Some(format) => format!(
+            "{run}. If that leaves no meta.properties in the data directory, {format}. Then make sure that Kafka runs"
+        ),
+        None => format!("{run}, and check that Kafka {verb}"),
+    }
 }

@@ -1,5 +1,6 @@
 //! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
 
+mod formatting;
 mod machines;
 mod operators;
 mod pods;
