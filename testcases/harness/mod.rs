@@ -1,6 +1,7 @@
 //! One module for each kind of test, and shared code.
 
 mod accounted;
+mod added_nodes;
 mod adoption;
 mod advice;
 mod ansible;
@@ -22,6 +23,7 @@ mod fingerprints;
 mod firewalls;
 mod followed_plans;
 mod formats;
+mod gate;
 mod harmless;
 mod harmless_additions;
 mod hidden_variables;
@@ -86,6 +88,7 @@ mod snapshot;
 mod spares;
 mod stages;
 mod start_steps;
+mod start_variables;
 mod starts;
 mod storage;
 mod storage_tool;
@@ -127,6 +130,9 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
     trials.extend(launch::trials());
+    trials.extend(start_variables::trials());
+    trials.extend(added_nodes::trials());
+    trials.extend(gate::trials());
     trials.extend(stages::trials());
     trials.extend(project_names::trials());
     trials.extend(pasted_commands::trials(&cases));

@@ -1,16 +1,17 @@
 //! Steps for containers and hosts, which the user takes node by node.
 
 use super::Instructions;
+use super::formatting::Formatting;
 use crate::base::changes::transition::{Action, Step};
-use crate::base::context::revision::Revision;
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
-use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, with_cp_ansible};
+use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
-use crate::base::wording::kafka_steps::{KafkaSteps, has_format_step};
-use crate::base::wording::target::{AS_STARTED, compose_command};
+use crate::base::wording::kafka_steps::KafkaSteps;
+use crate::base::wording::start_variables::NodeStarts;
+use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 use model::project_name::ProjectName;
@@ -55,12 +56,9 @@ impl Instructions<'_> {
 
     /// What to know before a command of Compose in this step. Files never show all of its options.
     pub(super) fn about_compose(&self, step: &Step<'_>) -> Option<String> {
-        let uses_compose = |revision: &Revision, node: &Node| {
-            Form::in_revision(&revision.model, node) == Form::Compose && !is_in_swarm(&revision.model, node)
-        };
         let has_command = |node: &NodeChange<'_>| match (step.action, node.before, node.after) {
-            (Action::Stop, Some(old), Some(_)) => uses_compose(self.before, old),
-            (_, _, new) => new.is_some_and(|new| uses_compose(self.after, new)),
+            (Action::Stop, Some(old), Some(_)) => uses_compose(&self.before.model, old),
+            (_, _, new) => new.is_some_and(|new| uses_compose(&self.after.model, new)),
         };
 
         step.nodes.iter().any(has_command).then(|| {
@@ -86,7 +84,10 @@ impl Instructions<'_> {
 
     /// A command that waits for one new controller would never end.
     fn start_together(&self, action: Action, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
-        let (Action::Start, Some(one), Some(other)) = (action, one.after, other.after) else { return false };
+        if action != Action::Start || self.formatting(one) != self.formatting(other) {
+            return false;
+        }
+        let (Some(one), Some(other)) = (one.after, other.after) else { return false };
         match [one, other].map(|node| Form::in_revision(&self.after.model, node)) {
             [Form::Compose, Form::Compose] => {
                 one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
@@ -124,12 +125,12 @@ impl Instructions<'_> {
         let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
         Some(match Form::in_revision(model, new) {
             Form::CpAnsible | Form::Workflow => return None,
-            Form::Ansible => with_ansible(action, &nodes),
+            Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
             Form::Compose if is_in_swarm(model, new) => {
                 format!("run {DEPLOY_STACK} with the changes of no other service")
             }
             Form::Compose => self.with_compose(group, &nodes)?,
-            Form::Host => self.on_host(action, new, group.iter().all(|node| node.before.is_none())),
+            Form::Host => self.on_host(action, new, &self.formatting(first)),
             _ if first.before.is_none() => "use its `docker run`".to_owned(),
             _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
         })
@@ -166,14 +167,16 @@ impl Instructions<'_> {
             return first.process.map(|_| format!(": run `docker stop {containers}`"));
         }
 
-        let mut words = vec![compose_command(model, &self.before.report.sources, first)?];
-        words.push("stop".to_owned());
+        let options = option_words(model, &self.before.report.sources, first)?;
+        let ComposeCall { command, reminder } =
+            ComposeCall::new(&options, &NodeStarts::earlier(self.before, nodes));
+        let mut words = vec![command, "stop".to_owned()];
         for node in nodes {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{}{files}", words.join(" "), place(model, first)))
+        Some(format!(": run `{}`{}{files}{reminder}", words.join(" "), place(model, first)))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -185,8 +188,10 @@ impl Instructions<'_> {
     /// `docker compose restart` would keep the old variables.
     fn with_compose(&self, group: &[NodeChange<'_>], nodes: &[&Node]) -> Option<String> {
         let (model, new) = (&self.after.model, *nodes.first()?);
-        let mut words = vec![compose_command(model, &self.after.report.sources, new)?];
-        words.push("up -d --no-deps".to_owned());
+        let sources = &self.after.report.sources;
+        let ComposeCall { command, reminder } =
+            ComposeCall::new(&option_words(model, sources, new)?, &NodeStarts::new(model, sources, nodes));
+        let mut words = vec![command, "up -d --no-deps".to_owned()];
         if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
         }
@@ -197,7 +202,7 @@ impl Instructions<'_> {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
 
-        let start = format!("run `{}`{}", words.join(" "), place(model, new));
+        let start = format!("run `{}`{}{reminder}", words.join(" "), place(model, new));
         let renamed = group.iter().filter(|node| self.is_renamed(node)).filter_map(|node| node.before);
         let removals = distinct(renamed.map(|old| self.remove_container(old))).join(" and run ");
         if removals.is_empty() {
@@ -220,7 +225,14 @@ impl Instructions<'_> {
         argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
 
-    fn on_host(&self, action: Action, new: &Node, is_added: bool) -> String {
+    fn formatting(&self, node: &NodeChange<'_>) -> Formatting {
+        match (node.before, node.after) {
+            (None, Some(new)) => Formatting::of_added(self.after, new),
+            _ => Formatting::TakenCareOf,
+        }
+    }
+
+    fn on_host(&self, action: Action, new: &Node, formatting: &Formatting) -> String {
         let verb = if action == Action::Restart { "restart" } else { "start" };
         let start = match self.unit(new) {
             Some(unit) => {
@@ -229,10 +241,10 @@ impl Instructions<'_> {
             None => format!("{verb} Kafka"),
         };
 
-        if is_added && new.is_kraft() && new.formats.is_empty() && !has_format_step(new) {
-            return format!("install the files, format the storage with the cluster's id, and {start}");
+        match formatting.step() {
+            Some(format) => format!("install the files, {format}, and {start}"),
+            None => format!("install the new files, and {start}"),
         }
-        format!("install the new files, and {start}")
     }
 
     /// The systemd unit that starts a node. A template needs the name of an instance.
@@ -263,13 +275,16 @@ fn place(model: &Model, node: &Node) -> String {
     }
 }
 
-fn with_ansible(action: Action, nodes: &[&Node]) -> String {
+fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
     let hosts = nodes
         .iter()
         .map(|node| node.host.as_ref().map_or("HOST".into(), |host| argument(&host.name, "HOST")));
     let verb = if action == Action::Restart { "restarts" } else { "starts" };
-    format!(
-        "run the playbook with `--limit {}`, and check that Kafka {verb}",
-        Vec::from_iter(hosts).join(",")
-    )
+    let run = format!("run the playbook with `--limit {}`", Vec::from_iter(hosts).join(","));
+    match formatting.step() {
+        Some(format) => format!(
+            "{run}. If that leaves no meta.properties in the data directory, {format}. Then make sure that Kafka runs"
+        ),
+        None => format!("{run}, and check that Kafka {verb}"),
+    }
 }

@@ -1,6 +1,7 @@
 //! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
 
 mod down_nodes;
+mod formatting;
 mod machines;
 mod operators;
 mod pods;
