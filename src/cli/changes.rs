@@ -65,7 +65,9 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     } else {
         outcome(&input, &after.report, &after.model)
     };
-    if outcome == Outcome::Clean {
+    // Workflows write their summary in this way, and leave the exit code to a second command.
+    let is_only_report = matches!(args.format, ChangesFormat::Markdown) && input.settings.fail_on.is_none();
+    if outcome == Outcome::Clean && !is_only_report {
         let on_refusal = objections.iter().find_map(Objection::why_it_passes);
         plan.notes.extend(gate::note_on_findings(&input, &after.report, &after.model).or(on_refusal));
     }

@@ -30,8 +30,10 @@ fn says_why(c: &mut Complaints) {
     for (command, least) in COMMANDS.into_iter().flat_map(|command| [(command, "error"), (command, "never")])
     {
         let (code, text) = compare(&folder, command, &["--fail-on", least]);
-        let is_said_once = text.matches(&format!("{REASON} {least}.")).count() == 1;
-        c.check(code == 0 && is_said_once, || format!("{command:?}: {text}"));
+        // That is how a workflow writes its summary, before another command fails the job.
+        let is_only_report = command.contains(&"markdown") && least == "never";
+        let notes = text.matches(&format!("{REASON} {least}.")).count();
+        c.check(code == 0 && notes == usize::from(!is_only_report), || format!("{command:?}: {text}"));
     }
 
     run::write(folder.path(), "kraftlint.toml", "fail-on = 'error'\n");

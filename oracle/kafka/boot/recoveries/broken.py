@@ -23,6 +23,8 @@ CAUGHT_UP = f"until {QUORUM} describe --replication | awk '$4 == 0' | grep -e {D
 # In seconds: how long nodes get to write their slip to disk, and how long anything else may take.
 SETTLE = 8
 PATIENCE = 180
+# A partition that was only on a lost disk may have no leader until then (leader.imbalance.check.interval.seconds).
+NEXT_ELECTION = 300
 # So that MirrorMaker starts sooner.
 SMALL_MIRROR = "offset.storage.partitions=1\nstatus.storage.partitions=1\nemit.checkpoints.enabled=false\n"
 
@@ -31,9 +33,9 @@ def server(machine: str) -> str:
     return f"{machine}/server.properties"
 
 
-def until(what: str, error: Callable[[], str]) -> None:
+def until(what: str, error: Callable[[], str], seconds: int = PATIENCE) -> None:
     """Tries again until there is no error."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + seconds
     while last := error():
         if time.monotonic() > end:
             raise Failed(what, last)
@@ -216,7 +218,8 @@ class Broken(Rollout):
     def require_health(self, only_in_copy: set[str]) -> None:
         """All nodes run in one quorum, a client can write, and each broker leads to all messages."""
         until("no topic", lambda: self.ask("kafka-a", "create").error)
-        until("writes fail", lambda: self.ask("kafka-a", "write", "last").error)
+        patience = PATIENCE + (NEXT_ELECTION if self.slip.rebuilt else 0)
+        until("writes fail", lambda: self.ask("kafka-a", "write", "last").error, patience)
         until("not in sync", lambda: self.ask("kafka-a", "in-sync", "1", "2", "3", "4").error)
         brokers = [node for node in self.nodes if self.has_role(node, "broker")]
         wanted = (self.messages() - only_in_copy) | {"orders/last/0"}

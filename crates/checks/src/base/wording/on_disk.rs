@@ -7,7 +7,8 @@
 use super::apply::is_in_swarm;
 use super::command::{argument, explained};
 use super::form::Form;
-use super::target::{AS_STARTED, compose_command};
+use super::start_variables::NodeStarts;
+use super::target::{AS_STARTED, ComposeCall, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
@@ -33,6 +34,8 @@ struct Container<'m> {
     name: &'m str,
     /// What `docker` finds it by.
     argument: String,
+    /// What that needs, as the end of a sentence.
+    condition: String,
 }
 
 /// Shows the ids on the disks of these earlier nodes. A dynamic quorum only knows the metadata directory.
@@ -81,8 +84,7 @@ fn commands(before: &Revision, nodes: &[&Node], command: impl Fn(&Access<'_>) ->
         let access = Access::to(before, node)?;
         let how = match &access.container {
             None => ", as root".to_owned(),
-            Some(container) if container.argument != container.name => format!(", {AS_STARTED}"),
-            Some(_) => String::new(),
+            Some(container) => container.condition.clone(),
         };
         hosts.add((command(&access), how), node.to_string());
     }
@@ -166,11 +168,14 @@ impl<'m> Container<'m> {
         }
         let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);
         if let Some(name) = process.instance.container_name().and_then(plain) {
-            return Some(Container { name, argument: name.to_owned() });
+            return Some(Container { name, argument: name.to_owned(), condition: String::new() });
         }
 
         let name = plain(&process.name).filter(|_| Form::in_revision(model, node) == Form::Compose)?;
-        let compose = compose_command(model, &before.report.sources, node)?;
-        Some(Container { name, argument: format!("\"$({compose} ps -aq {name})\"") })
+        let options = option_words(model, &before.report.sources, node)?;
+        let ComposeCall { command, reminder } =
+            ComposeCall::new(&options, &NodeStarts::earlier(before, &[node]));
+        let argument = format!("\"$({command} ps -aq {name})\"");
+        Some(Container { name, argument, condition: format!(", {AS_STARTED}{reminder}") })
     }
 }

@@ -34,12 +34,6 @@ impl ComposeCall {
     }
 }
 
-/// The command of a [`ComposeCall`] for one node.
-pub(super) fn compose_command(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
-    let options = option_words(model, sources, node)?;
-    Some(ComposeCall::new(&options, &NodeStarts::new(model, sources, &[node])).command)
-}
-
 /// The options of the node's script on the host, or else what Compose does not find by itself in the folder of the
 /// project. Each has a space before it.
 pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
