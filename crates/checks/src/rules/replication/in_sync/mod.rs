@@ -219,7 +219,8 @@ fn finding(
             format!("{} is {wanted}, so all {has} replicas must be in sync", pair.in_sync),
             format!("When one broker is down, {}.", pair.stops),
         ),
-        Relation::One if is_default_factor => (
+        // With fewer brokers it is the factor that is wrong, and a higher minimum would only stop more writes.
+        Relation::One if is_default_factor && all >= 3 => (
             Code::KL316,
             if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info },
             format!("min.insync.replicas is 1{}, although topics have {has} replicas", by_default(in_sync)),
