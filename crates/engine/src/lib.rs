@@ -15,7 +15,7 @@ use cluster::Model;
 use reading::source::Files;
 use report::Report;
 use rules::{Health, Revision};
-use settings::Settings;
+use settings::{Settings, Survey};
 
 /// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
 /// questions that the report does not answer. Never fails or panics: invalid input leads to findings.
@@ -43,6 +43,11 @@ pub fn lint_since(
     let run = fixes::ReportInput { before, files, roots, settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);
     now
+}
+
+/// Reads the clusters around those of a run, so that its fixes can spare them.
+pub fn survey(files: &dyn Files, roots: &[String], settings: &Settings) -> Survey {
+    rules::survey(cluster::load(files, roots, settings), settings)
 }
 
 /// Reads a revision that is only there to be compared with. Its fixes are not tried.

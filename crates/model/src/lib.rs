@@ -77,6 +77,7 @@ mod unread_files;
 mod variant;
 mod witness;
 mod workflow;
+pub mod written;
 
 pub use application::{
     Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,

@@ -20,5 +20,6 @@ pub mod policy;
 pub(crate) mod prelude;
 pub mod report;
 pub mod settings;
+pub(crate) mod survey;
 pub(crate) mod verdict;
 pub(crate) mod wording;

@@ -10,6 +10,7 @@ use crate::base::diagnostic::code::META;
 use crate::base::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use crate::base::path_base::PathBase;
 use crate::base::policy::Policy;
+pub use crate::base::survey::{Outside, Survey};
 use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
 pub use model::ClusterGroup;
@@ -201,6 +202,7 @@ pub struct Selection {
     caveats: Arc<Caveats>,
     unchanged: Arc<Unchanged>,
     history: Arc<History>,
+    outside: Arc<Outside>,
 }
 
 /// What the caller has learnt from another revision before the run.
@@ -222,6 +224,18 @@ pub fn history(settings: &Settings) -> &History {
 /// The same, to change it.
 pub fn history_mut(settings: &mut Settings) -> &mut History {
     Arc::make_mut(&mut settings.selection.history)
+}
+
+/// See [`Outside`].
+pub fn outside(settings: &Settings) -> &Outside {
+    &settings.selection.outside
+}
+
+/// `settings` for a run that knows what is `outside`.
+pub fn with_outside(settings: &Settings, outside: Outside) -> Settings {
+    let mut settings = settings.clone();
+    settings.selection.outside = Arc::new(outside);
+    settings
 }
 
 /// The source files that git knows to be the same in both revisions of this run.

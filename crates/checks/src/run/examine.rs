@@ -9,6 +9,7 @@ use super::passed_secrets::hide_passed_secrets;
 use super::report::{clusters, odd_ones};
 use super::search::{self, Searched};
 use super::table::CHECKS;
+use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
 use super::{deletions, stakes, unfilled, views};
 use crate::base::context::Context;
@@ -18,6 +19,7 @@ use crate::base::diagnostic::{self, Code, Severity};
 use crate::base::finding::{Finding, Sink};
 use crate::base::report::{self, Report, Suppressed};
 use crate::base::settings::{Detail, Settings, history};
+use crate::base::survey::Survey;
 use crate::rules::changes;
 use crate::rules::keys::mixed_versions;
 use crate::rules::platform::kubernetes::changes::leave_to_strimzi;
@@ -58,6 +60,16 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     run.tidy();
     run.add_change(of_change);
     run.report(assessed.health)
+}
+
+/// Only finds out which changes the clusters need, for a run that shares files with them.
+pub fn survey(loaded: Loaded, settings: &Settings) -> Survey {
+    let Searched { mut found, .. } = search::search(&CHECKS, &loaded, settings);
+    let _marking = marking();
+    let cx = Context::new(&loaded, settings);
+    assess(&mut found, &cx, &loaded.clusters, None);
+    let needs = needs_of_all(&cx, &Vec::from_iter(&found));
+    Survey { loaded, needs }
 }
 
 fn is_refused_by_disk(finding: &Finding) -> bool {

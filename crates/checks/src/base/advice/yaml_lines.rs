@@ -79,6 +79,12 @@ impl Scalar {
     }
 }
 
+/// The first key of a mapping, or the first item of a list.
+pub(crate) struct FirstEntry {
+    pub(crate) place: Span,
+    pub(crate) is_in_list: bool,
+}
+
 /// A file with one valid document.
 pub(crate) struct YamlFile {
     tree: Tree,
@@ -132,6 +138,21 @@ impl YamlFile {
 
     pub(crate) fn has(&self, keys: &[impl AsRef<str>]) -> bool {
         self.node(keys).is_some()
+    }
+
+    /// Does the mapping at `keys` have `key`, be it from an alias?
+    pub(crate) fn gets(&self, keys: &[&str], key: &str) -> bool {
+        self.node(keys).is_some_and(|mapping| self.tree.get(mapping, key).is_some())
+    }
+
+    /// `None` unless a mapping or a list is written out at `keys`.
+    pub(crate) fn first_entry(&self, keys: &[&str]) -> Option<FirstEntry> {
+        let (node, is_in_list) = match self.tree.kind(self.node(keys)?) {
+            Kind::Mapping(entries) => (entries.first()?.0, false),
+            Kind::Sequence(items) => (*items.first()?, true),
+            Kind::Scalar(_) | Kind::Alias(_) => return None,
+        };
+        Some(FirstEntry { place: self.tree.span(node), is_in_list })
     }
 
     pub(crate) fn text(&self, keys: &[&str]) -> Option<Text> {

@@ -63,6 +63,11 @@ impl<'m> Context<'m> {
         self.all_clusters.get(at)
     }
 
+    /// Only for the stages of a run. A check of one cluster must not look at the others.
+    pub(crate) fn clusters_with_nodes(&self) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> + use<'m> {
+        self.all_clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty())
+    }
+
     /// The settings that count for a node.
     pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
         nested::at(self.settings, homes::of_node(self.sources, node))

@@ -133,6 +133,20 @@ pub(crate) struct NewValues {
     pub(crate) moved_port: Option<MovedPort>,
 }
 
+impl NewValues {
+    /// Does its lead address more nodes than its own, as `On every broker,` does?
+    pub(crate) fn is_for_several(&self) -> bool {
+        self.lead.contains("every ")
+    }
+
+    /// Does its lead address `other`, which is in the same cluster?
+    pub(crate) fn is_for(&self, other: &Node) -> bool {
+        self.lead.contains("every node")
+            || self.lead.contains("every broker") && other.is_broker()
+            || self.lead.contains("every controller") && other.is_controller()
+    }
+}
+
 /// A port of a node that other hosts must reach.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct PortToOpen {

@@ -1,6 +1,6 @@
 //! Where Docker, Swarm and Kubernetes treat the container of a node differently.
 
-use model::{Model, Node};
+use model::{Deployment, Model, Node, Platform, ProcessRef};
 
 /// Without a `hostname`, Docker uses the id of the container. A pod has its own name.
 pub(crate) fn is_named_by_id(model: &Model, node: &Node) -> bool {
@@ -15,4 +15,9 @@ pub(crate) fn restarts_same_container(model: &Model, node: &Node) -> bool {
 /// Kubernetes refuses a number as the value of a variable.
 pub(crate) fn only_takes_strings(model: &Model, node: &Node) -> bool {
     model.is_pod(node)
+}
+
+/// The deployment of a container, if a later file can override its services, as in a Compose project.
+pub(crate) fn project_with_overlays(model: &Model, at: impl Into<Option<ProcessRef>>) -> Option<&Deployment> {
+    model.deployment_of(at).filter(|deployment| matches!(deployment.platform, Platform::Compose))
 }

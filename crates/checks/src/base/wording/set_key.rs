@@ -95,10 +95,7 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
         1 => "replace the setting with",
         _ => "replace the settings with",
     };
-    let mut what = format!("{verb} {}", these_lines(&lines));
-    if let Some(MovedPort { published, from, to }) = new.moved_port {
-        what = format!("publish \"{published}:{to}\" in place of \"{published}:{from}\", and {what}");
-    }
+    let mut what = with_moved_port(new, format!("{verb} {}", these_lines(&lines)));
     if let Some(operator) = of_operator(node) {
         what = format!("{what} under {}", operator.settings);
         if changed < lines.len() && Sample::of_node(cx, node).is_some_and(|sample| sample.is_in_braces()) {
@@ -108,6 +105,12 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
         what.push_str(home);
     }
     vec![HelpPart::Text(sentence(&new.lead, &format!("{what}:"))), HelpPart::Lines(lines)]
+}
+
+/// `what` to do with the lines of `new`, after what to do with its published port.
+pub(crate) fn with_moved_port(new: &NewValues, what: String) -> String {
+    let Some(MovedPort { published, from, to }) = new.moved_port else { return what };
+    format!("publish \"{published}:{to}\" in place of \"{published}:{from}\", and {what}")
 }
 
 /// Empty where a line of this shape has only one place to go.

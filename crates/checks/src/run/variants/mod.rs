@@ -3,6 +3,7 @@
 
 mod change;
 pub(crate) mod host_variables;
+pub(crate) mod other_clusters;
 mod overlay;
 pub(crate) mod sharing;
 pub(crate) mod stages;
@@ -14,6 +15,8 @@ use crate::base::prelude::*;
 use crate::base::wording::keep_disk;
 use change::{Change, Paste, Rewrite};
 use model::VariantKind;
+use other_clusters::reach::Reach;
+use other_clusters::redirect::spare_other_clusters;
 use sharing::Sharing;
 
 /// Moves the advice and the fix of `finding` to the files of its variant. `fits_all` says that its pods or
@@ -41,6 +44,19 @@ pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_>, finding: &mut Fi
         None if finding.code == Code::KL012 => {}
         None => finding.advice.extend(in_general(cx, sharing, finding, &changes).map(Advice::from)),
     }
+}
+
+/// The same for a finding without a variant, whose cluster may still share lines with others.
+pub(crate) fn keep_off_shared_lines<'m>(
+    cx: &'m Context<'m>,
+    reach: Option<&Reach<'m>>,
+    finding: &mut Finding,
+) {
+    if reach.is_some_and(|reach| spare_other_clusters(cx, reach, finding)) {
+        return;
+    }
+    let advice = stages::keep_off_base(cx, finding);
+    finding.advice.extend(advice.map(Advice::from));
 }
 
 fn apply(finding: &mut Finding, rewrite: Rewrite) {

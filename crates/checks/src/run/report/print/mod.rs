@@ -14,8 +14,9 @@ use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
 use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
+use crate::run::variants::other_clusters::reach::{Reach, surveyed};
 use crate::run::variants::sharing::{Sharing, Users};
-use crate::run::variants::stages::{StageNeeds, stage_of};
+use crate::run::variants::stages::stage_of;
 use clients::Clients;
 use former_names::FormerNames;
 use knowledge::script::unit_of_drop_in;
@@ -31,7 +32,6 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
     let samples: HashSet<Span> = cx.model.nodes.iter().filter_map(|node| node.sample).collect();
 
     let mut same_faults = SameFaults::default();
-    let mut stage_needs = StageNeeds::new(cx.model);
     let mut known = Vec::with_capacity(faults.len());
     for mut fault in faults {
         blamed::move_label(cx, &mut fault.first);
@@ -40,10 +40,12 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         for variant in &variants {
             same_faults.add(&fault.first, &gist, variant);
         }
-        stage_needs.add(cx, &fault.first);
         known.push((fault, gist, variants));
     }
 
+    let surveyed = surveyed(cx);
+    let reach =
+        Reach::new(cx, surveyed.as_ref(), &Vec::from_iter(known.iter().map(|(fault, ..)| &fault.first)));
     let former_names = FormerNames::new(cx.model);
     let host_variables = HostVariables::default();
     let clients = Clients::default();
@@ -56,8 +58,9 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         if finding.blame.is_some() || finding.is_founding() {
             host_variables.take_fixes(cx, finding);
         }
+        let asks_for_edit = !finding.code.is_about_change() && finding.code != Code::KL903;
         match variants.first() {
-            Some(own) if !finding.code.is_about_change() && finding.code != Code::KL903 => {
+            Some(own) if asks_for_edit => {
                 let with_fault = &same_faults.variants(finding, &gist);
                 let sharing = Sharing { sources: cx.sources, users: &users, own, with_fault };
                 let fits_all = has_same_help && is_about_one_workload(cx, finding);
@@ -65,7 +68,9 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
             }
             _ => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
         }
-        stage_needs.redirect(cx, finding);
+        if asks_for_edit && variants.is_empty() {
+            variants::keep_off_shared_lines(cx, reach.as_ref(), finding);
+        }
         if finding.former_owner.is_none() {
             finding.former_owner = former_names.owner(cx, finding);
         }

@@ -1,0 +1,104 @@
+//! The changes that a finding asks for, in a form that can be compared between clusters.
+
+use super::blocks::{block_around, block_of, line_around};
+use crate::base::advice::new_lines::{Sample, written};
+use crate::base::finding::advice::NewValues;
+use crate::base::prelude::*;
+use crate::base::survey::{Action, Need, Needs};
+use crate::base::wording::set_key::Spelling;
+
+/// What each cluster needs because of `findings`.
+pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> Needs {
+    let mut all = Needs::default();
+    for finding in findings {
+        let mut needs = vec![need_of_mark(finding)];
+        needs.extend(finding.fixes.iter().flat_map(|fix| &fix.edits).map(|edit| need_of_edit(cx, edit)));
+        needs.extend(finding.new_values().flat_map(|new| needs_of_values(cx, new)));
+
+        for cluster in clusters_of_finding(cx, finding) {
+            needs.iter().for_each(|need| all.insert(cluster, need));
+        }
+    }
+    all
+}
+
+/// The clusters with nodes that a finding is about. A fault may split one in two.
+pub(super) fn clusters_of_finding(cx: &Context<'_>, finding: &Finding) -> Vec<ClusterRef> {
+    let of_nodes = finding.nodes.iter().filter_map(|at| cx.cluster_of(cx.model.node(*at)?));
+    let mut all = distinct(of_nodes.chain(finding.cluster));
+    all.retain(|at| cx.cluster_at(*at).is_some_and(|cluster| !cluster.nodes.is_empty()));
+
+    // A client with a wrong address is in no cluster, and is probably meant for one that it is deployed with.
+    match client_process(cx, finding) {
+        Some(client) if all.is_empty() => {
+            distinct(cx.model.nodes_of(client.deployment).filter_map(|node| cx.cluster_of(node)))
+        }
+        _ => all,
+    }
+}
+
+/// The container of the client that a finding is about.
+pub(super) fn client_process(cx: &Context<'_>, finding: &Finding) -> Option<ProcessRef> {
+    cx.model.clients.get(finding.client?)?.process
+}
+
+/// The need to correct the line that the finding marks.
+pub(super) fn need_of_mark(finding: &Finding) -> Need {
+    let place = finding.causes().first().copied().or(finding.to_change).unwrap_or(finding.primary.span);
+    Need { place, action: Action::Correct(finding.code) }
+}
+
+/// The need behind one edit of a fix.
+pub(super) fn need_of_edit(cx: &Context<'_>, edit: &Edit) -> Need {
+    let write = |place| Need { place, action: Action::Write(edit.replacement.clone()) };
+    if !edit.span.is_empty() {
+        return write(edit.span);
+    }
+    if !edit.replacement.contains('\n') {
+        return write(line_around(cx.sources, edit.span));
+    }
+
+    let lines = Vec::from_iter(edit.replacement.lines().filter(|line| !line.trim().is_empty()));
+    let depth = lines.first().map_or(0, |first| first.len() - first.trim_start().len());
+    let action = Action::Add(lines.into_iter().map(name_and_value).collect());
+    Need { place: block_around(cx.sources, edit.span, depth), action }
+}
+
+/// The same for `KEY: "1"` and `- KEY=1`, because each cluster may write its variables in another way.
+fn name_and_value(line: &str) -> (String, String) {
+    let (name, value) = line.split_once([':', '=']).unwrap_or((line, ""));
+    let name = name.rsplit([' ', '"', '\'']).next().unwrap_or(name);
+    (name.to_owned(), value.trim_matches([' ', '"', '\'', '\\']).to_owned())
+}
+
+/// What pasting the lines of this advice would change, on each node that it is for.
+pub(super) fn needs_of_values(cx: &Context<'_>, new: &NewValues) -> Vec<Need> {
+    let mut needs = Vec::new();
+    for node in addressed_nodes(cx, new) {
+        needs.extend(new.values.iter().filter_map(|(key, value)| need_of_setting(cx, node, key, value)));
+    }
+    needs
+}
+
+/// The nodes that should get the values, starting with the one that the advice was worded for.
+pub(super) fn addressed_nodes<'m>(cx: &Context<'m>, new: &NewValues) -> Vec<&'m Node> {
+    let Some(first) = cx.model.node(new.node) else { return Vec::new() };
+    let mut nodes = vec![first];
+    if new.is_for_several() {
+        nodes.extend(cx.cluster_around(first).into_iter().filter(|node| *node != first && new.is_for(node)));
+    }
+    nodes
+}
+
+fn need_of_setting(cx: &Context<'_>, node: &Node, key: &str, value: &str) -> Option<Need> {
+    let spelling = Spelling::of(cx, node, key);
+    let Some(setting) = written(node, key) else {
+        let place = block_of(cx.sources, Sample::of_node(cx, node)?.name);
+        return Some(Need { place, action: Action::Add(vec![name_and_value(&spelling.line(value))]) });
+    };
+
+    // A script may write the setting from a variable, whose line is then the one to replace.
+    let variable = cx.process_of(node).and_then(|process| process.variable(&spelling.name));
+    let name = variable.map_or(&setting.name, |variable| &variable.name);
+    Some(Need { place: name.span(), action: Action::Write(value.to_owned()) })
+}
