@@ -13,7 +13,7 @@ use crate::fix::{
     self,
     mend::{Mended, mend},
 };
-use crate::input::{Input, baseline};
+use crate::input::{FixUse, Input, baseline};
 use crate::output::{self, Format, Options};
 use engine::cluster::Model;
 use engine::diagnostic::{Diagnostic, Severity};
@@ -46,6 +46,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     }
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
+    input.fix_use = fix_use(args, &input);
 
     let progress = Progress::start(&input.reads, args.quiet);
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
@@ -156,6 +157,15 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((report, model, input, files));
     Ok(outcome)
+}
+
+fn fix_use(args: &Check, input: &Input) -> FixUse {
+    if args.fix || args.diff {
+        return FixUse::Applied;
+    }
+    let mut formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
+    let has_fixes_of_hints = formats.any(|format| matches!(format, FormatName::Json | FormatName::Rdjson));
+    if has_fixes_of_hints || with_hints(args, input) { FixUse::ShownForHints } else { FixUse::Shown }
 }
 
 /// What to type after `--diff`.

@@ -9,6 +9,7 @@ pub(crate) mod nested;
 mod node_files;
 pub(crate) mod open;
 mod outer;
+mod outside;
 mod overrides;
 pub(crate) mod pasted;
 mod releases;
@@ -29,7 +30,8 @@ use engine::diagnostic::Baseline;
 use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::{Health, Revision};
-use engine::settings::Settings;
+use engine::settings::{Settings, with_outside};
+use outside::{Searched, find_outside};
 use pasted::Texts;
 use reading::hash::HashSet;
 use reading::source::{
@@ -37,6 +39,7 @@ use reading::source::{
 };
 use remarks::{Remarks, Since};
 
+pub(crate) use outside::FixUse;
 pub(crate) use overrides::Overrides;
 pub(crate) use stdin::{Given, Stdin};
 
@@ -67,6 +70,8 @@ pub(crate) struct Input {
     pub(crate) notes: Vec<String>,
     /// The disk as the search for settings files has listed it, until the first check takes it.
     pub(crate) walked: Mutex<Option<DiskFiles>>,
+    pub(crate) fix_use: FixUse,
+    pub(crate) searched: Searched,
 }
 
 /// Findings that existed before.
@@ -150,9 +155,12 @@ impl Input {
         files: &dyn Files,
         settings: &Settings,
     ) -> Revision {
-        let mut revision = self.texts.lint(files, settings, |files, settings| {
-            engine::lint_since(before, files, &self.roots, settings)
-        });
+        let lint =
+            |files: &dyn Files, settings: &Settings| engine::lint_since(before, files, &self.roots, settings);
+        let mut revision = self.texts.lint(files, settings, lint);
+        if let Some(outside) = find_outside(self, &revision.report) {
+            revision = lint(files, &with_outside(settings, outside));
+        }
         for findings in
             [&mut revision.report.diagnostics, &mut revision.report.unread, &mut revision.accepted]
         {

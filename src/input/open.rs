@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
+use super::outside::{FixUse, Searched};
 use super::overrides::{self, Overridden, Overrides};
 use super::pasted::Texts;
 use super::{Input, Known, Stdin, baseline, nested};
@@ -19,6 +20,7 @@ pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Fai
     nested::add(&mut input, overrides, None)?;
     baseline::apply(&mut input, None)?;
     input.settings.detail = Detail::Settings;
+    input.fix_use = FixUse::ShownForHints;
     Ok(input)
 }
 
@@ -74,6 +76,8 @@ pub(crate) fn top(
         untracked: untracked.map(Arc::new),
         notes: Vec::new(),
         walked: Mutex::default(),
+        fix_use: FixUse::default(),
+        searched: Searched::default(),
     })
 }
 

@@ -109,6 +109,7 @@ impl Folder {
     pub(super) fn check_all(&mut self, editor: &Editor) {
         // Two models of a large folder would take twice the memory.
         (self.whole, self.parts, self.edited) = Default::default();
+        self.input.searched.forget();
         self.whole = Some(Check::new(View::whole(&self.input), editor.texts(), editor));
     }
 

@@ -19,6 +19,11 @@ pub fn exclude_within(all: &mut Excluded, folders: &[String], own: Excluded) {
     all.nested.add(folders, own.patterns);
 }
 
+/// Does it have a pattern, in any folder?
+pub fn excludes_something(all: &Excluded) -> bool {
+    !all.patterns.is_empty() || all.nested.values().iter().any(|patterns| !patterns.is_empty())
+}
+
 impl Excluded {
     /// Nothing yet. `working_directory` is absolute.
     pub fn new(working_directory: &str) -> Excluded {

@@ -27,6 +27,7 @@ pub mod path;
 pub mod render;
 mod roots;
 mod search;
+mod size;
 mod state_folder;
 mod tracked;
 mod unchanged;
@@ -44,7 +45,7 @@ pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
 pub use elsewhere::Elsewhere;
-pub use excluded::{Excluded, exclude_within};
+pub use excluded::{Excluded, exclude_within, excludes_something};
 pub use failures::Unreadable;
 pub use filtered::Filtered;
 pub use git::{
@@ -56,6 +57,7 @@ pub use memory::MemoryFiles;
 pub use nearest::Nearest;
 pub use overlay::Overlay;
 pub use roots::{DiskFiles, unreadable_on, without_untracked};
+pub use size::has_more_entries;
 pub use state_folder::StateFolder;
 pub use unchanged::Unchanged;
 pub use untracked::Untracked;
