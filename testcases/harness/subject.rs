@@ -20,6 +20,12 @@ pub(super) struct Subject {
 }
 
 impl Subject {
+    /// `files`, checked with the options in `args`.
+    pub(super) fn new(name: String, files: MemoryFiles, args: &[String]) -> Subject {
+        let (settings, roots) = case::settings(args);
+        Subject { name, files: Arc::new(files), settings, roots, report: Arc::default() }
+    }
+
     /// The result of one run, which all tests share.
     pub(super) fn report(&self) -> &Report {
         self.report.get_or_init(|| self.lint())
@@ -37,10 +43,7 @@ impl Subject {
 /// Every case without links, and every example.
 pub(super) fn all(cases: &[Case], pages: &[Page]) -> Vec<Subject> {
     let mut subjects = Vec::new();
-    let mut add = |name: String, files: MemoryFiles, args: &[String]| {
-        let (settings, roots) = case::settings(args);
-        subjects.push(Subject { name, files: Arc::new(files), settings, roots, report: Arc::default() });
-    };
+    let mut add = |name, files, args: &[String]| subjects.push(Subject::new(name, files, args));
     for case in cases {
         if let Some(files) = case.files() {
             add(case.name.clone(), files, &case.args);

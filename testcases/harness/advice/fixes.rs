@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Safety, Severity, layout};
+use engine::diagnostic::{Diagnostic, Safety, Severity, layout};
 use engine::effective;
 use engine::report::Report;
 use engine::settings::{Detail, Settings};
@@ -50,6 +50,37 @@ pub(super) fn keeps_data(
         };
         let is_kept = !old.is_controller() || voters(old).is_none() || voters(old) == voters(new);
         complaints.check(is_kept, || format!("{what}: changes the voters of {}", old.name));
+    }
+}
+
+/// A value of a node may only change if its cluster has a finding of the same rule.
+pub(super) fn spares_other_clusters(
+    subject: &Subject,
+    finding: &Diagnostic,
+    changed: &MemoryFiles,
+    what: &str,
+    complaints: &mut Complaints,
+) {
+    let report = subject.report();
+    let alike = report.diagnostics.iter().flat_map(layout::with_notes).filter(|one| one.code == finding.code);
+    let alike = Vec::from_iter(alike);
+    let mut spared = Vec::new();
+    for (at, cluster) in report.clusters.entries() {
+        let has_node = |one: &&Diagnostic| cluster.nodes.iter().any(|node| one.nodes.contains(&node.name));
+        if !alike.iter().any(|one| one.cluster == Some(at) || has_node(one)) {
+            spared.extend(cluster.nodes.iter().map(|node| &node.name));
+        }
+    }
+    // A finding without a cluster is about a file, whoever reads it.
+    if spared.is_empty() || finding.cluster.is_none() {
+        return;
+    }
+
+    let [(old_report, old_model), (new_report, new_model)] =
+        [&*subject.files, changed].map(|files| engine::lint(files, &subject.roots, &subject.settings));
+    for change in effective::changes((&old_model, &old_report.sources), (&new_model, &new_report.sources)) {
+        complaints
+            .check(!spared.contains(&&change.program), || format!("{what}: in another cluster, {change:?}"));
     }
 }
 

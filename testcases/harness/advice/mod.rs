@@ -1,9 +1,11 @@
 //! Advice is tested by following it: each fix is applied, and the lines of each help are pasted. The finding
-//! must go, and no error or warning may come.
+//! must go, no error or warning may come, and no other cluster may change.
 
 mod fixes;
+mod own_lines;
 mod paste;
 mod prose;
+mod shared_lines;
 mod storage;
 mod storage_edits;
 mod words;
@@ -35,6 +37,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let mut trials = sample::of(subjects.iter().map(one));
     trials.push(trial("advice::fixes are where the pages promise them", fixes::promised(subjects)));
     trials.extend(storage::trials(subjects));
+    trials.extend(shared_lines::trials());
     trials
 }
 
@@ -65,8 +68,15 @@ fn follow_all(subject: &Subject, complaints: &mut Complaints) {
             continue;
         };
         words::have_plain_placeholders(&paste.lines, complaints);
-        match paste.apply(&subject.files, &report, &model) {
-            Ok(Some(files)) => is_cured(subject, finding, &subject.lint_files(&files), &what, complaints),
+        let pasted = match own_lines::follow(&paste, finding, &subject.files, &report) {
+            Some(files) => Ok(Some(files)),
+            None => paste.apply(&subject.files, &report, &model),
+        };
+        match pasted {
+            Ok(Some(files)) => {
+                is_cured(subject, finding, &subject.lint_files(&files), &what, complaints);
+                fixes::spares_other_clusters(subject, finding, &files, &what, complaints);
+            }
             Ok(None) => {}
             Err(why) => complaints.add(format!("{what}: it cannot be pasted: {why}")),
         }
@@ -98,6 +108,7 @@ fn apply(
     let files = fixes::applied(&subject.files, report, &plan);
     let after = subject.lint_files(&files);
     fixes::keeps_data(subject, &files, fix.safety, &what, complaints);
+    fixes::spares_other_clusters(subject, finding, &files, &what, complaints);
     is_cured(subject, finding, &after, &what, complaints);
 
     let own = Identity::of(report, finding);
