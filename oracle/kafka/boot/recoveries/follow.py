@@ -30,11 +30,11 @@ class Follower(Operator):
             "Restart all nodes except": self.restart_others,
             "Run `kafka-leader-election": lambda step: self.check_topics(step, *re.findall(r"broker (\d+)", step)),
             "Move the data to a backup": lambda step: self.moved.extend(self.on_hosts(step)),
-            r"Format \S+ again": lambda step: [self.format(node, step) for node in self.remaining(step)],
+            r"Format \S+ again": self.format_again,
             "Install the new files": lambda step: self.start(self.remaining(step)),
             "Format each node again": lambda _: self.start(self.cluster.nodes),
             ".* with an old directory": self.remove_old_directories,
-            "Add .* to the voters": lambda step: [self.add_controller(node, step) for node in self.remaining(step)],
+            "Add .* to the voters": self.add_to_voters,
             "If you made a copy": self.copy_back,
             "(Do not start or restart .*)?See who is in the quorum": self.see_who_has_joined,
             "Run .* Only go on if it lists every node": self.require_followers,
@@ -174,6 +174,14 @@ class Follower(Operator):
         self.start([node for node in joined if self.cluster.is_down(node)])
         if not any(self.remaining(step) for step in self.steps if step.startswith("Format")):
             self.steps = []
+
+    def format_again(self, step: str) -> None:
+        for node in self.remaining(step):
+            self.format(node, step)
+
+    def add_to_voters(self, step: str) -> None:
+        for node in self.remaining(step):
+            self.add_controller(node, step)
 
     def copy_back(self, _: str) -> None:
         if self.has_copy:
