@@ -29,6 +29,7 @@ mod settings;
 mod since;
 mod sparse;
 mod steps;
+mod stored_files;
 mod tracked;
 mod understanding;
 mod undo;
@@ -69,6 +70,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         deletions::TESTS,
         deployed::TESTS,
         steps::TESTS,
+        stored_files::TESTS,
         undo::TESTS,
         add_ignore::TESTS,
         comments::TESTS,

@@ -49,6 +49,7 @@ impl<'m> NewLines<'m> {
 
     pub(super) fn cover(&self, finding: &Diagnostic) -> bool {
         let Some(deletion) = &finding.deletion else { return false };
-        self.0.contains(&(finding.code.id(), deletion.subject().as_str()))
+        let is_accepted = |subject: &str| self.0.contains(&(finding.code.id(), subject));
+        is_accepted(&deletion.subject()) || deletion.in_all_stages.as_deref().is_some_and(is_accepted)
     }
 }

@@ -22,27 +22,26 @@ pub struct CommandLine<'w> {
     pub verb: usize,
 }
 
+/// Reads `docker stack deploy`, whose options come after the verb.
+pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
+    let verb = words.windows(2).take(4).position(|pair| pair == ["stack", "deploy"])? + 1;
+    let mut options = Vec::new();
+    let mut rest = words.iter().skip(verb + 1).take_while(|word| **word != "deploy");
+    while let Some(word) = rest.next() {
+        let list = match *word {
+            "-c" | "--compose-file" => rest.next().copied(),
+            _ => word.strip_prefix("--compose-file="),
+        };
+        options.extend(list.into_iter().flat_map(|list| list.split(',')).map(|file| ("-f", file)));
+    }
+    (!options.is_empty()).then_some(CommandLine { options, verb })
+}
+
 impl<'w> CommandLine<'w> {
     /// Reads a command. `None` if it runs another program.
     pub fn of(words: &[&'w str]) -> Option<CommandLine<'w>> {
         let program = words.iter().take(2).position(|word| is_program(word))?;
         Some(CommandLine::from_options(words, program + 1))
-    }
-
-    /// Reads `docker stack deploy`, whose options come after the verb.
-    #[doc(hidden)]
-    pub fn of_stack(words: &[&'w str]) -> Option<CommandLine<'w>> {
-        let verb = words.windows(2).take(4).position(|pair| pair == ["stack", "deploy"])? + 1;
-        let mut options = Vec::new();
-        let mut rest = words.iter().skip(verb + 1).take_while(|word| **word != "deploy");
-        while let Some(word) = rest.next() {
-            let list = match *word {
-                "-c" | "--compose-file" => rest.next().copied(),
-                _ => word.strip_prefix("--compose-file="),
-            };
-            options.extend(list.into_iter().flat_map(|list| list.split(',')).map(|file| ("-f", file)));
-        }
-        (!options.is_empty()).then_some(CommandLine { options, verb })
     }
 
     /// Reads the options that start at the word `first`.

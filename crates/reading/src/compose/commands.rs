@@ -1,7 +1,7 @@
 //! Commands such as `docker compose -f a.yml -f b.yml up`, wherever they stand: in guides, comments, PowerShell or `package.json`.
 //! Such text is not interpreted; only the words of each line count.
 
-use super::command_line::{CommandLine, is_program};
+use super::command_line::{CommandLine, is_program, stack_deploy_line};
 use super::start::Basis;
 use crate::by_name;
 use crate::hash::HashSet;
@@ -189,7 +189,7 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
     }
 
     let (line, basis) = match rest {
-        ["stack", "deploy", ..] => (CommandLine::of_stack(rest)?, Basis::Described),
+        ["stack", "deploy", ..] => (stack_deploy_line(rest)?, Basis::Described),
         [program, ..] if is_program(program) => (CommandLine::from_options(rest, 1), Basis::Described),
         // `FILES := -f a.yml -f b.yml`
         ["-f" | "--file" | "--env-file", ..] => (CommandLine::from_options(rest, 0), Basis::Mentioned),

@@ -1,7 +1,6 @@
 //! Reads the project of one start.
 
 use super::finder::Finder;
-use super::load::switch_on;
 use super::options::{Options, Spec, View};
 use super::projects::Projects;
 use super::start::Start;
@@ -17,8 +16,7 @@ impl Start {
         options: &Options,
     ) -> Projects {
         let mut finder = Finder::new(files, sources, options, View::Rules);
-        let mut project = finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project;
-        switch_on(&self.profiles, &mut project.services);
+        let project = finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project;
         Projects {
             projects: vec![project],
             skipped: Vec::new(),

@@ -1,6 +1,6 @@
 //! Known findings, recorded so that only new ones are reported.
 //!
-//! The fingerprint identifies a finding. Its severity, keys and nodes show whether it got worse since; the rest of an entry is for people who
+//! The fingerprint identifies a finding. Its severity, keys, nodes and stages show whether it got worse since; the rest of an entry is for people who
 //! read the file. It contains no values, because they may be secrets.
 //!
 //! Fingerprints number the findings of one rule in one file, so a new topic or client may take that of a known one. Such an entry is
@@ -30,6 +30,20 @@ pub struct Baseline {
     former: HashMap<u64, Vec<u64>>,
     /// The fingerprint of the entry for each topic or client.
     by_party: HashMap<PartyKey, u64>,
+    /// The stages of all entries about one subject. If the fault of dev is fixed, that of prod gets its fingerprint.
+    stages: HashMap<Subject, BTreeSet<String>>,
+    /// The names of topics that have a secret, each with its masked form. Not written to the file.
+    masked_topics: HashMap<String, String>,
+}
+
+/// What the entries for one fault in several stages have in common.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct Subject {
+    code: String,
+    file: String,
+    node: Option<String>,
+    key: Option<String>,
+    parties: BTreeSet<String>,
 }
 
 /// A series, and a topic or client in it.
@@ -49,6 +63,9 @@ struct Known {
     /// Sorted; nodes on several hosts may have one name. An entry without it hides any further node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     nodes: Option<Vec<String>>,
+    /// Empty if the project had only one way to start. An entry without it hides its finding in any stage.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    stages: Option<BTreeSet<String>>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     topics: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
@@ -67,6 +84,11 @@ impl Known {
         let topics = self.topics.iter().map(|name| (Kind::Topic, name));
         let all = topics.chain(self.clients.iter().map(|name| (Kind::Client, name)));
         all.filter_map(|(kind, name)| Some((self.series.clone()?, kind, name.clone())))
+    }
+
+    fn subject(&self) -> Subject {
+        let Known { code, file, node, key, .. } = self.clone();
+        Subject { code, file, node, key, parties: &self.topics | &self.clients }
     }
 
     fn names(&self, party: &Party) -> bool {
@@ -120,12 +142,19 @@ fn nodes_of(finding: &Diagnostic) -> Vec<String> {
             finding.help_layout.in_other_stages.iter().map(String::as_str).collect();
         Vec::from_iter(finding.not_compared().filter(|name| !repeated.contains(name)))
     } else {
-        distinct(finding.workloads.iter().map(String::as_str))
+        workloads_at_fault(finding)
     };
 
     let mut names = Vec::from_iter(all.into_iter().map(|name| path::file_name(name).to_owned()));
     names.order();
     names
+}
+
+/// The workloads of a finding, without those whose nodes are only compared with the others.
+fn workloads_at_fault(finding: &Diagnostic) -> Vec<&str> {
+    let at_fault = HashSet::from_iter(finding.not_compared());
+    let all = finding.nodes.iter().zip(&finding.workloads);
+    distinct(all.filter(|(node, _)| at_fault.contains(node.as_str())).map(|(_, workload)| workload.as_str()))
 }
 
 fn names_of(finding: &Diagnostic, kind: Kind) -> BTreeSet<String> {
@@ -164,14 +193,18 @@ struct Written {
 impl Baseline {
     fn new(known: BTreeMap<u64, Known>) -> Baseline {
         let mut baseline = Baseline { known, ..Baseline::default() };
-        baseline.index_parties();
+        baseline.index();
         baseline
     }
 
-    fn index_parties(&mut self) {
+    fn index(&mut self) {
         self.by_party.clear();
+        self.stages.clear();
         for (fingerprint, entry) in &self.known {
             self.by_party.extend(entry.parties().map(|key| (key, *fingerprint)));
+            if let Some(stages) = entry.stages.as_ref().filter(|stages| !stages.is_empty()) {
+                self.stages.entry(entry.subject()).or_default().extend(stages.iter().cloned());
+            }
         }
     }
 
@@ -206,6 +239,7 @@ impl Baseline {
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
             nodes: d.owner().map(|_| nodes_of(d)),
+            stages: d.help_layout.stages.clone(),
             severity: Some(d.severity.name().to_owned()),
             topics: names_of(d, Kind::Topic),
             clients: names_of(d, Kind::Client),
@@ -217,6 +251,9 @@ impl Baseline {
         for d in all() {
             for former in d.former_fingerprint.into_iter().chain(d.help_layout.split_from) {
                 baseline.former.entry(former).or_default().push(d.fingerprint);
+            }
+            for party in party::of(d) {
+                baseline.masked_topics.extend(party.unmasked_name.clone().zip(Some(party.name.clone())));
             }
         }
         baseline
@@ -241,13 +278,40 @@ impl Baseline {
         let own =
             entry(Some(finding.fingerprint)).or(entry(finding.help_layout.split_from)).filter(is_for_any);
         let former = entry(finding.former_fingerprint).filter(is_for_these);
-        own.or(former).is_some_and(|known| known.covers(finding))
+        own.or(former).is_some_and(|known| self.covers(known, finding))
+    }
+
+    fn covers(&self, entry: &Known, finding: &Diagnostic) -> bool {
+        entry.covers(finding) && self.has_stages_of(entry, finding)
+    }
+
+    fn has_stages_of(&self, entry: &Known, finding: &Diagnostic) -> bool {
+        let (Some(known), Some(found)) = (&entry.stages, &finding.help_layout.stages) else { return true };
+        // The only start of a project has no name, so it may be any one of today's stages.
+        if known.is_empty() {
+            return found.len() <= 1;
+        }
+        found.is_subset(known) || self.stages.get(&entry.subject()).is_some_and(|all| found.is_subset(all))
+    }
+
+    /// The stages that `entry` keeps, now that its finding is the `current` one.
+    fn remaining_stages(&self, entry: &Known, current: &Known) -> Option<BTreeSet<String>> {
+        let both = self.stages.get(&entry.subject()).zip(current.stages.as_ref());
+        let remaining = both.map(|(known, found)| known & found).filter(|stages| !stages.is_empty());
+        entry.stages.as_ref().map(|own| remaining.unwrap_or_else(|| own.clone()))
     }
 
     fn has_party(&self, finding: &Diagnostic, party: &Party) -> bool {
         let Some(series) = finding.help_layout.series else { return false };
-        let fingerprint = self.by_party.get(&(hex(series), party.kind, party.name.clone()));
-        fingerprint.and_then(|own| self.known.get(own)).is_some_and(|known| known.covers(finding))
+        let mut names = [&party.name].into_iter().chain(&party.unmasked_name);
+        let fingerprint = names.find_map(|name| self.by_party.get(&(hex(series), party.kind, name.clone())));
+        fingerprint.and_then(|own| self.known.get(own)).is_some_and(|known| self.covers(known, finding))
+    }
+
+    /// An `entry` of an older baseline, without the secrets that this one hides in the names of topics.
+    fn masked(&self, entry: &Known) -> Known {
+        let topics = entry.topics.iter().map(|name| self.masked_topics.get(name).unwrap_or(name).clone());
+        Known { topics: topics.collect(), ..entry.clone() }
     }
 
     /// Its own entry for the same finding as an `entry` of another baseline.
@@ -284,9 +348,11 @@ impl Baseline {
         let outside = |file: &str| !folders.iter().any(|folder| path::is_below(file, folder));
         let mut kept = BTreeMap::new();
         for (fingerprint, entry) in &self.known {
+            let entry = &found.masked(entry);
             if let Some((now, current)) = found.counterpart(*fingerprint, entry) {
                 let (topics, clients) = (&entry.topics & &current.topics, &entry.clients & &current.clients);
-                kept.insert(*now, Known { topics, clients, fingerprint: hex(*now), ..entry.clone() });
+                let stages = self.remaining_stages(entry, current);
+                kept.insert(*now, Known { topics, clients, stages, fingerprint: hex(*now), ..entry.clone() });
                 continue;
             }
 
@@ -308,7 +374,7 @@ impl Baseline {
     /// Adds the findings of `other`.
     pub fn extend(&mut self, other: Baseline) {
         self.known.extend(other.known);
-        self.index_parties();
+        self.index();
     }
 
     /// The contents of the file: one finding per line, sorted by place, so that changes are easy to review.

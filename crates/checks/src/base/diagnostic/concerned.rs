@@ -17,6 +17,16 @@ pub(crate) struct Party {
     pub(crate) name: String,
     /// Its own line, if the primary label may be elsewhere.
     pub(crate) place: Option<Span>,
+    /// Where the parts of its name are written. A variable may bring a secret from another line.
+    pub(crate) name_parts: Vec<Span>,
+    /// Its name with such a secret, as older baselines have it. It is never printed or stored.
+    pub(crate) unmasked_name: Option<String>,
+}
+
+impl Party {
+    pub(crate) fn new(kind: Kind, name: String, place: Option<Span>) -> Party {
+        Party { kind, name, place, name_parts: Vec::new(), unmasked_name: None }
+    }
 }
 
 /// Those of one finding.

@@ -24,6 +24,8 @@ pub struct Deletion {
     code: Code,
     /// What is deleted, as seen from the list.
     name: String,
+    /// Its folder and name without the stage. A line about that accepts it in all stages.
+    pub(crate) in_all_stages: Option<String>,
 }
 
 impl Deletion {
@@ -35,6 +37,7 @@ impl Deletion {
         Deletion {
             list: path::child(folder.map_or("", String::as_str), LIST),
             cluster: None,
+            in_all_stages: None,
             code,
             // It has to stay one entry on one line.
             name: name.replace(char::is_control, "").replace(": ", ":"),

@@ -1,5 +1,7 @@
 //! The parts of a help, for outputs that have room for lists.
 
+use std::collections::BTreeSet;
+
 use super::supply::Supply;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
@@ -73,6 +75,8 @@ pub struct HelpLayout {
     pub(crate) former_key: Option<String>,
     /// Those of its nodes that only repeat the others, in further stages.
     pub(crate) in_other_stages: Vec<String>,
+    /// The stages or variants that have it. Empty for a Compose project with one way to start, and `None` on other platforms.
+    pub(crate) stages: Option<BTreeSet<String>>,
     pub(crate) parties: super::concerned::Parties,
     /// With parties: a fingerprint for which only their own findings are numbered.
     pub(crate) series: Option<u64>,
@@ -95,6 +99,14 @@ pub(crate) struct Blamed {
 }
 
 impl HelpLayout {
+    /// Takes over the topics, clients and stages of a finding that is printed as part of this one.
+    pub(crate) fn absorb(&mut self, other: &mut HelpLayout) {
+        self.parties.absorb(&mut other.parties);
+        if let Some(stages) = other.stages.take() {
+            self.stages.get_or_insert_default().extend(stages);
+        }
+    }
+
     pub(super) fn marked<'t>(&'t self, text: &'t str) -> &'t str {
         self.marked.get(text).map_or(text, String::as_str)
     }

@@ -39,8 +39,8 @@ use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, path};
 pub use reading::text::Edit;
 use reading::text::{Slice, Text};
-pub use secrets::Secrets;
 pub(crate) use secrets::hide_earlier_remarks;
+pub use secrets::{Secrets, shown_topic_name};
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.
@@ -424,7 +424,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
             && a.changed_cluster() == b.changed_cluster()
             && unmarked(&a.message) == unmarked(&b.message);
         if same {
-            b.help_layout.parties.absorb(&mut a.help_layout.parties);
+            b.help_layout.absorb(&mut a.help_layout);
             for node in a.nodes.drain(..) {
                 if !b.nodes.contains(&node) {
                     b.nodes.push(node);

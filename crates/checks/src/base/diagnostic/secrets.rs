@@ -14,6 +14,7 @@ use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::{Order as _, distinct};
 use reading::source::{FileId, Sources, Span};
+use reading::text::Text;
 
 /// How far from a label to look for secrets that a text may quote.
 const NEAR: usize = 4096;
@@ -47,15 +48,12 @@ impl<'s> Secrets<'s> {
 
     /// The `value` of `key` as it may be shown. It was put together from the bytes at `spans`, of which some may be secret.
     pub fn value<'a>(&self, key: &str, value: &'a str, spans: &[Span]) -> Cow<'a, str> {
-        let is_secret = |span: &&Span| {
-            let range = span.range();
-            !range.is_empty()
-                && self
-                    .touching(span.file, span.range())
-                    .iter()
-                    .any(|s| s.start <= range.start && range.end <= s.end)
-        };
-        let secrets: Vec<_> = spans.iter().filter(is_secret).collect();
+        self.hide_parts(value, spans, mask::value(key, value))
+    }
+
+    /// `shown` without those parts of `value` that are secrets where they are written.
+    fn hide_parts<'a>(&self, value: &str, spans: &[Span], shown: Cow<'a, str>) -> Cow<'a, str> {
+        let secrets: Vec<_> = spans.iter().filter(|span| self.is_secret(**span)).collect();
         if !value.is_empty() && !spans.is_empty() && secrets.len() == spans.len()
             || secrets.len() > SECRETS_PER_LABEL
         {
@@ -64,7 +62,13 @@ impl<'s> Secrets<'s> {
         let texts = secrets.into_iter().map(|span| self.sources.text(*span));
         // An escape or a line end between two parts says nothing.
         let texts = texts.filter(|text| text.len() > 2 && text.contains(char::is_alphanumeric));
-        texts.fold(mask::value(key, value), |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+        texts.fold(shown, |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+    }
+
+    fn is_secret(&self, span: Span) -> bool {
+        let range = span.range();
+        let is_around = |secret: &Range<usize>| secret.start <= range.start && range.end <= secret.end;
+        !range.is_empty() && self.touching(span.file, span.range()).iter().any(is_around)
     }
 
     /// The secrets that a text about these places may quote.
@@ -126,6 +130,11 @@ impl<'s> Secrets<'s> {
     }
 }
 
+/// The name of a topic as it may be shown. A variable may have put a secret into it.
+pub fn shown_topic_name<'t>(secrets: &Secrets<'_>, name: &'t Text) -> Cow<'t, str> {
+    secrets.hide_parts(name.as_str(), &name.slice().spans(), name.as_str().into())
+}
+
 /// A message may have a value in lower or upper case, or read as Latin-1, as Kafka does.
 fn spellings(written: &str) -> impl Iterator<Item = String> + use<> {
     let latin = String::from_iter(written.bytes().map(char::from));
@@ -170,7 +179,7 @@ pub struct Near {
     words: HashSet<String>,
     /// One of these secrets is a number, which YAML and Compose can write in many ways.
     is_number: bool,
-    /// What stands behind the values on these lines, each with the form in which it may be shown.
+    /// What stands behind the values on these lines, and the names of topics, each with the form in which it may be shown.
     remarks: Vec<(String, String)>,
 }
 
@@ -310,7 +319,7 @@ fn follows_secret(key: &str, place: Span, secrets: &Secrets<'_>) -> bool {
 
 /// Hides the secrets in the texts of `d`. Returns its first key as older baselines have it, if they hid less or more.
 pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String> {
-    let near = secrets.near(d.labels().map(|(label, _)| label.span));
+    let mut near = secrets.near(d.labels().map(|(label, _)| label.span));
     let was_hidden = |key: &&String| d.labels().any(|(label, _)| follows_secret(key, label.span, secrets));
     let mut former = d.keys.first().filter(was_hidden).map(|_| mask::HIDDEN.to_owned());
     for (i, key) in d.keys.iter_mut().enumerate().filter(|(_, key)| near.words.contains(key.as_str())) {
@@ -320,6 +329,12 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
     for party in &mut d.help_layout.parties.all {
         if let Some(masked) = near.clean_marked(&party.name, &[], mask::HIDDEN) {
             party.name = masked;
+        }
+        let parts = std::mem::take(&mut party.name_parts);
+        let shown = secrets.hide_parts(&party.name, &parts, party.name.as_str().into()).into_owned();
+        if shown != party.name {
+            near.remarks.push((party.name.clone(), shown.clone()));
+            party.unmasked_name = Some(std::mem::replace(&mut party.name, shown));
         }
     }
     clean_texts(d, &near);

@@ -439,19 +439,24 @@ impl Finding {
     }
 
     /// Says that it is about this topic, so that a baseline does not take it for another.
-    pub(crate) fn topic(self, name: &str) -> Finding {
+    pub(crate) fn topic(self, name: &Text) -> Finding {
         let place = self.primary.span;
         self.topics([(name, place)])
     }
 
     /// The same for several, each with the place of its fault.
-    pub(crate) fn topics<'n>(mut self, all: impl IntoIterator<Item = (&'n str, Span)>) -> Finding {
+    pub(crate) fn topics<'n>(mut self, all: impl IntoIterator<Item = (&'n Text, Span)>) -> Finding {
         for (name, place) in all {
-            self.parties.all.push(Party {
-                kind: Kind::Topic,
-                name: name.replace(HOLE, "*"),
-                place: Some(place),
-            });
+            let party = Party::new(Kind::Topic, name.as_str().replace(HOLE, "*"), Some(place));
+            self.parties.all.push(Party { name_parts: name.slice().spans(), ..party });
+        }
+        self
+    }
+
+    /// The same for topics that a running cluster has listed.
+    pub(crate) fn listed_topics<'n>(mut self, all: impl IntoIterator<Item = (&'n str, Span)>) -> Finding {
+        for (name, place) in all {
+            self.parties.all.push(Party::new(Kind::Topic, name.to_owned(), Some(place)));
         }
         self
     }

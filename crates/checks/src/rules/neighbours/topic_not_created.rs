@@ -93,7 +93,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
         .help(format!("Brokers with {AUTOMATIC}=false do not create it either."))
         .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", create)))
         .key("--topic")
-        .topic(topic.as_str());
+        .topic(topic);
     Some(finding)
 }
 

@@ -89,7 +89,7 @@ fn by_commands(cx: &OneCluster<'_>, out: &mut Sink) {
         .help(format!("{LOST} Write --replication-factor 3."))
         .fix_if(Fix::replace_all(single.iter().map(|(_, factor)| (factor.slice().trim(), 3))))
         .key("replication.factor")
-        .topics(single.iter().map(|(topic, factor)| (topic.name.as_str(), factor.span())))
+        .topics(single.iter().map(|(topic, factor)| (&topic.name, factor.span())))
         .shared_cause(format!("the cluster has {brokers} brokers, but keeps only a single replica of"), None);
     out.push(more.iter().fold(finding, |finding, (_, factor)| finding.related_text(factor, "here too")));
 }

@@ -75,7 +75,11 @@ fn need_all_replicas(topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Fi
         .related(first.minimum?.span, "must be in sync")
         .help("Writes with acks=all fail while one of these brokers is down.")
         .advise(brokers.tools.run_after(lead, Task::SetReplicas(needed)));
-    Some(finding.key("min.insync.replicas").topics(topics.iter().map(|topic| (topic.name, topic.place))))
+    Some(
+        finding
+            .key("min.insync.replicas")
+            .listed_topics(topics.iter().map(|topic| (topic.name, topic.place))),
+    )
 }
 
 fn internal(topic: &Fragile<'_>, brokers: &Brokers<'_>) -> Option<Finding> {
@@ -105,6 +109,6 @@ fn unreplicated(cx: &OneCluster<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'
         .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
     let cause = format!("the cluster has {} brokers, but keeps only a single replica of", brokers.count);
     let finding =
-        finding.topics(topics.iter().map(|topic| (topic.name, topic.place))).shared_cause(cause, None);
+        finding.listed_topics(topics.iter().map(|topic| (topic.name, topic.place))).shared_cause(cause, None);
     Some(finding.key("replication.factor"))
 }

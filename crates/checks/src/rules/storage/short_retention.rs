@@ -26,9 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if let Some(days) = days_in_seconds(ms) {
             let name = format!("retention.ms of topic {}", topic.name);
             out.push(
-                finding(&name, ms, Some(days), value.slice().trim())
-                    .key("retention.ms")
-                    .topic(topic.name.as_str()),
+                finding(&name, ms, Some(days), value.slice().trim()).key("retention.ms").topic(&topic.name),
             );
         }
     }

@@ -1,5 +1,6 @@
 //! How many nodes of a cluster may fail before something stops.
 
+use crate::base::diagnostic::{Secrets, shown_topic_name};
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
@@ -81,6 +82,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         }
         Some(Use { what: (*what).to_owned(), is_plural: true, number: may_fail(least, known(in_sync)?) })
     });
+    let secrets = Secrets::new(sources);
     let topics = cluster.topics.iter().filter_map(|t| model.topics.get(*t)).filter_map(|topic| {
         let replicas = topic.replication.as_ref()?.known()?.trim().parse().ok()?;
         let own = topic.configs.iter().find(|(key, _)| key.as_str() == "min.insync.replicas");
@@ -89,7 +91,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
             None => known("min.insync.replicas")?,
         };
         Some(Use {
-            what: format!("topic {}", topic.name.known()?),
+            what: format!("topic {}", topic.name.known().map(|_| shown_topic_name(&secrets, &topic.name))?),
             is_plural: false,
             number: may_fail(replicas, in_sync),
         })

@@ -172,7 +172,7 @@ impl<'s> State<'s> {
         if is_variable {
             *words.first_mut()? = "compose";
         }
-        let line = CommandLine::of(&words).or_else(|| CommandLine::of_stack(&words))?;
+        let line = CommandLine::of(&words).or_else(|| compose::stack_deploy_line(&words))?;
 
         let basis = match routine.purpose {
             Purpose::Test => Basis::Mentioned,

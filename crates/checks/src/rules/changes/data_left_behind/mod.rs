@@ -108,6 +108,7 @@ fn removed(cx: &WholeChange<'_>, lost: &[&Node], message: String) -> Option<Find
     let of_stage = Stage::of(model, first).map(|stage| path::join(folder, &stage.name));
 
     let mut finding = cx.deleted(Code::KL970, place, of_stage.as_deref().unwrap_or(folder), name, message);
+    finding.deletion.as_mut()?.in_all_stages = of_stage.map(|_| path::join(folder, name));
     // In the later revision, its ref would mean another node.
     finding.program = Some(first.name.clone());
     Some(finding.help(deleted.unwrap_or_else(|| old_disks::left_behind(model, first))))

@@ -50,7 +50,7 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
                 topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
             let found =
                 set.and_then(|(_, set)| judge(policy, &title, topic.span, Value::written(set.slice())?));
-            out.extend(found.map(|finding| finding.topic(topic.name.as_str())));
+            out.extend(found.map(|finding| finding.topic(&topic.name)));
         }
     }
 }

@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(
                 Finding::at(Code::KL501, key.slice(), format!("topics have no setting `{name}`{hint}"))
                     .severity(Severity::Error)
-                    .topic(topic.name.as_str())
+                    .topic(&topic.name)
                     .label("unknown key")
                     .help("Kafka refuses to create or change the topic: `Unknown topic config name`. Correct the name, or remove it."),
             );

@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for topic in topics() {
         let has_policy = with_policy.contains(topic.name.as_str());
         let found = beside(cx).find_map(|n| judge(n, topic, has_policy).or_else(|| journal(n, topic)));
-        out.extend(found.map(|finding| finding.topic(topic.name.as_str())));
+        out.extend(found.map(|finding| finding.topic(&topic.name)));
     }
 }
 

@@ -321,7 +321,7 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
         .severity(severity)
         .help(help)
         .key(KEY)
-        .topic(name);
+        .topic(&topic.name);
     if own.is_none()
         && let Some(setting) = brokers.iter().find_map(|n| n.settings.get(KEY))
     {

@@ -261,7 +261,7 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
             brokers.count
         ))
         .replacing(replicas.slice().trim(), brokers.count)
-        .topic(name.as_str())
+        .topic(name)
         .shared_cause(
             format!("the cluster has {}, which is not enough for the replicas of", brokers.describe()),
             None,

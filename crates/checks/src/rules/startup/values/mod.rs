@@ -72,7 +72,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 pub(crate) fn of_topics(cx: &WholeRun<'_>, out: &mut Sink) {
     for topic in &cx.model.topics {
         let found = topic.configs.iter().filter_map(|(key, value)| of_topic(key, value));
-        out.extend(found.map(|finding| finding.topic(topic.name.as_str())));
+        out.extend(found.map(|finding| finding.topic(&topic.name)));
     }
 }
 

@@ -40,7 +40,7 @@ fn party(cx: &Context<'_>, caller: &Caller, home: FileId) -> Option<Party> {
     let folder =
         |file| path::join(&cx.settings.path_base.working_directory, path::parent(cx.sources.name(file)));
     let way = path::relative(&folder(file), &folder(home));
-    Some(Party { kind: Kind::Client, name: path::child(&way, name), place: caller.place })
+    Some(Party::new(Kind::Client, path::child(&way, name), caller.place))
 }
 
 #[derive(Default)]

@@ -7,6 +7,7 @@ mod help;
 mod names;
 pub(crate) mod quotes;
 pub(crate) mod repeats;
+mod stage_names;
 mod to_change;
 
 use super::merge::{Fault, numbered_node};
@@ -24,6 +25,7 @@ use model::Variant;
 use model::finished::Finished;
 use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
+use stage_names::stage_names;
 
 /// A diagnostic for each fault, which points into the user's own files.
 pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> {
@@ -89,7 +91,9 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         let to_change =
             finding.to_change.filter(|_| finding.blame.is_none()).map(|place| cx.sources.origin(place));
 
+        let stages = stage_names(cx, finding, &variants);
         let mut diagnostic = diagnostic(cx, fault);
+        diagnostic.help_layout.stages = stages;
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
         printed.push(Printed { diagnostic, gist, variants, stage, to_change });
@@ -176,6 +180,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             former_owner: finding.former_owner,
             former_key: None,
             in_other_stages: Vec::new(),
+            stages: None,
             parties: finding.parties,
             series: None,
             split_from: None,

@@ -157,7 +157,7 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
         } else if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
             mem::swap(first, &mut diagnostic);
         }
-        first.help_layout.parties.absorb(&mut diagnostic.help_layout.parties);
+        first.help_layout.absorb(&mut diagnostic.help_layout);
         diagnostic.nodes.iter().for_each(|node| first.add_node(node));
         // Only the label of a values file or an overlay leads to a value from a whole file.
         let names_variant = |span: Span| span.end == 0 && first.help_layout.trail.contains(&span);

@@ -198,7 +198,7 @@ fn topics_and_users_of<'m>(
 /// Topics with more replicas than there are brokers.
 fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&TopicOrUser]) -> Option<Finding> {
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
-    let topics = created.iter().filter_map(|topic| Some((topic.name.as_str(), topic.replicas.as_ref()?)));
+    let topics = created.iter().filter_map(|topic| Some((&topic.name, topic.replicas.as_ref()?)));
     let mut all = topics.filter(|(_, replicas)| replicas.as_str().parse().is_ok_and(|n: u32| n > brokers));
     let fix = Fix::replace_all(all.clone().map(|(_, replicas)| (replicas.slice(), brokers)));
     let places = all.clone().map(|(name, replicas)| (name, replicas.span()));
@@ -206,7 +206,7 @@ fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&Topic
     let has = count(usize::try_from(brokers).ok()?, "broker");
     let mut message =
         format!("the topic {name} has {replicas} replicas, but {} has only {has}", cluster.name);
-    let others = Vec::from_iter(all.clone().map(|(name, _)| name));
+    let others = Vec::from_iter(all.clone().map(|(name, _)| name.as_str()));
     if !others.is_empty() {
         message += &format!("; that is not enough for {} either", join_names(&others));
     }
