@@ -109,6 +109,19 @@ const NAMED: &[(&str, &str, &str, &str)] = &[
         "",
         "the variables of /etc/shop.env (after/shop.service:2):",
     ),
+    (
+        "Makefile",
+        "STAGE = tulip\nup:\n\tDIR=$(STAGE) DC up -d\nlive: STAGE = prod\nlive: up",
+        "",
+        "DIR (after/Makefile:3):",
+    ),
+    (
+        "Makefile",
+        "DIR ?= tulip\nup:\n\tDIR=$(DIR) WHERE=north DC up -d",
+        "WHERE=north ",
+        "DIR (after/Makefile:3):",
+    ),
+    ("Makefile", "STAGE ?=\nup:\n\tDIR=$(STAGE) DC up -d", "", "DIR (after/Makefile:3):"),
     ("Makefile", "export DIR := tulip\nup:\n\tDC up -d", "", "DIR (after/Makefile:1):"),
     ("Makefile", "up: export DIR = tulip\nup:\n\tDC up -d", "", "DIR (after/Makefile:1):"),
     (

@@ -19,7 +19,7 @@ PROGRAMS = {
     "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
     "kafka-console-producer.sh": "org.apache.kafka.tools.ConsoleProducer",
     "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
-    "kafka-dump-log.sh": "kafka.tools.DumpLogSegments",
+    "kafka-dump-log.sh": "org.apache.kafka.tools.DumpLogSegments",
     "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
     "kafka-get-offsets.sh": "org.apache.kafka.tools.GetOffsetShell",
     "kafka-leader-election.sh": "org.apache.kafka.tools.LeaderElectionCommand",
@@ -114,6 +114,8 @@ def write_programs(folder: pathlib.Path, release: str, hosts: pathlib.Path, leve
             program = "kafka.tools.ConsoleProducer"
         if name == "kafka-broker-api-versions.sh" and release.startswith("3."):
             program = "kafka.admin.BrokerApiVersionsCommand"
+        if name == "kafka-dump-log.sh" and minor(release) < (4, 3):
+            program = "kafka.tools.DumpLogSegments"
         if name == "kafka-topics.sh" and minor(release) < (3, 7):
             program = "kafka.admin.TopicCommand"
         script = folder / name

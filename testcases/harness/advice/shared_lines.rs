@@ -194,7 +194,8 @@ fn spares_unchecked_prod(way: &str, arguments: &str, needs_git: bool, c: &mut Co
         c.equal("a fix in JSON", &is_fixed, &json.contains("\"edits\""));
         c.equal("the help names prod", &!is_fixed, &json.contains("is also used for"));
 
-        kraftlint("--fix --unsafe-fixes --select KL310");
+        let said = kraftlint("--fix --unsafe-fixes --select KL310").err;
+        c.equal("the fix names prod", &is_fixed, &said.contains(", also for "));
         let is_changed = |(name, text): (&String, &String)| {
             std::fs::read_to_string(folder.path().join(name)).unwrap() != *text
         };

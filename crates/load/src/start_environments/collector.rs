@@ -5,6 +5,7 @@ use super::uses::Uses;
 use crate::platform::launch::exports::Load;
 use crate::shared::prelude::*;
 use model::start_environment::{StartEnvironment, StartVariable, VariableSource};
+use reading::source::is_makefile;
 use reading::text::{HOLE, Holes as _};
 
 /// The environment of one start, as far as it is collected.
@@ -34,7 +35,8 @@ impl<'c, 'r> Collector<'c, 'r> {
         for (name, values) in &route.exports.variables {
             for export in values {
                 let is_replaced = loaded.iter().skip(export.earlier_loads).any(|names| names.contains(name));
-                let value = Some(&export.value).filter(|_| !is_replaced);
+                let is_known = !is_replaced && !self.is_from_make(&export.name, &export.value);
+                let value = Some(&export.value).filter(|_| is_known);
                 self.add_variable(name, value, export.name.span(), is_certain && export.is_certain);
             }
         }
@@ -51,6 +53,13 @@ impl<'c, 'r> Collector<'c, 'r> {
             self.add_load(&Load { path, place, is_certain: true }, route, is_certain);
         }
         self.settle();
+    }
+
+    /// Does a recipe get this value from a variable of make? A target or the command line may then give it another.
+    fn is_from_make(&self, name: &Text, value: &Text) -> bool {
+        let (sources, parts) = (&self.reader.sources, value.slice().spans());
+        let is_beside_name = |part: &Span| sources.line(*part) == sources.line(name.span());
+        is_makefile(sources.name(name.file())) && (parts.is_empty() || !parts.iter().all(is_beside_name))
     }
 
     /// Adds a variable, if Compose uses it and nothing further in has set it.

@@ -86,7 +86,7 @@ impl<'m> Reach<'m> {
         }
         reached.retain(|cluster| !own.contains(cluster) && !self.run.has_need(*cluster, need));
 
-        let own_files = own.first().map(|cluster| compose_files(self.run.cx, *cluster)).unwrap_or_default();
+        let own_files = self.compose_files_of_first(own);
         let mut spared = self.run.describe_all(&reached, need, &own_files);
         if let Some(survey) = &self.survey {
             let mut reached = if is_known { survey.users(need) } else { survey.readers(need.place.file) };
@@ -94,6 +94,18 @@ impl<'m> Reach<'m> {
             spared.extend(survey.describe_all(&reached, need, &own_files));
         }
         spared
+    }
+
+    /// The clusters outside the run that the change of `need` would reach.
+    pub(super) fn unchecked(&self, own: &[ClusterRef], need: &Need) -> Vec<Spared> {
+        let Some(survey) = &self.survey else { return Vec::new() };
+        let mut reached = survey.users(need);
+        reached.retain(|cluster| !self.repeated.contains(cluster));
+        survey.describe_all(&reached, need, &self.compose_files_of_first(own))
+    }
+
+    fn compose_files_of_first(&self, clusters: &[ClusterRef]) -> Vec<&'m str> {
+        clusters.first().map(|cluster| compose_files(self.run.cx, *cluster)).unwrap_or_default()
     }
 
     fn is_shared(&self, file: FileId) -> bool {

@@ -28,7 +28,7 @@ pub(crate) fn spare_other_clusters<'m>(
     for fix in std::mem::take(&mut finding.fixes) {
         match redirect.first_shared(fix.edits.iter().map(|edit| need_of_edit(cx, edit))) {
             Some(shared) => _ = withheld.get_or_insert((fix, shared)),
-            None => finding.fixes.push(fix),
+            None => finding.fixes.push(redirect.naming_unchecked(fix)),
         }
     }
     if !finding.fixes.is_empty() {
@@ -69,6 +69,20 @@ impl<'m> Redirect<'_, 'm> {
             }
         }
         None
+    }
+
+    /// A run only lists the changed values and the risks of its own clusters, so an unsafe fix names the others that it changes.
+    fn naming_unchecked(&self, mut fix: Fix) -> Fix {
+        if fix.safety != Safety::Unsafe {
+            return fix;
+        }
+        let needs = fix.edits.iter().map(|edit| need_of_edit(self.cx, edit));
+        let unchecked = Vec::from_iter(needs.flat_map(|need| self.reach.unchecked(&self.own, &need)));
+        if !unchecked.is_empty() {
+            fix.message +=
+                &format!(", also for {}, which this run does not check", join_names(&names(&unchecked)));
+        }
+        fix
     }
 
     fn own_files<'s>(&'s self, shared: &'s Shared) -> OwnFiles<'s, 'm> {
