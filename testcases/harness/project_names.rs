@@ -150,7 +150,7 @@ fn relative_mounts(c: &mut Complaints) {
     let node = NODE.replace("- data:", "- ./data:");
     let renamed = |script| plan(("up.sh", script), hosts("host", &node), hosts("node", &node));
     c.lacks(&renamed(DEPLOY).advice, &["old folder"]);
-    c.has(&renamed("").advice, &["If the compose file also moves on the host"]);
+    c.has(&renamed("").advice, &["Otherwise, if the compose file also moves on the host"]);
 }
 
 fn other_project(c: &mut Complaints) {

@@ -59,7 +59,8 @@ impl<'c, 'r> Collector<'c, 'r> {
     fn is_from_make(&self, name: &Text, value: &Text) -> bool {
         let (sources, parts) = (&self.reader.sources, value.slice().spans());
         let is_beside_name = |part: &Span| sources.line(*part) == sources.line(name.span());
-        is_makefile(sources.name(name.file())) && (parts.is_empty() || !parts.iter().all(is_beside_name))
+        is_makefile(sources.name(name.file()))
+            && (value.as_str().is_empty() || !parts.iter().all(is_beside_name))
     }
 
     /// Adds a variable, if Compose uses it and nothing further in has set it.

@@ -12,6 +12,11 @@ pub(crate) fn restarts_same_container(model: &Model, node: &Node) -> bool {
     !model.is_pod(node) && model.process_of(node).is_some_and(|process| process.workload().swarm.is_none())
 }
 
+/// A container or a service can be stopped by itself. A pod comes back until its whole StatefulSet is scaled down.
+pub(crate) fn can_stop_alone(model: &Model, node: &Node) -> bool {
+    !model.is_pod(node)
+}
+
 /// Kubernetes refuses a number as the value of a variable.
 pub(crate) fn only_takes_strings(model: &Model, node: &Node) -> bool {
     model.is_pod(node)

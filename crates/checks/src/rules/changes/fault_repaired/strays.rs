@@ -6,6 +6,7 @@
 use super::steps::{self, COPY_BACK, describe_quorum, is_dynamic_voter};
 use crate::base::changes::view::{Pair, has_partitions};
 use crate::base::english::join_all;
+use crate::base::platform::containers::can_stop_alone;
 use crate::base::prelude::*;
 use crate::base::wording::on_disk;
 use crate::base::wording::repair_page::{CUT_OFF, REAL_VOTERS};
@@ -37,7 +38,7 @@ impl Strays<'_, '_> {
     /// Does the cluster still answer without them, even if they turn out to be voters?
     fn can_stop_first(&self) -> bool {
         let controllers = self.others.iter().filter(|pair| pair.old.is_controller()).count();
-        let stop_alone = self.nodes.iter().all(|pair| !self.cx.model.is_pod(pair.new));
+        let stop_alone = self.nodes.iter().all(|pair| can_stop_alone(self.cx.model, pair.new));
         self.is_dynamic() && stop_alone && controllers > self.nodes.len() && self.other_broker().is_some()
     }
 
