@@ -22,7 +22,8 @@ use super::{Complaints, sample, trial};
 use paste::Paste;
 
 /// What a help asks for besides its edit, and the rule that may fire until that is done too.
-const MORE_TO_DO: [(&str, Code); 4] = [
+const MORE_TO_DO: [(&str, Code); 5] = [
+    ("Its own voter list lacks that id", Code::KL114),
     ("Run three brokers", Code::KL310),
     ("also needs a key store", Code::KL703),
     ("is taken, so give this voter port", Code::KL117),

@@ -2,8 +2,9 @@
 
 use super::assignments::Assignments;
 use crate::base::lookups::extra_controller::is_extra;
+use crate::base::lookups::outliers::reference;
 use crate::base::lookups::outliers::saved::id_on_disk;
-use crate::base::lookups::voter_lists::{free_id, lists_id_twice};
+use crate::base::lookups::voter_lists::{free_id, listed, lists_id_twice};
 use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
 
@@ -12,7 +13,7 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
     if !node.is_broker()
         || !stands_alone(cx.model, node)
         || lists_id_twice(node)
-        || !is_extra(cx.model, node, peers.iter().copied())
+        || !is_extra(cx.model, node, with_right_list(cx, peers).unwrap_or(node), peers.iter().copied())
     {
         return None;
     }
@@ -38,10 +39,22 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
     })
 }
 
+/// The node whose voters KL116 tells the others to copy, if the lists differ. Going by another list would give the opposite advice.
+fn with_right_list<'n>(cx: &Context<'_>, nodes: &[&'n Node]) -> Option<&'n Node> {
+    let lists = listed(nodes.iter().copied());
+    let whole = Vec::from_iter(lists.iter().filter(|list| !list.voters.incomplete));
+    reference::choose(cx, &whole).map(|list| list.node)
+}
+
 /// The settings that must change: its roles, an id that is taken, and the lists with its controller listener.
 fn new_values<'n>(node: &'n Node, others: &[&Node]) -> Option<Vec<(&'n Setting, String)>> {
     let mut values = vec![(node.settings.get("process.roles")?, "broker".to_owned())];
-    let id = free_id(others.iter().copied(), id_on_disk(node).or(node.id())?)?;
+    let wanted = id_on_disk(node).or(node.id())?;
+    let mut id = free_id(others.iter().copied(), wanted)?;
+    // Kafka refuses a broker that is in its own list, which may be longer than those of the others.
+    if node.voter_ids().is_some_and(|listed| listed.contains(&id)) {
+        id = free_id(others.iter().copied().chain([node]), wanted)?;
+    }
     for key in ["node.id", "broker.id"] {
         values.extend(node.settings.get(key).map(|setting| (setting, id.to_string())));
     }

@@ -4,12 +4,23 @@ use super::voter_lists::is_own_host;
 use crate::base::prelude::*;
 use model::links::initial;
 
-/// Do its `peers` fill every place among its static or initial voters, none of which has its address?
-pub(crate) fn is_extra<'m>(model: &Model, node: &Node, peers: impl Iterator<Item = &'m Node>) -> bool {
-    let Some(voters) = voters(model, node).filter(|_| node.is_controller()) else { return false };
+/// Do its `peers` fill every place among the static or initial voters of the `witness`, none of which has its address?
+pub(crate) fn is_extra<'m>(
+    model: &Model,
+    node: &Node,
+    witness: &Node,
+    peers: impl Iterator<Item = &'m Node>,
+) -> bool {
+    let Some(voters) = voters(model, witness).filter(|_| node.is_controller()) else { return false };
     let others = peers.filter(|other| *other != node && other.is_controller());
     let taken: HashSet<i32> = others.filter_map(Node::id).collect();
     voters.iter().all(|(id, host)| taken.contains(id) && !is_at(model, node, host))
+}
+
+/// The same by its own list and by each known list of its `peers`. Only then is it certain that it has never voted.
+pub(crate) fn is_extra_in_all_lists(model: &Model, node: &Node, peers: &[&Node]) -> bool {
+    let witnesses = peers.iter().copied().filter(|peer| voters(model, peer).is_some());
+    [node].into_iter().chain(witnesses).all(|witness| is_extra(model, node, witness, peers.iter().copied()))
 }
 
 /// Do its static or initial voters have its id at its own address?

@@ -51,7 +51,7 @@ impl<'m> Repair<'m> {
         };
 
         let edits = match parts {
-            _ if is_shared || outlier.changes_voters => None,
+            _ if is_shared || outlier.changes_voters || is_left_out_of_own_list(outlier) => None,
             Some(parts) => {
                 parts.iter().zip(&outlier.changes).map(|(part, change)| edit(*part, change)).collect()
             }
@@ -89,15 +89,33 @@ impl<'m> Repair<'m> {
             false => format!("{reason}, so{on_node}"),
         };
 
-        match &self.action {
+        let advice = match &self.action {
             Action::Paste(assignments) => assignments.advice_after(lead),
             Action::Pick(wrong) if wrong.is_missing => {
                 format!("{reason}. {} {}.", wrong.advice, set_all(self.outlier)).into()
             }
             Action::Pick(wrong) => format!("{reason}. {}", wrong.advice).into(),
             Action::Say(action) => format!("{lead} {action}.").into(),
+        };
+        if is_left_out_of_own_list(self.outlier) {
+            return advice.then("Its own voter list lacks that id, so correct that list too.");
         }
+        advice
     }
+}
+
+/// Does a controller get an id that only the lists of others have? With that edit alone, Kafka refuses to start it.
+fn is_left_out_of_own_list(outlier: &Outlier<'_>) -> bool {
+    let Outlier { node, changes, changes_voters, .. } = outlier;
+    if *changes_voters
+        || changes.iter().any(|change| change.mistake == Mistake::Voters)
+        || !node.is_controller()
+    {
+        return false;
+    }
+    let new_id =
+        changes.iter().find(|change| change.mistake == Mistake::Id).and_then(|id| id.meant.parse().ok());
+    new_id.zip(node.voter_ids()).is_some_and(|(id, listed)| !listed.contains(&id))
 }
 
 /// One fix for all `repairs`, because the finding stays without any one of them.

@@ -13,7 +13,7 @@ use super::repairs::Repairs;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::lookups::dynamic_quorum::VOTERS;
-use crate::base::lookups::extra_controller::is_extra;
+use crate::base::lookups::extra_controller::is_extra_in_all_lists;
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::TWINS;
@@ -60,7 +60,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 /// A controller for which the voters have no place cannot be one of them.
 fn may_have_voted(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
-    new.is_controller() && !is_extra(&cx.before.model, old, cx.earlier())
+    new.is_controller() && !is_extra_in_all_lists(&cx.before.model, old, &Vec::from_iter(cx.earlier()))
 }
 
 /// The way back if the quorum does not outlast the repair of the nodes in `pairs`.

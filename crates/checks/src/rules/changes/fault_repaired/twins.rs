@@ -5,7 +5,7 @@
 
 use super::steps::{self, COPY_TOPICS, is_dynamic_voter};
 use crate::base::changes::view::Pair;
-use crate::base::lookups::extra_controller::{has_own_place, is_extra};
+use crate::base::lookups::extra_controller::{has_own_place, is_extra_in_all_lists};
 use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::{ALL_START_EMPTY, KEEPS_THE_ID};
@@ -59,7 +59,8 @@ impl<'c, 'm> Twins<'c, 'm> {
     /// Do the files show it? Then the voters have the address of the keeper, and no place for the copy.
     fn is_copy_newer(&self) -> bool {
         let before = &self.cx.before.model;
-        has_own_place(before, self.keeper.old) && is_extra(before, self.copy.old, self.cx.earlier())
+        has_own_place(before, self.keeper.old)
+            && is_extra_in_all_lists(before, self.copy.old, &Vec::from_iter(self.cx.earlier()))
     }
 
     fn may_both_vote(&self) -> bool {
