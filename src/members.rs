@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 
 use crate::names::Names;
 use engine::cluster::{ClusterRef, Table};
-use engine::diagnostic::{Diagnostic, RefusedBy, layout};
-use engine::report::Report;
+use engine::diagnostic::{Code, Diagnostic, RefusedBy, layout};
+use engine::report::{Report, forecast};
 use reading::hash::{HashMap, HashSet};
+use reading::source::Span;
 
 /// Who belongs to which cluster.
 pub(crate) struct Members<'r> {
@@ -16,6 +17,8 @@ pub(crate) struct Members<'r> {
     /// Files; `None` for one that several clusters share.
     files: HashMap<&'r str, Option<ClusterRef>>,
     files_of_nodes: HashSet<&'r str>,
+    /// The clusters whose verdicts rest on a finding that names none of them, by its rule and place.
+    harmed: HashMap<(Code, Span), Vec<ClusterRef>>,
     short_names: Table<ClusterRef, OnceCell<Names<'r>>>,
     long_names: Names<'r>,
 }
@@ -26,10 +29,14 @@ impl<'r> Members<'r> {
             names: HashMap::default(),
             files: HashMap::default(),
             files_of_nodes: HashSet::default(),
+            harmed: HashMap::default(),
             short_names: report.clusters.iter().map(|_| OnceCell::new()).collect(),
             long_names: Names::default(),
         };
         for (at, cluster) in report.clusters.entries() {
+            for fault in forecast(cluster).into_iter().flat_map(|own| &own.unnamed_faults) {
+                members.harmed.entry(*fault).or_default().push(at);
+            }
             members
                 .files_of_nodes
                 .extend(cluster.nodes.iter().flat_map(|node| &node.files).map(String::as_str));
@@ -58,14 +65,15 @@ impl<'r> Members<'r> {
         &self.long_names
     }
 
-    /// Its own cluster, and those of all of its nodes.
+    /// Its own cluster, those of all of its nodes, and those whose verdicts rest on it.
     pub(crate) fn clusters(&self, d: &Diagnostic, report: &Report) -> BTreeSet<ClusterRef> {
         self.clusters_with(&d.nodes, d, report)
     }
 
     fn clusters_with(&self, nodes: &[String], d: &Diagnostic, report: &Report) -> BTreeSet<ClusterRef> {
         let of_nodes = nodes.iter().filter_map(|name| self.names.get(name.as_str()).copied());
-        of_nodes.chain(self.cluster(d, report)).collect()
+        let harmed = self.harmed.get(&(d.code, d.primary.span)).into_iter().flatten().copied();
+        of_nodes.chain(harmed).chain(self.cluster(d, report)).collect()
     }
 
     pub(crate) fn cluster(&self, d: &Diagnostic, report: &Report) -> Option<ClusterRef> {

@@ -171,7 +171,7 @@ impl Neighbour {
     /// Its name, and which program it is: `console (Redpanda Console)`.
     pub fn title(&self) -> String {
         match self.program.name.trim_start_matches("a ") {
-            program if program == self.name => self.to_string(),
+            program if self.name.rsplit(['/', ':']).next() == Some(program) => self.to_string(),
             program => format!("{self} ({program})"),
         }
     }

@@ -21,6 +21,8 @@ pub struct Forecast {
     pub cause: Option<Code>,
     /// The first error of each rule that speaks against it, even if the user hides that.
     pub errors: Vec<Quote>,
+    /// The rule and the place of each finding that speaks against it, but names neither a node nor a cluster.
+    pub unnamed_faults: Vec<(Code, Span)>,
     /// What its nodes need from outside the files, such as `SASL credentials`, and the setting that shows it.
     pub unchecked: Vec<(&'static str, Span)>,
     /// What must also be true, and is in no file: `all nodes were formatted with one id`.

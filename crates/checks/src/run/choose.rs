@@ -128,7 +128,7 @@ fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Pr
 
 /// Repeats go last, so that ignoring a fault in one overlay leaves it in the others.
 fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
-    let (mut diagnostics, twins) = repeats::once(printed);
+    let (mut diagnostics, twins) = repeats::once(printed, cx.model);
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
     twins.share_fingerprints(&mut diagnostics);
     diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);

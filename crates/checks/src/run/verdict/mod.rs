@@ -93,6 +93,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         reason,
         cause: cause(fate, faults),
         errors: quotes::of_errors(faults.iter().map(|fault| fault.finding)),
+        unnamed_faults: unnamed_faults(roster, faults),
         unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
         conditions: if is_good_news { unseen::conditions(roster, answers) } else { Vec::new() },
         is_single_node: roster.is_single_node(),
@@ -118,6 +119,12 @@ fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
         _ => fault.is_about_joining(),
     };
     faults.iter().find(has_decided).map(Fault::rule)
+}
+
+fn unnamed_faults(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<(Code, Span)> {
+    let findings = faults.iter().map(|fault| fault.finding);
+    let unnamed = findings.filter(|finding| finding.nodes.is_empty() && finding.cluster.is_none());
+    unnamed.map(|finding| (finding.code, roster.cx.sources.origin(finding.primary.span))).collect()
 }
 
 fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {

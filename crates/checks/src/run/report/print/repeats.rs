@@ -7,9 +7,9 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
 use crate::run::variants::sharing::short_names;
 use crate::run::variants::stages::stage_of;
-use model::Variant;
 use model::mention::{Mention, names_in, renamed, unmarked};
 use model::stage::{Stage, Stages};
+use model::{DeploymentRef, Variant};
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {
@@ -129,7 +129,7 @@ impl Twins {
 }
 
 /// The first of each, which names the nodes and the variants of its repeats.
-pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
+pub(crate) fn once(all: Vec<Printed<'_>>, model: &Model) -> (Vec<Diagnostic>, Twins) {
     let mut positions: HashMap<_, HashMap<Severity, usize>> = HashMap::default();
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
@@ -172,15 +172,38 @@ pub(crate) fn once(all: Vec<Printed<'_>>) -> (Vec<Diagnostic>, Twins) {
             twins.extend([(warning.clone(), hint.clone()), (hint, warning)]);
         }
     }
+    let families = Families::new(model);
     for (position, stages) in stages {
-        kept.get_mut(position).into_iter().for_each(|(diagnostic, _)| name_stages(diagnostic, &stages));
+        if let Some((diagnostic, _)) = kept.get_mut(position) {
+            name_stages(diagnostic, &stages, &families);
+        }
     }
     let named = kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants)));
     (named.collect(), Twins(twins))
 }
 
-/// A line of a stage's own file needs no such remark.
-fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage]) {
+/// The names of the stages that share their nodes, by the first of them.
+struct Families<'m>(HashMap<DeploymentRef, Vec<&'m str>>);
+
+impl<'m> Families<'m> {
+    fn new(model: &'m Model) -> Families<'m> {
+        let mut names: HashMap<_, Vec<_>> = HashMap::default();
+        for stage in Stages::of(model).all.values() {
+            names.entry(stage.first).or_default().push(stage.name.as_str());
+        }
+        Families(names)
+    }
+
+    /// Are their nodes started in no other way than in these `stages`?
+    fn have_only(&self, stages: &[&Stage]) -> bool {
+        let given = HashSet::from_iter(stages.iter().map(|stage| stage.name.as_str()));
+        let firsts = distinct(stages.iter().map(|stage| stage.first));
+        firsts.iter().filter_map(|first| self.0.get(first)).flatten().all(|name| given.contains(name))
+    }
+}
+
+/// Says in which `stages` the finding holds, unless that is all of them, or the one whose own file has the line.
+fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage], families: &Families<'_>) {
     let is_evident = stages.iter().all(|stage| {
         stage.own_file.is_some_and(|own| stage.name.is_empty() || own == diagnostic.primary.span.file)
     });
@@ -191,9 +214,11 @@ fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage]) {
             diagnostic.primary.message = label.trim_start().to_owned().into();
         }
         names => {
-            let message =
+            diagnostic.message =
                 renamed(&diagnostic.message, |one| Mention { name: path::file_name(one.name), ..one });
-            diagnostic.message = format!("{message} (in the deployments {})", join_names(names));
+            if !families.have_only(stages) {
+                diagnostic.message += &format!(" (in the deployments {})", join_names(names));
+            }
         }
     }
 }

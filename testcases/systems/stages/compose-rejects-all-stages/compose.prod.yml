@@ -1,0 +1,4 @@
+services:
+  oak:
+    environment:
+      KAFKA_LOG_RETENTION_HOURS: 720
