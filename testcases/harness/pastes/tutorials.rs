@@ -226,6 +226,20 @@ fn sample_edits() -> Vec<Trial> {
         case("dots may hide other listeners", edit(&format!("{wrong}...\n")), 1, "", "part of"),
         case("no sample is named", fenced(&[wrong]), 1, "", "part of"),
         case("the first node keeps its id", on_hosts(["", "node.id=2\n", "node.id=3\n"]), 3, "", ""),
+        case(
+            "two written ids clash",
+            on_hosts(["node.id=1\n", "node.id=2\n", "node.id=2\n"]),
+            3,
+            "error KL101 17:9",
+            "",
+        ),
+        case(
+            "an id clashes with the sample's",
+            on_hosts(["", "node.id=2\n", "node.id=1\n"]),
+            3,
+            "warning KL101 16:9",
+            "sample file",
+        ),
         case("an example has no id", three_nodes(3) + &edit(VOTERS), 3, "", "a recap"),
     ]
 }

@@ -95,7 +95,7 @@ fn rests_on(
         // The rules ask for these, and so does `unset`.
         About::Aspect(_) => false,
         About::AsWritten | About::Placed
-            if doubt.subject.as_deref().is_some_and(|key| !finding.has_key(key)) =>
+            if doubt.subject.as_deref().is_some_and(|key| !relies_on(finding, key, cx.model)) =>
         {
             false
         }
@@ -111,6 +111,14 @@ fn rests_on(
         About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
         About::AllNodes { .. } => finding.counts_brokers,
     }
+}
+
+/// Does it name the key, or show the value that one of its nodes has for it?
+fn relies_on(finding: &Finding, key: &str, model: &Model) -> bool {
+    let is_shown =
+        |setting: &Setting| finding.labels().any(|(label, _)| setting.value.place().contains(label.span));
+    finding.has_key(key)
+        || finding.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key)).any(is_shown)
 }
 
 /// The values and anchors of the nodes and topics of each cluster, in order. Empty until someone asks.
