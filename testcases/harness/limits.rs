@@ -37,6 +37,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("a chain of include", chain("include: [NEXT]\n"), "nested more than 32 deep"),
         ("a chain of extends", chain("services: {a: {extends: {file: NEXT, service: a}}}\n"), "more than 32"),
         ("env files", env_files(), BYTES),
+        ("overlays", overlays(), BYTES),
     ];
     let test = |(name, files, limit): (&'static str, Files, &'static str)| {
         trial(format!("limits::{name}"), move |c| is_named(name, &files, limit, c))
@@ -70,6 +71,17 @@ fn chain(link: &str) -> Files {
     let name = |n| if n == 0 { "compose.yml".to_owned() } else { format!("{n}.part") };
     let mut files = Files::from_iter((0..LENGTH).map(|n| (name(n), link.replace("NEXT", &name(n + 1)))));
     files.push((name(LENGTH), "services: {a: {image: 'apache/kafka:4.1.0'}}\n".to_owned()));
+    files
+}
+
+/// A base with a long comment, which counts again for each overlay.
+fn overlays() -> Files {
+    let base = format!("services: {{elm: {{image: 'apache/kafka:4.1.0'}}}}\n#{}\n", "-".repeat(400_000));
+    let mut files = one_file("compose.yml", base);
+    for n in 1..=30 {
+        let overlay = format!("services: {{elm: {{environment: {{KAFKA_NUM_PARTITIONS: {n}}}}}}}\n");
+        files.push((format!("compose.site{n}.yml"), overlay));
+    }
     files
 }
 

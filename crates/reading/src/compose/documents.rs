@@ -6,6 +6,7 @@
 use super::field::Field;
 use super::loading::{Loading, Stage};
 use super::model::{At, Layer, Model, RawService, RawTop, Reset, Section};
+use super::problem::Problem;
 use super::tags::{tags_below_merge, tags_of_entries};
 use super::values::Values;
 use super::{canonical, file_checks, resources, schema, service};
@@ -24,6 +25,8 @@ impl Loading<'_, '_> {
             && self.including.is_empty()
             && let Some(first) = files.first()
             && self.problems.list.iter().all(|p| p.refusal(self.store.sources).is_none())
+            // A file that is included but was not read may have the services.
+            && !self.problems.list.iter().any(|p| matches!(p, Problem::NotSeen(_)))
         {
             self.problems.refuse(Span::new(*first, 0..0), None, "the file is empty");
         }

@@ -29,6 +29,9 @@ pub(super) const TOO_MANY: &str = "there are more than 2000 includes";
 const DEPTH: usize = 32;
 pub(super) const TOO_DEEP: &str = "includes are nested more than 32 deep";
 
+/// What a gap says before the reason, if a file in `include` or `extends` is there, but not read.
+pub(super) const UNREADABLE: &str = " could not be read: ";
+
 impl Loading<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
     /// the model of the including document.
@@ -234,7 +237,7 @@ impl Loading<'_, '_> {
                 None
             }
             Err(reason) => {
-                let why = format!("the file {path} in `{what}` could not be read: {reason}");
+                let why = format!("the file {path} in `{what}`{UNREADABLE}{reason}");
                 self.problems.add(span, Problem::NotSeen(Gap { span, why }));
                 None
             }

@@ -64,6 +64,7 @@ mod layers;
 mod lists;
 mod scalar;
 mod schema;
+mod unseen;
 mod values;
 
 pub mod former;
@@ -83,13 +84,8 @@ pub use projects::{Projects, Resolved, project, projects, projects_with_starts, 
 pub use recognise::is_default_file;
 pub use start::{Basis, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
+pub use unseen::Unseen;
 pub use windows_paths::WindowsPath;
 
 // The paths under which these were released.
 pub use crate::container::{Gap, LongPort, Mount, MountKind, MountSource, Port, PortRange, Variable, Words};
-
-/// Is it a limit on `include` or `extends`? Any service may be in the part that was not read.
-pub fn is_beyond_limit(problem: &Problem) -> bool {
-    let limits = [include::TOO_DEEP, include::TOO_MANY, extends::TOO_LONG];
-    matches!(problem, Problem::NotSeen(gap) if limits.contains(&gap.why.as_str()))
-}

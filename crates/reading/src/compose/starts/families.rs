@@ -25,6 +25,9 @@ use crate::hash::{HashMap, HashSet};
 use crate::sort::{Union, distinct};
 use crate::source::{FileId, Span, path};
 
+/// What a gap says, before the limit, if the budget ends the search.
+pub(in crate::compose) const TOO_MANY_WAYS: &str = "this file is started in too many ways";
+
 impl Finder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.
     pub(in crate::compose) fn start_all(&mut self, stacks: Vec<Loaded>, known: &Known) -> Vec<Loaded> {
@@ -193,8 +196,8 @@ impl Finder<'_> {
                 // Stacked as they are, they would be checked as a cluster that nobody runs.
                 let mut stacks = Vec::from_iter(family.stacks.into_iter().map(|(stack, _)| stack));
                 for Loaded { project, .. } in &mut stacks {
-                    let what = "this file was not checked in each way in which it is started";
-                    let gap = project.files.first().map(|file| beyond(limit, Span::new(*file, 0..0), what));
+                    let place = project.files.first().filter(|_| project.services.iter().any(known.is_node));
+                    let gap = place.map(|file| beyond(limit, Span::new(*file, 0..0), TOO_MANY_WAYS));
                     project.services.clear();
                     project.problems = Vec::from_iter(gap.map(Problem::NotSeen));
                 }

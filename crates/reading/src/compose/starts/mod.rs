@@ -8,6 +8,8 @@ mod outline;
 mod resolve;
 mod search;
 
+pub(super) use families::TOO_MANY_WAYS;
+
 use super::commands::Command;
 use super::project::Service;
 use super::start::{Basis, Start, Starts};

@@ -12,19 +12,21 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
 use model::is_finished;
-use reading::compose::{Problem, WindowsPath, is_beyond_limit};
+use reading::compose::{Problem, Unseen, WindowsPath};
 use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::source::ReadError;
 
 const NO_IMAGE: &str = "`image` is missing, and the defaults depend on it";
 const OWN_FILE: &str = "To check it, name the file, or a finished copy of it, on the command line.";
+const FOLDER_ABOVE: &str = "To check it, run kraftlint on a folder that has both files.";
+const ONE_START: &str = "To check one way at a time, name its compose files with -f.";
 const LINKED_FILE: &str = "To check it, also give kraftlint the folder that the link leads to.";
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // Unseen input only matters in projects with a node that depends on it, unless a limit may hide one.
+    // Unseen input only matters in projects with a node that depends on it, unless it may hide one.
     let open = cx.model.nodes.iter().filter(|node| !is_finished(cx.model, node));
     let open: HashSet<DeploymentRef> = open.filter_map(|node| node.process).map(|at| at.deployment).collect();
     let deployments =
@@ -37,10 +39,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
     check_nodes(cx, &mut reported, out);
     for (at, deployment) in cx.model.deployments.entries() {
-        let problems = deployment.problems.iter().filter(|one| open.contains(&at) || is_beyond_limit(one));
+        let problems =
+            deployment.problems.iter().filter(|one| open.contains(&at) || may_hide_node(one, deployment));
         out.extend(problems.filter_map(|one| in_deployment(one, &reported)));
     }
     out.extend(cx.model.problems.iter().filter_map(|one| in_other_file(cx, one)));
+}
+
+/// May any service be in what was not read? A project of which nothing else is known may also get all from a remote file.
+fn may_hide_node(problem: &Problem, deployment: &Deployment) -> bool {
+    let Problem::NotSeen(gap) = problem else { return false };
+    Unseen::of_gap(gap).is_some() || deployment.processes.is_empty()
 }
 
 fn missing_file(problem: &Problem) -> Option<Span> {
@@ -119,7 +128,7 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
         // Its file was read.
         _ if WindowsPath::of(problem).is_some() => return None,
         Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
-            (gap.span, format!("not checked: {}", gap.why))
+            return Some(skipped(gap.span, format!("not checked: {}", gap.why), way_to_see(gap)));
         }
         Problem::Unreadable {
             asked: Some(span),
@@ -132,6 +141,14 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
         _ => return None,
     };
     Some(skipped(place, message, supply::FINISHED_FILE))
+}
+
+fn way_to_see(gap: &Gap) -> Supply {
+    match Unseen::of_gap(gap) {
+        Some(Unseen::Outside) => FOLDER_ABOVE.into(),
+        Some(Unseen::TooManyStarts) => ONE_START.into(),
+        Some(Unseen::TooManyFiles) | None => supply::FINISHED_FILE,
+    }
 }
 
 /// Such a file may as well be for a client.

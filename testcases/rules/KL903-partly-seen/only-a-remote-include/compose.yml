@@ -1,0 +1,2 @@
+include:
+  - oci://example.com/bus:1
