@@ -30,6 +30,7 @@ const EXCEPTIONS: &[&str] = &[
     "format-step-with-other-id",
     // Only the step that formats the storage reads them.
     "near-init-heredoc",
+    "near-init-container-formats",
     // KL604 says that the node does not get them.
     "gitlab-variables-not-inherited",
 ];

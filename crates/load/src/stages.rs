@@ -48,7 +48,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     caveats::mark_deployments(&reader, &mut model);
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
-    let containers = container::read(&mut reader, &mut model, 0);
+    let mut containers = container::read(&mut reader, &mut model, 0);
     kubernetes::note_used(&mut reader, &model, &manifests.objects);
     selected.compare_with_containers(&mut reader, &model);
     let set_aside: HashSet<FileId> = selected.files_set_aside().collect();
@@ -61,7 +61,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         &found.files,
         &other_files,
         &manifests.objects,
-        containers.formats,
+        std::mem::take(&mut containers.formats),
     );
     // An image only counts on its own if no node is near it.
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
@@ -113,6 +113,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
     }
 
+    // Other files may have referred to them by now.
+    account::gitignored::report(&mut reader, &found.gitignored);
     model.problems = std::mem::take(&mut reader.log.problems);
     let mut places = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
@@ -120,7 +122,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     Inferred::of_mut(&mut model).set_aside = selected.take_unused(&reader.sources, &notes);
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     Inferred::of_mut(&mut model).overlooked =
-        account::find_overlooked(&mut reader, &model, &manifests, &containers.without_server);
+        account::find_overlooked(&mut reader, &model, &manifests, &containers);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);

@@ -11,6 +11,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("tracked: the output of a build stays skipped", build_output),
     ("tracked: both revisions have an ignored file", since),
     ("tracked: a plain run needs no git, and runs no program from its settings", only_lists),
+    ("tracked: without git, an ignored file that may be a node is named", without_git),
 ];
 
 /// A repository that tracks a node in each of the `files`, although it ignores the `patterns`.
@@ -72,4 +73,23 @@ fn only_lists(c: &mut Complaints) {
 
     let ran = run::finish(run::command(&folder).env("PATH", folder.join("a")).args(["--format", "json"]));
     c.equal("without git", &Some(1), &json(&ran).0["summary"]["nodes"].as_u64());
+}
+
+fn without_git(c: &mut Complaints) {
+    let files = ["a/server.properties", "site/b/server.properties", "elm.properties"];
+    let folder = tracking("without-git", &files, "site/\nelm.*\n");
+    run::write(&folder, "site/web.yml", "services: {web: {image: nginx}}\n");
+    let strict = |more: &[&str]| {
+        let mut command = run::command(&folder);
+        run::finish(
+            command.env("PATH", folder.join("a")).args(["--strict", "--format", "concise"]).args(more),
+        )
+        .out
+    };
+
+    let out = strict(&[]);
+    c.has(&out, &["site/b/server.properties:1:1", "elm.properties:1:1: error[KL903]", "git is missing"]);
+    c.lacks(&out, &["web.yml"]);
+    c.lacks(&strict(&["--exclude", "site/", ".", "elm.properties"]), &["git is missing"]);
+    c.lacks(&run::run(&folder, &["--strict"]).out, &["git is missing"]);
 }

@@ -5,32 +5,38 @@
 
 mod checked;
 mod files;
+mod formatters;
+pub(crate) mod gitignored;
 mod written;
 
 use std::cell::OnceCell;
 
+use crate::container::Containers;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
 use crate::unread;
 use checked::Identities;
+use formatters::Formatters;
 use knowledge::image;
 use model::Phase;
 use model::inferred::{Inferred, Obstacle, Overlooked};
 use written::{Entry, SIGNS, Written};
 
-/// `without_server`: the containers whose command starts none.
+/// The places with roles or voters that are neither part of a node nor reported.
 pub(crate) fn find_overlooked(
     reader: &mut Reader<'_>,
     model: &Model,
     manifests: &Manifests,
-    without_server: &HashSet<ProcessRef>,
+    containers: &Containers,
 ) -> Vec<Overlooked> {
     files::open_rest(reader);
     let reported = files::reported(model, &reader.sources);
-    let account = Account { reader, model, reported, lines: OnceCell::new(), identities: OnceCell::new() };
+    let formatters = Formatters::new(model, &containers.formatted);
+    let account =
+        Account { reader, model, reported, formatters, lines: OnceCell::new(), identities: OnceCell::new() };
 
     let mut judged = HashSet::default();
-    let mut found = account.in_containers(without_server, &mut judged);
+    let mut found = account.in_containers(&containers.without_server, &mut judged);
     found.extend(account.in_files(manifests, &judged));
     found
 }
@@ -42,6 +48,7 @@ struct Account<'a> {
     reader: &'a Reader<'a>,
     model: &'a Model,
     reported: HashSet<FileId>,
+    formatters: Formatters<'a>,
     /// Most runs leave nothing over, and never need these two.
     lines: OnceCell<HashSet<Line>>,
     identities: OnceCell<Identities>,
@@ -107,6 +114,7 @@ impl Account<'_> {
 
             let mut written = Written::in_file(file, &unread::without_prose(reader, file));
             written.0.retain(|entry| !self.is_in_node(entry) && !judged.contains(&self.line(entry.place)));
+            self.formatters.take_own(&mut written);
             let Some(place) = written.place() else { continue };
 
             // The start of a container has branches that no node takes. Elsewhere, a further node shows by its id.

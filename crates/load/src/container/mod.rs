@@ -23,7 +23,8 @@ use crate::shared::prelude::*;
 use model::inferred::Inferred;
 use model::stage::Stages;
 use model::{DeploymentRef, Document, Instance, Phase};
-use process::{Containers, Stage};
+pub(crate) use process::Containers;
+use process::Stage;
 use reading::compose::{Problem, WindowsPath};
 use reading::container::only_hides_variables;
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
+use knowledge::script::Input;
 use model::started::{Started, WholeStart};
 use reading::container::MountKind;
 
@@ -17,13 +18,25 @@ pub(super) fn prepared<'p, 'r: 'p>(
     process: &'p Process,
 ) -> (Container<'p>, Vec<WholeStart>) {
     let (mut files, mut earlier, mut starts) = (Files::new(), Script::default(), Vec::new());
+    let mut for_formatting = Vec::new();
     for step in &process.preparations {
         let container = Container { prepared: mounts(step, &files), ..Container::new(reader, step) };
         let started = run(reader, &container, &mut files);
+        if !started.script.formats().is_empty() {
+            for_formatting.extend(places_of(step, &started.script));
+        }
         earlier.commands.extend(started.script.commands);
         starts.push(started.whole);
     }
-    (Container { prepared: mounts(process, &files), earlier, ..Container::new(reader, process) }, starts)
+    (
+        Container {
+            prepared: mounts(process, &files),
+            earlier,
+            for_formatting,
+            ..Container::new(reader, process)
+        },
+        starts,
+    )
 }
 
 fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) -> Started {
@@ -45,6 +58,23 @@ fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) ->
         };
     }
     started
+}
+
+/// Where an init container may have settings: in its variables, its commands, their here-documents, and the files that it formats with.
+fn places_of(step: &Process, script: &Script) -> Vec<Span> {
+    let mut places = Vec::from_iter(step.environment.iter().map(|variable| variable.name.span()));
+    for command in &script.commands {
+        places.push(command.span);
+        if let Some(Input::Text(text)) = &command.input {
+            places.extend(text.slice().spans());
+        }
+    }
+    for config in script.formats().into_iter().filter_map(|format| format.config) {
+        if let Some(Mount { source: MountSource::Content(text), .. }) = step.mount_at(config.as_str()) {
+            places.extend(text.slice().spans());
+        }
+    }
+    places
 }
 
 /// The files as a process sees them.

@@ -20,6 +20,8 @@ pub(crate) struct Containers {
     pub(crate) without_server: HashSet<ProcessRef>,
     /// The format commands of those that do not run a server themselves.
     pub(crate) formats: Vec<ScriptFile>,
+    /// The nodes whose disk an init container formats, each with the places of what that container is given and writes.
+    pub(crate) formatted: Vec<(NodeRef, Vec<Span>)>,
 }
 
 /// Reads one container after the other into the model.
@@ -129,7 +131,10 @@ impl Stage<'_, '_> {
         if let Some(mut node) = node {
             node::note_what_is_shown(&mut node, deployment, &run, is_complete);
             (node.invisible, node.built) = (invisible, container.built.map(Box::new));
-            model.add(node);
+            let added = model.add(node);
+            if !container.for_formatting.is_empty() {
+                found.formatted.push((added, container.for_formatting));
+            }
         } else {
             if run.program < Program::Unknown {
                 found.without_server.insert(at);

@@ -48,6 +48,8 @@ pub(super) struct Container<'s> {
     pub(super) prepared: Vec<Mount>,
     /// The commands of these init containers.
     pub(super) earlier: Script,
+    /// The places of the variables, commands and settings of those among them that format a disk.
+    pub(super) for_formatting: Vec<Span>,
 }
 
 impl<'s> Container<'s> {
@@ -81,6 +83,7 @@ impl<'s> Container<'s> {
             words,
             prepared: Vec::new(),
             earlier: Script::default(),
+            for_formatting: Vec::new(),
         }
     }
 

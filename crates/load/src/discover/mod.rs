@@ -1,13 +1,15 @@
 //! Finds and opens the files below the roots that may define something.
 
 pub(crate) mod deletions;
-mod unusual_names;
+pub(crate) mod unusual_names;
 
 use crate::shared::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use reading::compose::Problem;
-use reading::source::{Content, Files, ReadError, is_cloud_config, is_user_data, role_of_named};
+use reading::source::{
+    Content, Files, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
+};
 
 /// The files below the roots.
 pub(crate) struct Found {
@@ -17,12 +19,15 @@ pub(crate) struct Found {
     pub(crate) dockerfiles: Vec<String>,
     /// The files that the user has named, even if they are also below another root.
     pub(crate) named: HashSet<FileId>,
+    /// The files that were skipped because git could not say whether it tracks them.
+    pub(crate) gitignored: Vec<String>,
 }
 
 /// Opens the files below the normalised `roots`, and those that the options name. Unlike the reader, `all` has foreign files.
 pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) -> Found {
     let mut candidates: Vec<(Candidate, FileId)> = Vec::new();
     let (mut seen, mut named): (HashSet<FileId>, HashSet<FileId>) = Default::default();
+    let mut gitignored = Vec::new();
     for root in roots {
         let (found, failed) = all.discover(root);
         for mut candidate in found {
@@ -50,7 +55,11 @@ pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) 
             }
         }
         for (name, reason) in failed.into_iter().filter(|(name, _)| why_foreign(name, roots).is_none()) {
-            unreadable(reader, name, reason);
+            if reason == may_be_tracked() {
+                gitignored.push(name);
+            } else {
+                unreadable(reader, name, reason);
+            }
         }
     }
     for file in &reader.options.compose.files {
@@ -70,7 +79,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) 
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
     unusual_names::give_roles(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
-    Found { files: candidates, dockerfiles, named }
+    Found { files: candidates, dockerfiles, named, gitignored }
 }
 
 /// Why a file is not the user's. Only its path below the nearest of the normalised `roots` counts, so whoever names it gets it checked.

@@ -21,7 +21,7 @@ const OF_NODE: [&str; 7] = [
 ];
 
 /// Is a file of this name worth a look, although discovery has passed it by?
-pub(super) fn is_worth_a_look(name: &str) -> bool {
+pub(crate) fn is_worth_a_look(name: &str) -> bool {
     let is_plausible = by_name::may_be_shell(name)
         || by_name::has_plain_extension(name)
         || by_name::split_at_suffix(name).is_some();

@@ -59,6 +59,7 @@ pub use overlay::Overlay;
 pub use roots::{DiskFiles, unreadable_on, without_untracked};
 pub use size::has_more_entries;
 pub use state_folder::StateFolder;
+pub use tracked::may_be_tracked;
 pub use unchanged::Unchanged;
 pub use untracked::Untracked;
 

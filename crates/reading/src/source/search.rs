@@ -9,6 +9,7 @@ use super::generated::is_generated;
 use super::names::local;
 use super::native;
 use super::roots::{DiskFiles, read_error};
+use super::tracked::may_be_tracked;
 use super::walk::{self, Entry, Listing};
 use super::{Kind, ReadError, path};
 use crate::hash::HashMap;
@@ -64,6 +65,10 @@ impl<'d> Search<'d> {
         let Search { disk, found, failed, .. } = self;
         let (mut links, mut unreadable) = (Vec::new(), Vec::new());
         let visit = |entry: Entry<'_>| {
+            if entry.is_undecided {
+                name_skipped(disk, root, &entry, failed);
+                return;
+            }
             if entry.kind.is_symlink() {
                 links.push(entry.path.to_owned());
                 return;
@@ -151,5 +156,16 @@ impl<'d> Search<'d> {
                 }
             }
         }
+    }
+}
+
+/// Adds the file of an undecided `entry` to `failed`, or all files in its folder. Loading tells which of them may be nodes.
+fn name_skipped(disk: &DiskFiles, root: &str, entry: &Entry<'_>, failed: &mut Vec<(String, ReadError)>) {
+    if entry.kind.is_file() {
+        failed.push((entry.path.to_owned(), may_be_tracked()));
+    } else if entry.kind.is_dir() && entry.is_undecided {
+        let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
+        let visit = |below: Entry<'_>| name_skipped(disk, root, &below, failed);
+        walk::walk(entry.path, &disk.tracked, excluded, visit, |_, _| {}, |_, _| {});
     }
 }

@@ -1,12 +1,13 @@
 //! The files that git tracks. They are the user's, whatever `.gitignore` says.
 //!
-//! git is asked once for each work tree, and only after a pattern has matched. Without an answer, nothing counts as tracked.
+//! git is asked once for each work tree, and only after a pattern has matched. Without an answer, nothing counts as tracked,
+//! and discovery names the files that it has skipped.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::git_command::{command, output, records};
 use super::names::local;
-use super::{fs, path};
+use super::{ReadError, fs, path};
 use crate::hash::HashMap;
 
 /// The index of the work tree around each folder that was asked for.
@@ -18,6 +19,15 @@ struct Index {
     top: String,
     /// They start at the top, and are sorted.
     files: Vec<String>,
+    /// git is missing, or refuses the repository.
+    has_failed: bool,
+}
+
+/// Why discovery has skipped a file that git may track.
+pub fn may_be_tracked() -> ReadError {
+    ReadError::Other(
+        "git ignores this file unless it tracks it, and git is missing or refuses the repository".to_owned(),
+    )
 }
 
 impl Tracked {
@@ -26,6 +36,11 @@ impl Tracked {
         let index = self.index_around(path::parent(real));
         let Some(below) = real.strip_prefix(&index.top) else { return false };
         path::all_below(&index.files, below.trim_start_matches('/')).next().is_some()
+    }
+
+    /// Is this real path in a work tree about which git gives no answer?
+    pub(super) fn is_unknown(&self, real: &str) -> bool {
+        self.index_around(path::parent(real)).has_failed
     }
 
     fn index_around(&self, folder: &str) -> Arc<Index> {
@@ -52,7 +67,9 @@ impl Index {
         let mut git = command(top);
         git.env("GIT_ALLOW_PROTOCOL", "");
 
-        let list = output(git, &["ls-files", "-z"]).unwrap_or_default();
-        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect() }
+        let Ok(list) = output(git, &["ls-files", "-z"]) else {
+            return Index { has_failed: true, ..Index::default() };
+        };
+        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect(), has_failed: false }
     }
 }

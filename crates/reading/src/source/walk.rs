@@ -44,11 +44,13 @@ impl Listing {
     }
 }
 
-/// A file or folder that is not ignored.
+/// A file or folder that is not known to be ignored.
 pub(super) struct Entry<'a> {
     /// Its path, normalised.
     pub(super) path: &'a str,
     pub(super) kind: FileType,
+    /// It is ignored unless git tracks it, and git gives no answer. The walk does not enter such a folder.
+    pub(super) is_undecided: bool,
 }
 
 /// Walks everything below the folder `root` that is not `excluded`: `visit` gets each entry, `listed` each folder with its list, and
@@ -98,13 +100,17 @@ pub(super) fn walk(
             if *is_excluded || excluded(&path, kind.is_dir()) {
                 continue;
             }
-            if ignored == Ignored::UnlessTracked
-                && (kind.is_dir() && is_ignored_output(&path, &exists) || !tracked.has(&place))
-            {
+            if ignored == Ignored::UnlessTracked && kind.is_dir() && is_ignored_output(&path, &exists) {
+                continue;
+            }
+            if ignored == Ignored::UnlessTracked && !tracked.has(&place) {
+                if tracked.is_unknown(&place) {
+                    visit(Entry { path: &path, kind: *kind, is_undecided: true });
+                }
                 continue;
             }
 
-            visit(Entry { path: &path, kind: *kind });
+            visit(Entry { path: &path, kind: *kind, is_undecided: false });
             if kind.is_dir() {
                 folders.push((path, rules.clone(), ignored));
             }
