@@ -71,11 +71,8 @@ fn run_group(arguments: &Arguments, group: &str, trials: Vec<Trial>) -> Conclusi
         result.num_passed + result.num_failed,
         start.elapsed().as_secs_f32()
     );
-    if result.num_ignored > 0 {
-        println!(
-            "{:<16} {:>5} skipped: they need helm, kustomize and kubectl in PATH",
-            "", result.num_ignored
-        );
+    for (reason, count) in progress::take_skips() {
+        println!("{:<16} {count:>5} skipped: {reason}", "");
     }
     result
 }

@@ -46,7 +46,7 @@ jobs:
           name: linux
           path: linux.txt
 
-  # The README's first command, and the checks of `.ci/windows`, in a clone as git on Windows makes it.
+  # The README's two commands, and the checks of `.ci/windows`, in a clone as git on Windows makes it.
   example:
     needs: linux
     strategy:
@@ -66,6 +66,7 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal
       - run: .ci/example
+      - run: cargo test --locked
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: linux

@@ -272,11 +272,12 @@ fn shortened(message: &str) -> String {
     }
 }
 
-#[cfg(all(test, unix))]
+#[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
+    #[cfg_attr(not(unix), ignore = "it needs Unix")]
     fn a_tool_is_stopped_at_its_limits() {
         let run = |script: &str, seconds| {
             output("sh", Command::new("sh").args(["-c", script]), Duration::from_secs(seconds))

@@ -72,12 +72,13 @@ fn each_line(subject: &Subject, complaints: &mut Complaints) {
         };
 
         let values = SETTING.captures_iter(text).map(|found| found.get(1).unwrap().range());
-        let left = Vec::from_iter(values.filter(|value| !is_in_node(value)));
-        if let Some(first) = left.first() {
-            complaints.check(only_repeats(subject, name, text, &left), || {
-                format!("{name}:{} is in no node and in no note", line_of(first) + 1)
-            });
+        let (in_nodes, left): (Vec<_>, Vec<_>) = values.partition(is_in_node);
+        if in_nodes.is_empty() && left.is_empty() {
+            continue;
         }
+        complaints.check(left.is_empty() || only_repeats(subject, name, text, &left), || {
+            format!("{name}:{} is in no node and in no note", line_of(&left[0]) + 1)
+        });
     }
 }
 

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 
 const FORMAT: &str =
     "/opt/kafka/bin/kafka-storage.sh format -g -t Mx4tG0nVQ7e2rWb9ZyHcuA -c /etc/kafka/server.properties";
@@ -82,7 +82,7 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn on_hosts(c: &mut Complaints) {
-    for (files, step) in ON_HOSTS {
+    for (files, step) in sample::rows(ON_HOSTS) {
         let plan = plan(|side, hosts| {
             for (host, id) in hosts.iter().zip(1..) {
                 let roles = if id == 1 { "broker,controller" } else { "broker" };

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, needs, run, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 
@@ -45,6 +45,7 @@ fn check(call: &str, runs: bool, c: &mut Complaints) {
 }
 
 fn runs_in_bash(call: &str) -> bool {
+    needs::bash();
     let folder = tempfile::tempdir().unwrap();
     let script = format!("echo 'echo ran' > a.sh; chmod +x a.sh; {}", call.replace('@', "./a.sh"));
     Command::new("bash").current_dir(&folder).args(["-c", &script]).output().unwrap().stdout == b"ran\n"

@@ -8,7 +8,7 @@ use engine::diagnostic::{Code, Severity};
 use engine::kafka::version::VersionSet;
 use engine::path_base::PathBase;
 use engine::settings::{Choice, Pattern, Settings};
-use reading::source::{DiskFiles, Files as _, MemoryFiles};
+use reading::source::{DiskFiles, Files as _, MemoryFiles, native};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -38,6 +38,9 @@ pub(super) struct Case {
     /// A near-miss: its rule must not report anything.
     #[serde(default)]
     pub(super) clean: bool,
+    /// Some of its files are symbolic links. A checkout without links cannot tell.
+    #[serde(default)]
+    has_links: bool,
     /// For whoever reads the case.
     #[serde(rename = "notes")]
     _notes: Option<IgnoredAny>,
@@ -140,11 +143,12 @@ impl TryFrom<String> for Place {
 impl Case {
     /// Its files in memory, by path in its folder; `None` if some are links.
     pub(super) fn files(&self) -> Option<MemoryFiles> {
+        if self.has_links {
+            return None;
+        }
         let mut files = MemoryFiles::default();
         for path in files_below(&self.folder) {
-            if fs::symlink_metadata(&path).unwrap().file_type().is_symlink() {
-                return None;
-            }
+            assert!(!path.is_symlink(), "{}: case.toml needs `has_links = true`", self.name);
             let name = path.strip_prefix(&self.folder).unwrap().to_string_lossy().replace('\\', "/");
             let ours = name == "case.toml" || name.ends_with(".snap") || name.ends_with(".snap.new");
             if !ours {
@@ -155,6 +159,13 @@ impl Case {
             }
         }
         Some(files)
+    }
+
+    /// Skips the test if the case has links, but this checkout does not.
+    pub(super) fn require_links(&self) {
+        if self.has_links {
+            super::needs::links_in_checkout();
+        }
     }
 
     /// True if the case uses a settings file, which only the program reads.
@@ -177,8 +188,7 @@ impl Case {
     pub(super) fn path_base(&self) -> PathBase {
         let folder = fs::canonicalize(&self.folder).unwrap();
         let top = folder.ancestors().find(|a| a.join(".git").exists()).unwrap_or(&folder);
-        let text = |path: &Path| path.to_str().unwrap().to_owned();
-        PathBase { working_directory: text(&folder), folder: text(top) }
+        PathBase { working_directory: native::from_system(&folder), folder: native::from_system(top) }
     }
 }
 

@@ -14,6 +14,7 @@ const LONGEST_PATH: usize = 160;
 pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("checkout::every path works on every system", paths),
+        trial("checkout::every test is compiled on every system", no_conditional_code),
         trial("checkout::names that Windows refuses", refused_names),
         trial("checkout::git converts no line end", |c| {
             c.has(
@@ -66,5 +67,19 @@ fn refused_names(c: &mut Complaints) {
     }
     for name in [".env", "com", "compose.yml", "console.rs", "Büro 1"] {
         c.check(!is_refused_by_windows(name), || format!("{name:?} is refused"));
+    }
+}
+
+/// Code that only some systems compile breaks on the others, and nobody sees it. A test asks `needs` instead.
+fn no_conditional_code(c: &mut Complaints) {
+    for file in case::files_below(&case::root().join("testcases/harness")) {
+        if file.extension().is_none_or(|end| end != "rs") || file.ends_with("checkout.rs") {
+            continue;
+        }
+        let text = fs::read_to_string(&file).unwrap();
+        let has_condition = text.lines().any(|line| line.trim_start().starts_with("#[cfg("));
+        c.check(!has_condition && !text.contains("std::os::"), || {
+            format!("{} has code for some systems only; see needs.rs", file.display())
+        });
     }
 }

@@ -19,13 +19,13 @@ use std::process::{Command, Output};
 
 use super::cli::empty;
 use super::page::patched;
-use super::{Complaints, Test, case, run, trial};
+use super::{Complaints, Test, case, needs, run, trial};
 use engine::diagnostic::code::META;
 use engine::kafka::version::{Release, VersionSet};
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut tests: Vec<(&str, Test)> = vec![
+    let tests: &[(&str, Test)] = &[
         ("links lead somewhere in the repository", repository_links),
         ("every page is in the summary", summary),
         ("the README shows a finding of its example", readme_example),
@@ -35,13 +35,10 @@ pub(super) fn trials() -> Vec<Trial> {
         ("every command and option is documented", options),
         ("every format is documented", formats),
         ("settings hold", settings),
+        ("links lead somewhere in the book", book_links),
+        ("what is shown is what the program says", shown),
     ];
-    // Shells and tools differ on other systems.
-    if cfg!(target_os = "linux") {
-        tests.push(("links lead somewhere in the book", book_links));
-        tests.push(("what is shown is what the program says", shown));
-    }
-    tests.into_iter().map(|(name, test)| trial(format!("docs::{name}"), test)).collect()
+    tests.iter().map(|(name, test)| trial(format!("docs::{name}"), *test)).collect()
 }
 
 /// A Markdown file.
@@ -210,6 +207,7 @@ fn normal(path: &Path) -> PathBuf {
 }
 
 fn book_links(c: &mut Complaints) {
+    needs::bash();
     let folder = empty("book");
     let build = Command::new(case::root().join("docs/build")).arg("--sources").arg(&folder).output();
     let build = build.expect("docs/build runs");
@@ -423,6 +421,7 @@ pub(super) fn copy(name: &str, from: &str) -> PathBuf {
 }
 
 fn shown(c: &mut Complaints) {
+    needs::program("git");
     let mut commands = 0;
     for page in guides().into_iter().chain([read(&case::root().join("README.md"))]) {
         let mut lines: Vec<String> =
@@ -430,7 +429,7 @@ fn shown(c: &mut Complaints) {
         let mut results = Vec::new();
         let mut folder = None;
         for block in page.blocks.iter().filter(|b| b.is("console") || b.is("diff")) {
-            if block.has("tools") && super::tools::are_skipped() {
+            if block.has("tools") && !needs::has_renderers() {
                 continue;
             }
             if !block.has("next") {
@@ -480,6 +479,8 @@ fn shown(c: &mut Complaints) {
         }
     }
     c.check(commands > 0, || "no console block was run".to_owned());
+    // The other blocks can fail without them, but only all blocks make a pass.
+    needs::renderers();
 }
 
 fn commit(folder: &Path) {
@@ -534,7 +535,7 @@ fn session(block: &Block, mut folder: PathBuf) -> (Vec<String>, PathBuf) {
 fn shell(line: &str, folder: &Path) -> Output {
     let program = Path::new(env!("CARGO_BIN_EXE_kraftlint")).parent().unwrap();
     let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap_or_default());
-    let mut command = Command::new("sh");
+    let mut command = run::sh();
     command.arg("-c").arg(line).current_dir(folder).env("PATH", &path);
     for variable in ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TERM", "LC_ALL", "LANG"] {
         command.env_remove(variable);

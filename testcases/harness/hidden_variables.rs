@@ -45,10 +45,10 @@ fn brings_no_error(subject: &Subject, complaints: &mut Complaints) {
     for (place, hide) in PLACES {
         let variable = &variables[below(variables.len())];
         let Some((name, report)) = without(subject, variable, hide) else { continue };
-        for d in report.diagnostics.iter().filter(|d| d.severity == Severity::Error && d.code != Code::KL009)
-        {
-            complaints.add(format!("{name} behind {place}: {} {}", d.code.id(), d.message));
-        }
+        let errors =
+            report.diagnostics.iter().filter(|d| d.severity == Severity::Error && d.code != Code::KL009);
+        let errors = Vec::from_iter(errors.map(|d| format!("{} {}", d.code.id(), d.message)));
+        complaints.check(errors.is_empty(), || format!("{name} behind {place}: {errors:?}"));
     }
 }
 

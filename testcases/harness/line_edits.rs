@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use serde::Deserialize;
 
 use super::applied_changes::{Plan, Splice, recording, spliced};
-use super::{Complaints, docs, sample, tools, trial};
+use super::{Complaints, docs, needs, sample, trial};
 
 const EDITS_OF_A_PROJECT: usize = 100;
 
@@ -47,10 +47,7 @@ struct Edit {
 
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("line_edits::first grades", page)];
-    for row in ROWS {
-        let is_skipped = row.renders() && tools::are_skipped();
-        trials.extend(row.trials().into_iter().map(|one| one.with_ignored_flag(is_skipped)));
-    }
+    trials.extend(ROWS.into_iter().flat_map(Row::trials));
     trials
 }
 
@@ -83,6 +80,9 @@ impl Row {
 
     fn is_quiet(self, test: &str, project: &str, edit: &Edit) -> bool {
         let mut options = vec!["--allow-empty"];
+        if self.renders() {
+            needs::renderers();
+        }
         options.extend(self.renders().then_some("--render"));
 
         let folder = format!("line-{test}-{}-{}", self.mode, edit.seed);

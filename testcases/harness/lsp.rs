@@ -6,16 +6,11 @@ use std::path::{Path, PathBuf};
 
 use super::cli::empty;
 use super::docs::copy;
-use super::{Complaints, Test, run, trial};
+use super::{Complaints, Test, needs, run, trial};
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 pub(super) fn trials() -> Vec<Trial> {
-    // The URIs of other systems differ.
-    if !cfg!(unix) {
-        return Vec::new();
-    }
-
     let tests: &[(&str, Test)] = &[
         ("findings as on the command line", findings),
         ("unsaved text counts", unsaved),
@@ -91,6 +86,8 @@ impl Session {
     }
 
     fn with(folder: &Path, capabilities: Value) -> Session {
+        // `uri` knows no drives.
+        needs::unix();
         let folder = fs::canonicalize(folder).unwrap();
         let mut session = Session { folder, input: Vec::new(), asked: 0 };
         let folders = json!([{ "uri": session.uri(""), "name": "w" }]);

@@ -12,7 +12,7 @@ use proptest::prelude::{Just, Strategy};
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
 
 use super::secrets::{ODD_WAYS, WAYS};
-use super::{Complaints, cli, lsp, run, trial};
+use super::{Complaints, cli, lsp, needs, run, trial};
 
 /// The number of inputs for each form and kind of marker.
 const CASES: u32 = 4;
@@ -199,6 +199,7 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn stays_hidden(form: &Form, seed: u8, complaints: &mut Complaints) {
+    needs::program("git");
     let cases = super::sample::size(CASES);
     let config = Config { cases, max_shrink_iters: 0, failure_persistence: None, ..Config::default() };
     for (kind, seed) in [(TOKEN, seed), (WORD, !seed)] {

@@ -17,8 +17,10 @@ mod clients;
 mod clusters;
 mod compose;
 mod corpus;
+mod corruption;
 mod docs;
 mod elections;
+mod file_edits;
 mod fingerprints;
 mod firewalls;
 mod followed_plans;
@@ -44,17 +46,17 @@ mod lsp;
 mod markers;
 mod misleading_names;
 mod names;
+mod needs;
 mod node_verdicts;
 mod noise;
 mod one_answer;
 mod one_count;
 mod order;
-#[cfg(target_os = "linux")]
+mod outcome;
 mod own_images;
 mod page;
 mod pages;
 mod pasted_commands;
-#[cfg(target_os = "linux")]
 mod pastes;
 mod pipelines;
 mod plan_names;
@@ -70,7 +72,6 @@ mod recorded_states;
 mod recoveries;
 mod remarks;
 mod render;
-#[cfg(target_os = "linux")]
 mod repeated_edits;
 mod reversed;
 mod rollouts;
@@ -96,7 +97,6 @@ mod subject;
 mod summaries;
 mod supply;
 mod tolerance;
-mod tools;
 mod transformations;
 mod unfollowed;
 mod unread;
@@ -108,7 +108,9 @@ mod view;
 mod with_state;
 mod writing;
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
+
+use outcome::trial;
 
 /// The tests of this run.
 pub(crate) fn trials() -> Vec<Trial> {
@@ -118,6 +120,7 @@ pub(crate) fn trials() -> Vec<Trial> {
 
     let mut trials = vec![trial("discovery", discovery)];
     trials.extend(sample::trials());
+    trials.extend(outcome::trials());
     trials.extend(cases::trials(&cases, &subjects));
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(ansible::trials());
@@ -151,8 +154,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(servers::trials());
     trials.extend(node_verdicts::trials());
     trials.extend(images::trials());
-    #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
+    trials.extend(file_edits::trials());
     trials.extend(own_images::trials());
     trials.extend(start_steps::trials());
     trials.extend(storage::trials());
@@ -170,7 +173,6 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
     trials.extend(reversed::trials(&subjects));
-    #[cfg(target_os = "linux")]
     trials.extend(repeated_edits::trials(&subjects));
     trials.extend(sample::of(called_scripts::trials()));
     trials.extend(sample::of(remarks::trials()));
@@ -198,7 +200,6 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(cli::trials());
     trials.extend(sample::of(with_state::trials()));
     trials.extend(library::trials());
-    #[cfg(target_os = "linux")]
     trials.extend(sample::of(pipelines::trials()));
     trials.extend(policies::trials());
     trials.extend(unread::trials());
@@ -215,29 +216,20 @@ pub(crate) fn trials() -> Vec<Trial> {
     sample::without_long(trials)
 }
 
-/// A test that fails with all of its complaints, not only the first.
-fn trial(name: impl Into<String>, test: impl FnOnce(&mut Complaints) + Send + 'static) -> Trial {
-    Trial::test(name, move || {
-        progress::count_a_test();
-        let mut complaints = Complaints::default();
-        test(&mut complaints);
-        complaints.result()
-    })
-}
-
 type Test = fn(&mut Complaints);
 
-/// The complaints, one per line.
+/// The complaints of a test, one per line, and the number of things that it has checked.
 #[derive(Default)]
-struct Complaints(Vec<String>);
+struct Complaints(Vec<String>, usize);
 
 impl Complaints {
     fn add(&mut self, complaint: impl Into<String>) {
-        self.0.push(complaint.into());
+        self.check(false, || complaint.into());
     }
 
     /// Adds a complaint unless `ok`.
     fn check(&mut self, ok: bool, complaint: impl FnOnce() -> String) {
+        self.1 += 1;
         if !ok {
             self.0.push(complaint());
         }
@@ -259,13 +251,11 @@ impl Complaints {
 
     /// Adds a complaint unless the two are equal.
     fn equal<T: PartialEq + std::fmt::Debug>(&mut self, what: &str, expected: &T, got: &T) {
-        if expected != got {
-            self.0.push(format!("{what}: expected {expected:?}, got {got:?}"));
-        }
+        self.check(expected == got, || format!("{what}: expected {expected:?}, got {got:?}"));
     }
 
-    fn result(self) -> Result<(), Failed> {
-        if self.0.is_empty() { Ok(()) } else { Err(self.0.join("\n").into()) }
+    fn has_checked(&self) -> bool {
+        self.1 > 0
     }
 }
 

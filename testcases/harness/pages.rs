@@ -15,7 +15,7 @@ use super::case::{self, Case};
 use super::cli::empty;
 use super::page::{Example, Page};
 use super::view::View;
-use super::{Complaints, docs, run, trial};
+use super::{Complaints, docs, needs, run, trial};
 
 pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     let mut trials = Vec::new();
@@ -188,6 +188,8 @@ fn coverage(pages: &[Page], cases: &[Case], complaints: &mut Complaints) {
 /// Runs the guide's command in a copy of what it needs.
 fn new_rule(complaints: &mut Complaints) {
     const ARGUMENTS: [&str; 2] = ["KL399", "one-network-thread"];
+    needs::bash();
+    needs::program("rustfmt");
     let (from, to) = (case::root(), empty("new-rule"));
     complaints.has(&fs::read_to_string(from.join("CONTRIBUTING.md")).unwrap(), &[&ARGUMENTS.join(" ")]);
 

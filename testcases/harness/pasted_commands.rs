@@ -13,12 +13,10 @@ const PROGRAMS: &str =
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let changes = cases.iter().filter(|case| case.args.iter().any(|word| word == "--before")).cloned();
-    let of_case = |case: Case| {
-        trial(format!("pasted_commands::{}", case.name), move |c| _ = paste_plan(c, &case.folder))
-    };
+    let of_case = |case: Case| (case.name, move |c: &mut Complaints| _ = paste_plan(c, &case.folder));
 
     let mut trials = vec![trial("pasted_commands::odd names", odd_names)];
-    trials.extend(sample::of(changes.map(of_case)));
+    trials.extend(sample::of_invariant("pasted_commands", changes.map(of_case)));
     trials
 }
 
@@ -99,5 +97,5 @@ fn shell(command: &str) -> run::Ran {
     let script = format!("PATH=/nowhere\n{}{command}", String::from_iter(stand_ins));
 
     let folder = tempfile::tempdir_in(run::temporary()).unwrap();
-    run::finish(assert_cmd::Command::new("sh").current_dir(folder.path()).args(["-euc", &script]))
+    run::finish(assert_cmd::Command::from(run::sh()).current_dir(folder.path()).args(["-euc", &script]))
 }

@@ -2,8 +2,8 @@
 //!
 //! In all texts, `§` stands for the marker, and `¤` for the marker as a string of JSON.
 
+use std::fs;
 use std::path::Path;
-use std::{env, fs};
 
 use libtest_mimic::Trial;
 use proptest::prelude::Strategy;
@@ -11,7 +11,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 
 use super::secrets::WAYS;
-use super::{Complaints, cli, run, trial};
+use super::{Complaints, cli, needs, run, trial};
 
 /// A token, a word, several words, and punctuation. Each part has `zq`, so that it is also found when it is cut off.
 const MARKERS: [&str; 4] = [
@@ -107,17 +107,11 @@ const OVERLAY: &[(&str, &str)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let is_skipped = !(has("helm") && has("kustomize")) && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
     vec![
         trial("secrets::marker in logs", logs),
-        trial("secrets::marker in messages of Helm", helm).with_ignored_flag(is_skipped),
-        trial("secrets::marker in messages of Kustomize", kustomize).with_ignored_flag(is_skipped),
+        trial("secrets::marker in messages of Helm", helm),
+        trial("secrets::marker in messages of Kustomize", kustomize),
     ]
-}
-
-fn has(tool: &str) -> bool {
-    let program = format!("{tool}{}", env::consts::EXE_SUFFIX);
-    env::split_paths(&env::var_os("PATH").unwrap_or_default()).any(|folder| folder.join(&program).is_file())
 }
 
 /// One marker of each kind.
@@ -152,12 +146,14 @@ fn logs(c: &mut Complaints) {
 }
 
 fn helm(c: &mut Complaints) {
+    needs::program("helm");
     for (seed, (template, rest)) in (0..).zip(TEMPLATES) {
         not_rendered(&[CHART, &[("templates/check.yaml", template)]].concat(), seed, rest, c);
     }
 }
 
 fn kustomize(c: &mut Complaints) {
+    needs::program("kustomize");
     for (seed, (more, rest)) in (100..).zip(KUSTOMIZATIONS) {
         let kustomization = format!("resources: [bus.yaml]\n{more}\n");
         not_rendered(&[OVERLAY, &[("kustomization.yaml", &kustomization)]].concat(), seed, rest, c);

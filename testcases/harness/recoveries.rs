@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::process::Command;
 
 use libtest_mimic::Trial;
 use serde::Deserialize;
@@ -129,8 +128,7 @@ fn copy_command(c: &mut Complaints) {
     let page = page("rules/KL952-data-directory-changed.md");
     let command = page.split('`').find(|words| words.contains("cp -a")).unwrap();
     let folder = cli::empty("copy-command");
-    let copy =
-        || Command::new("sh").args(["-c", command]).current_dir(&folder).output().unwrap().status.success();
+    let copy = || run::sh().args(["-c", command]).current_dir(&folder).output().unwrap().status.success();
 
     run::write(&folder, "OLD/orders-0/0.log", "first");
     std::fs::create_dir(folder.join("NEW")).unwrap();

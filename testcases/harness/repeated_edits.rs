@@ -6,7 +6,7 @@ use libtest_mimic::Trial;
 
 use super::subject::Subject;
 use super::unrelated::invariant;
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, needs, run, sample, trial};
 
 const TIMES: usize = 30;
 
@@ -79,6 +79,7 @@ fn in_env_file(c: &mut Complaints) {
 
 /// Returns the findings.
 fn check(folder: &Path, c: &mut Complaints) -> String {
+    needs::linux();
     let options = ["--isolated", "--allow-empty", "--hints", "--format=concise"];
     let ran = run::limited(folder, MOST_MEMORY, &options).output().unwrap();
     c.check(matches!(ran.status.code(), Some(0 | 1)), || {

@@ -7,6 +7,7 @@ use engine::report::Report;
 use kraftlint::output::{self, Format, Options};
 
 use super::case::Case;
+use super::needs;
 
 /// The output of the program.
 pub(super) struct Ran {
@@ -130,6 +131,7 @@ pub(super) fn render_all(report: &Report) -> Vec<(&'static str, String)> {
 
 /// Runs the program in the folder of a case, with its arguments.
 pub(super) fn case(case: &Case, format: &str) -> Ran {
+    case.require_links();
     let mut args = vec!["--color", "never", "--format", format];
     args.extend((!case.has_settings()).then_some("--isolated"));
     args.extend(case.args.iter().map(String::as_str));
@@ -138,8 +140,32 @@ pub(super) fn case(case: &Case, format: &str) -> Ran {
 
 /// The program under a limit of the shell, such as `-n 64`.
 pub(super) fn limited(folder: &Path, limit: &str, args: &[&str]) -> std::process::Command {
-    let mut shell = std::process::Command::new("sh");
+    let mut shell = sh();
     shell.current_dir(folder).args(["-c", &format!("ulimit {limit} && exec \"$@\""), "sh"]);
     shell.arg(env!("CARGO_BIN_EXE_kraftlint")).args(args);
     shell
+}
+
+/// The shell of the system.
+pub(super) fn sh() -> std::process::Command {
+    needs::unix();
+    std::process::Command::new("sh")
+}
+
+pub(super) fn git() -> std::process::Command {
+    std::process::Command::new(needs::program("git"))
+}
+
+/// Runs a tool of Unix, such as `chmod 755`, on `path`, and returns what it prints. Unlike the functions of `std` for that, this compiles everywhere.
+pub(super) fn unix_tool(command: &str, path: &Path) -> String {
+    let ran = sh().args(["-c", &format!("{command} \"$0\"")]).arg(path).output().unwrap();
+    assert!(ran.status.success(), "{command}: {}", String::from_utf8_lossy(&ran.stderr));
+    String::from_utf8_lossy(&ran.stdout).into_owned()
+}
+
+/// Makes `link` a symbolic link to `target`.
+pub(super) fn symlink(target: impl AsRef<Path>, link: &Path) {
+    needs::symbolic_links();
+    let made = std::process::Command::new("ln").arg("-s").arg(target.as_ref()).arg(link).status();
+    assert!(made.unwrap().success(), "{}", link.display());
 }

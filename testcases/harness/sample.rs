@@ -2,14 +2,18 @@
 //!
 //! `KRAFTLINT_TEST_ALL=1` or a filter turns that off, and `KRAFTLINT_SEED=N` chooses others.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::sync::LazyLock;
+use std::panic::{self, AssertUnwindSafe};
+use std::sync::{Arc, LazyLock, Mutex};
 use std::{env, fs};
 
 use libtest_mimic::{Arguments, Trial};
 
-use super::{Complaints, case, trial};
+use super::needs::{Missing, REQUIRED};
+use super::outcome::conditional_trial;
+use super::{Complaints, Test, case, trial};
 
 /// The variable that asks for all tests.
 pub(crate) const ALL: &str = "KRAFTLINT_TEST_ALL";
@@ -63,6 +67,48 @@ pub(super) fn of(trials: impl IntoIterator<Item = Trial>) -> Vec<Trial> {
     draw(trials, seed())
 }
 
+/// The tests of an invariant that is not about every case. A case meets its condition if the test checks something.
+///
+/// That only shows when the test runs, so each test of the sample draws cases until one does. A run of all tests also has a test for each case.
+pub(super) fn of_invariant<T>(invariant: &str, cases: impl IntoIterator<Item = (String, T)>) -> Vec<Trial>
+where
+    T: FnOnce(&mut Complaints) + Clone + Send + 'static,
+{
+    let named = cases.into_iter().map(|(case, test)| (format!("{invariant}::{case}"), test));
+    let mut tests = Vec::from_iter(named);
+    let mut trials = Vec::new();
+    if !is_on() {
+        trials.extend(tests.iter().cloned().map(|(name, test)| conditional_trial(name, test)));
+    }
+
+    let draws = if is_on() { tests.len().div_ceil(ONE_IN as usize).max(1) } else { 1 };
+    tests.sort_by_cached_key(|(name, _)| Reverse(lot(name, seed())));
+    let urn = Arc::new(Mutex::new(tests));
+    for number in 1..=draws {
+        let urn = Arc::clone(&urn);
+        trials.push(trial(format!("{invariant}::sample {number}"), move |c| draw_until_checked(&urn, c)));
+    }
+    trials
+}
+
+/// Runs tests from the end of `urn`, until one of them checks something.
+fn draw_until_checked(urn: &Mutex<Vec<(String, impl FnOnce(&mut Complaints))>>, complaints: &mut Complaints) {
+    while !complaints.has_checked() {
+        let Some((name, test)) = urn.lock().unwrap().pop() else {
+            return complaints.add("too few cases meet the invariant's condition");
+        };
+        if let Err(cause) = panic::catch_unwind(AssertUnwindSafe(|| test(complaints))) {
+            if cause.is::<Missing>() {
+                panic::resume_unwind(cause);
+            }
+            complaints.add("the test panicked");
+        }
+        if !complaints.0.is_empty() {
+            complaints.add(format!("The drawn test was {name}"));
+        }
+    }
+}
+
 /// Those rows of a table that this run takes: at least one.
 pub(super) fn rows<T>(all: &[T]) -> impl Iterator<Item = &T> {
     let step = if is_on() { all.len().clamp(1, ONE_IN as usize) } else { 1 };
@@ -87,12 +133,14 @@ pub(super) fn size(all: u32) -> u32 {
 }
 
 /// A test's lot only depends on its name, so a new case does not reshuffle the sample.
+fn lot(name: &str, seed: u64) -> u64 {
+    let mut lot = DefaultHasher::new();
+    (seed, name).hash(&mut lot);
+    lot.finish()
+}
+
 fn draw(mut trials: Vec<Trial>, seed: u64) -> Vec<Trial> {
-    trials.sort_by_cached_key(|trial| {
-        let mut lot = DefaultHasher::new();
-        (seed, trial.name()).hash(&mut lot);
-        lot.finish()
-    });
+    trials.sort_by_cached_key(|trial| lot(trial.name(), seed));
     trials.truncate(trials.len().div_ceil(ONE_IN as usize));
     trials
 }
@@ -100,6 +148,7 @@ fn draw(mut trials: Vec<Trial>, seed: u64) -> Vec<Trial> {
 pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("sample::only the seed and the names decide", is_seeded),
+        trial("sample::only cases that meet the condition are drawn", passes_over_idle_tests),
         trial("sample::CI runs all", is_off_in_ci),
     ]
 }
@@ -117,8 +166,21 @@ fn is_seeded(complaints: &mut Complaints) {
     complaints.check(sample != drawn((0..2000).collect(), 1), || "the seed changes nothing".to_owned());
 }
 
-/// Otherwise CI would still pass, with most tests gone.
+fn passes_over_idle_tests(complaints: &mut Complaints) {
+    let idle: Test = |_| ();
+    let tests =
+        [("idle", idle), ("wrong", |c| c.add("no")), ("right", |c| c.equal("one", &1, &1)), ("idle", idle)];
+    let urn = Mutex::new(Vec::from_iter(tests.map(|(name, test)| (name.to_owned(), test))));
+
+    for expected in ["", "no; The drawn test was wrong", "too few cases meet the invariant's condition"] {
+        let mut drawn = Complaints::default();
+        draw_until_checked(&urn, &mut drawn);
+        complaints.equal("complaints", &expected, &drawn.0.join("; ").as_str());
+    }
+}
+
+/// Otherwise CI would still pass, with most tests gone or skipped.
 fn is_off_in_ci(complaints: &mut Complaints) {
     let script = fs::read_to_string(case::root().join(".ci/run")).unwrap();
-    complaints.has(&script, &[&format!("\nexport {ALL}=1\n")]);
+    complaints.has(&script, &[&format!("\nexport {ALL}=1\n"), &format!(" {REQUIRED}=1\n")]);
 }

@@ -57,9 +57,10 @@ fn hides_nothing(subject: &Subject, complaints: &mut Complaints) {
         save(&mut twin, &nodes, |_, node| node.name.clone());
         save(&mut with_other_names, &nodes, |number, _| format!("copy{number}"));
         for files in [twin, with_other_names] {
-            for lost in expected.difference(&faults(&subject.lint_files(&files))) {
-                complaints.add(format!("{key}={wrong} on {last}: the saved files hide {lost}"));
-            }
+            let found = faults(&subject.lint_files(&files));
+            let lost = Vec::from_iter(expected.difference(&found));
+            complaints
+                .check(lost.is_empty(), || format!("{key}={wrong} on {last}: the saved files hide {lost:?}"));
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! `KRAFTLINT_SEED=7` generates other scripts.
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, needs, run, sample, trial};
 use engine::diagnostic::Code;
 use engine::settings::Settings;
 use libtest_mimic::Trial;
@@ -123,6 +123,8 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
 
 /// The settings after `commands` have run in a new folder.
 fn by_bash(commands: &str, folder: &str) -> BTreeMap<String, String> {
+    needs::bash();
+    needs::gnu_tools();
     let folder = run::temporary().join("shell").join(folder);
     _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();

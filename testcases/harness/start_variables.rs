@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
@@ -159,7 +159,7 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn printed(c: &mut Complaints) {
-    for (file, text, command) in PRINTED {
+    for (file, text, command) in sample::rows(PRINTED) {
         let plan = plan(&upgrade(file, [text, text]), &[]);
         let is_right =
             plan.contains(&step(command)) && !plan.contains("export") && !plan.contains("Replace HOST");
@@ -168,7 +168,7 @@ fn printed(c: &mut Complaints) {
 }
 
 fn named(c: &mut Complaints) {
-    for (file, text, variables, sources) in NAMED {
+    for (file, text, variables, sources) in sample::rows(NAMED) {
         let plan = plan(&upgrade(file, [text, text]), &[]);
         let wanted = format!("after you export {sources} {variables}docker compose up -d");
         c.check(plan.contains(&wanted) && !plan.contains("tulip"), || format!("{text:?}: {plan}"));

@@ -38,6 +38,7 @@ struct Start {
 }
 
 fn compare(case: &Case, complaints: &mut Complaints) {
+    case.require_links();
     let (_, roots) = case::settings(&case.args);
     let root = case.folder.join(&roots[0]);
     let inside = if root.is_dir() { root } else { case.folder.clone() };

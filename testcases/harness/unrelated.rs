@@ -12,7 +12,7 @@ use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
 
 use super::subject::Subject;
-use super::{Complaints, case, sample, trial};
+use super::{Complaints, case, sample};
 
 type Test = fn(&Subject, &mut Complaints);
 type Written = Vec<(String, Vec<u8>)>;
@@ -26,13 +26,14 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials
 }
 
+/// The tests of an invariant. A `test` that checks nothing says that its subject does not meet the condition.
 pub(super) fn invariant<'s>(
     name: &str,
     test: Test,
     subjects: impl IntoIterator<Item = &'s Subject>,
 ) -> Vec<Trial> {
-    let one = |subject: Subject| trial(format!("{name}::{}", subject.name), move |c| test(&subject, c));
-    sample::of(subjects.into_iter().cloned().map(one))
+    let one = |subject: Subject| (subject.name.clone(), move |c: &mut Complaints| test(&subject, c));
+    sample::of_invariant(name, subjects.into_iter().cloned().map(one))
 }
 
 /// Words that have a meaning in a command or a key.
@@ -135,9 +136,9 @@ fn comments(subject: &Subject, complaints: &mut Complaints) {
     };
 
     let after = with(&some_words(subject));
-    if after != findings(subject.report(), true) {
-        same("with words in a comment", &with("."), &after, complaints);
-    }
+    let plain = findings(subject.report(), true);
+    let before = if after == plain { plain } else { with(".") };
+    same("with words in a comment", &before, &after, complaints);
 }
 
 fn comment_sign(name: &str) -> Option<&'static str> {

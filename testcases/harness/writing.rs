@@ -6,12 +6,13 @@ use std::path::Path;
 
 use super::cli::{empty, refused};
 use super::docs::copy;
-use super::{Complaints, Test, run, trial};
+use super::{Complaints, Test, needs, run, trial};
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
         ("one of three files cannot be written", one_of_three),
+        ("a file keeps its mode", mode),
         ("a file stays whose it is", owner),
         ("two names of one file", two_names),
         ("a diff has the line ends of its file", diff_line_ends),
@@ -61,35 +62,39 @@ fn one_of_three(c: &mut Complaints) {
     c.check(read().iter().all(|text| text.contains("\nnum.partitions=1\n")), || format!("{:?}", read()));
 }
 
-#[cfg(not(unix))]
-fn owner(_: &mut Complaints) {}
-
-/// Only root can change owner and group; everything else is tested for all users.
-#[cfg(unix)]
-fn owner(c: &mut Complaints) {
-    use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, chown};
-    let folder = empty("writing-owner");
-    let path = folder.join("server.properties");
-    fs::write(&path, SERVER).unwrap();
-    fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
-    _ = chown(&path, Some(4321), Some(8765));
-    let whose = || fs::metadata(&path).map(|m| (m.uid(), m.gid(), m.mode(), m.ino())).unwrap();
-    let before = whose();
-    let ran = run::run(&folder, &["--fix"]);
-    c.has(&ran.err, &["Fixed 1 finding"]);
-    c.equal("owner, group, mode and file", &before, &whose());
-    run::run(&folder, &["baseline", "create"]);
-    _ = chown(folder.join("kraftlint-baseline.json"), Some(4321), Some(8765));
-    let whose = || fs::metadata(folder.join("kraftlint-baseline.json")).map(|m| (m.uid(), m.gid())).unwrap();
-    let before = whose();
-    run::run(&folder, &["baseline", "update"]);
-    c.equal("whose baseline", &before, &whose());
+fn mode(c: &mut Complaints) {
+    stays_as_set("writing-mode", "chmod 640", c);
 }
 
-#[cfg(not(unix))]
-fn two_names(_: &mut Complaints) {}
+fn owner(c: &mut Complaints) {
+    needs::root();
+    stays_as_set("writing-owner", "chown 4321:8765", c);
+}
 
-#[cfg(unix)]
+/// What `command` sets on a file or a baseline is still there after kraftlint has written it.
+fn stays_as_set(name: &str, command: &str, c: &mut Complaints) {
+    let folder = empty(name);
+    let path = folder.join("server.properties");
+    fs::write(&path, SERVER).unwrap();
+    run::unix_tool(command, &path);
+    let before = attributes("ls -lni", &path);
+    c.has(&run::run(&folder, &["--fix"]).err, &["Fixed 1 finding"]);
+    c.equal("file, mode, owner and group", &before, &attributes("ls -lni", &path));
+
+    run::run(&folder, &["baseline", "create"]);
+    let baseline = folder.join("kraftlint-baseline.json");
+    run::unix_tool(command, &baseline);
+    let before = attributes("ls -ln", &baseline);
+    run::run(&folder, &["baseline", "update"]);
+    c.equal("mode, owner and group of the baseline", &before, &attributes("ls -ln", &baseline));
+}
+
+/// The columns of `ls` before the size, the three of the date, and the name.
+fn attributes(ls: &str, path: &Path) -> Vec<String> {
+    let line = run::unix_tool(ls, path).replace(path.to_str().unwrap(), "");
+    line.split_whitespace().rev().skip(4).map(str::to_owned).collect()
+}
+
 fn two_names(c: &mut Complaints) {
     for is_hard in [false, true] {
         let folder = empty(&format!("writing-two-names-{is_hard}"));
@@ -98,7 +103,7 @@ fn two_names(c: &mut Complaints) {
         if is_hard {
             fs::hard_link(folder.join("server.properties"), &other).unwrap();
         } else {
-            std::os::unix::fs::symlink("server.properties", &other).unwrap();
+            run::symlink("server.properties", &other);
         }
         let ran = run::run(&folder, &["--fix", "--select", "KL501"]);
         c.equal("exit code", &0, &ran.code);

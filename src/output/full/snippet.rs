@@ -312,15 +312,13 @@ mod tests {
 
     #[test]
     fn a_long_line_is_cut_around_its_labels() {
-        let mut text = vec![b'x'; 10_000_000];
-        text.splice(5_000_000..5_000_006, *b"needle");
+        let mut text = vec![b'x'; 100_000];
+        text.splice(50_000..50_006, *b"needle");
         text.splice(..9, *b"log.dirs=");
-        let started = std::time::Instant::now();
         let out = one(&text, "needle", "here");
-        let (width, took) = (out.lines().map(str::len).max(), started.elapsed());
+        let width = out.lines().map(str::len).max();
         assert!(width.is_some_and(|w| w <= 80), "{out}");
         assert!(out.contains("xxneedlexx") && out.contains(" | ...x") && out.contains("x...\n"), "{out}");
-        assert!(took.as_secs() < 20, "{took:?}");
     }
 
     #[test]

@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 use super::{Test, edit};
 use crate::harness::cli::empty;
-use crate::harness::{Complaints, case, run, tools};
+use crate::harness::{Complaints, case, needs, run};
 
 pub(super) const TESTS: &[(&str, Test)] =
     &[("deployed: as written", |c| all(false, c)), ("deployed: rendered", |c| all(true, c))];
@@ -34,8 +34,8 @@ struct Change {
 }
 
 fn all(is_rendered: bool, c: &mut Complaints) {
-    if is_rendered && ["helm", "kustomize"].iter().any(|tool| tools::find(tool).is_none()) {
-        return;
+    if is_rendered {
+        needs::renderers();
     }
 
     let text = fs::read_to_string(case::root().join("testcases/harness/adoption/deployed.yaml")).unwrap();

@@ -36,7 +36,6 @@ mod unreadable;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use super::case::Case;
 use super::cli::{cluster, json};
@@ -120,7 +119,7 @@ fn second_slip(folder: &Path) {
 }
 
 fn git(folder: &Path, args: &[&str]) {
-    let mut command = Command::new("git");
+    let mut command = run::git();
     command.current_dir(folder).args(["-c", "user.name=tester", "-c", "user.email=tester@example.com"]);
     command.args(["-c", "init.defaultBranch=main", "-c", "commit.gpgsign=false"]).args(args);
     command.env("GIT_CONFIG_GLOBAL", "/dev/null").env("GIT_CONFIG_NOSYSTEM", "1");

@@ -133,17 +133,11 @@ fn since_mistakes(c: &mut Complaints) {
 }
 
 fn since_links(c: &mut Complaints) {
-    if !cfg!(unix) {
-        return;
-    }
     let folder = repository("since-links");
     fs::rename(folder.join("host1"), folder.join("real")).unwrap();
-    #[cfg(unix)]
-    {
-        std::os::unix::fs::symlink("real", folder.join("host1")).unwrap();
-        std::os::unix::fs::symlink("../real/docker-compose.yml", folder.join("host2/other.yml")).unwrap();
-        std::os::unix::fs::symlink("loop", folder.join("loop")).unwrap();
-    }
+    run::symlink("real", &folder.join("host1"));
+    run::symlink("../real/docker-compose.yml", &folder.join("host2/other.yml"));
+    run::symlink("loop", &folder.join("loop"));
     commit(&folder);
     c.check(told(&folder, &[]).contains("KL101"), || told(&folder, &[]));
     c.equal("nothing is new", &String::new(), &told(&folder, &["--since", "HEAD"]));

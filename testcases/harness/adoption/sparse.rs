@@ -1,7 +1,6 @@
 //! The hooks in clones that do not have everything.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use super::hooks::{CHANGES, CHECK, exit_codes, run_hook, three_hosts};
 use super::{Test, commit, edit, git};
@@ -46,7 +45,7 @@ fn clone(origin: &Path, options: &[&str], folders: &str) -> PathBuf {
 
 fn follow_advice(folder: &Path, refusal: &Ran) {
     let fetch = refusal.err.split('`').find(|part| part.starts_with("git ")).unwrap();
-    Command::new("sh").current_dir(folder).args(["-c", fetch]).output().unwrap();
+    run::sh().current_dir(folder).args(["-c", fetch]).output().unwrap();
 }
 
 fn unchanged(c: &mut Complaints) {

@@ -7,6 +7,7 @@ use std::process::Command;
 use super::{Test, commit, edit, git};
 use crate::harness::Complaints;
 use crate::harness::cli::{empty, refused};
+use crate::harness::needs;
 use crate::harness::run::{self, Ran};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
@@ -65,7 +66,7 @@ fn partial_clone(c: &mut Complaints) {
         refused(&run::run(&clone, &PLAN[1..]), named, c);
 
         let fetch = ran.err.rsplit('`').nth(1).unwrap_or_default();
-        Command::new("sh").current_dir(&clone).args(["-c", fetch]).output().unwrap();
+        run::sh().current_dir(&clone).args(["-c", fetch]).output().unwrap();
         c.has(&run::run(&clone, &PLAN).out, &["KL952"]);
     }
 }
@@ -86,6 +87,7 @@ fn source_code(c: &mut Complaints) {
 
 /// Runs the hook with a `git` that is this script. In it, `git` is the real one.
 fn hook_with(folder: &Path, script: &str) -> Ran {
+    needs::unix();
     let (tools, path) = (folder.with_file_name("tools"), std::env::var("PATH").unwrap());
     run::write(&tools, "script", format!("#!/bin/sh\nPATH='{path}'\n{script}\n"));
     // Another test may start a process while we have the file open, which would make it busy.

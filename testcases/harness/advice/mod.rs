@@ -18,7 +18,8 @@ use kraftlint::fix;
 use libtest_mimic::Trial;
 
 use super::subject::Subject;
-use super::{Complaints, sample, trial};
+use super::unrelated::invariant;
+use super::{Complaints, trial};
 use paste::Paste;
 
 /// What a help asks for besides its edit, and the rule that may fire until that is done too.
@@ -30,11 +31,7 @@ const MORE_TO_DO: [(&str, Code); 4] = [
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
-    let one = |subject: &Subject| {
-        let subject = subject.clone();
-        trial(format!("advice::{}", subject.name), move |complaints| follow_all(&subject, complaints))
-    };
-    let mut trials = sample::of(subjects.iter().map(one));
+    let mut trials = invariant("advice", follow_all, subjects);
     trials.push(trial("advice::fixes are where the pages promise them", fixes::promised(subjects)));
     trials.extend(storage::trials(subjects));
     trials.extend(shared_lines::trials());

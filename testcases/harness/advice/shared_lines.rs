@@ -107,7 +107,6 @@ const PARTS: [(&str, &str, bool); 10] = [
 
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("advice::shared line::only prod gets a higher minimum", raises_minimum)];
-    #[cfg(unix)]
     trials.push(trial("advice::shared line::a link", link));
     for (name, way) in WAYS {
         for &fault in sample::rows(&FAULTS).filter(|fault| can_have(name, fault)) {
@@ -203,13 +202,12 @@ fn spares_unchecked_prod(way: &str, arguments: &str, needs_git: bool, c: &mut Co
 }
 
 /// Each cluster has its own name for the env file.
-#[cfg(unix)]
 fn link(c: &mut Complaints) {
     let folder = tempfile::tempdir().unwrap();
     let files = files(env_file, REPLICAS, HEALTHY);
     files.iter().for_each(|(name, text)| run::write(folder.path(), name, text.replace("../", "")));
     for cluster in ["dev", "prod"] {
-        std::os::unix::fs::symlink("../kafka.env", folder.path().join(cluster).join("kafka.env")).unwrap();
+        run::symlink("../kafka.env", &folder.path().join(cluster).join("kafka.env"));
     }
 
     std::fs::create_dir(folder.path().join(".git")).unwrap();

@@ -9,14 +9,14 @@ mod origins;
 mod output;
 mod sizes;
 
+use std::fs;
 use std::path::PathBuf;
-use std::{env, fs};
 
 use libtest_mimic::Trial;
 use serde_json::Value;
 
 use super::cli::empty;
-use super::{Complaints, case, run, sample, trial};
+use super::{Complaints, case, needs, run, sample, trial};
 
 struct Slot {
     name: &'static str,
@@ -71,10 +71,10 @@ fn forms() -> Vec<Trial> {
         all.push(trial(format!("answers::{name}"), move |c| try_faults(name, &form(name), c)));
     }
     for (tool, file) in RENDERED {
-        let is_skipped = super::tools::find(tool).is_none() && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
-        let test =
-            trial(format!("answers::{tool}"), move |c| try_faults(tool, &(form("manifests") + file), c));
-        all.push(test.with_ignored_flag(is_skipped));
+        all.push(trial(format!("answers::{tool}"), move |c| {
+            needs::program(tool);
+            try_faults(tool, &(form("manifests") + file), c);
+        }));
     }
     all
 }

@@ -139,7 +139,7 @@ fn version(c: &mut Complaints) {
     let (folder, short) = (empty("version"), concat!("kraftlint ", env!("CARGO_PKG_VERSION")));
     c.equal("-V", &format!("{short}\n"), &run::run(&folder, &["-V"]).out);
 
-    let mut git = std::process::Command::new("git");
+    let mut git = run::git();
     git.args(["--git-dir=.git", "rev-parse", "--short=9", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR"));
     let expected = match String::from_utf8_lossy(&git.output().unwrap().stdout).trim() {
         "" => format!("{short}\n"),

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use super::{Test, empty};
-use crate::harness::{Complaints, run};
+use crate::harness::{Complaints, needs, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("completions in bash", completions_in_bash),
@@ -13,8 +13,10 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("completions in fish", completions_in_fish),
 ];
 
-/// What a shell completes after it has loaded our script; nothing where it is not installed.
+/// What a shell completes after it has loaded our script.
 fn completed(shell: &str, ask: &str, c: &mut Complaints) {
+    needs::unix();
+    needs::program(shell);
     let folder = empty(&format!("completions-{shell}"));
     let script = run::run(&folder, &["completions", shell]).out;
     fs::write(folder.join("script"), script).unwrap();
@@ -43,7 +45,7 @@ fn completed(shell: &str, ask: &str, c: &mut Complaints) {
         let words: Vec<&str> = line.split(' ').collect();
         command.arg("-c").arg(ask).current_dir(&folder).env("PATH", path.as_ref().unwrap());
         command.env("LINE", line).env("WORD", words.last().unwrap()).env("HOME", &folder);
-        let Ok(output) = command.stdin(Stdio::null()).output() else { return };
+        let output = command.stdin(Stdio::null()).output().unwrap();
         let out = String::from_utf8_lossy(&output.stdout).into_owned();
         let mut found: Vec<&str> =
             out.lines().map(|l| l.split(['\t', ':']).next().unwrap()).filter(|l| !l.is_empty()).collect();
@@ -54,6 +56,7 @@ fn completed(shell: &str, ask: &str, c: &mut Complaints) {
 }
 
 fn completions_in_bash(c: &mut Complaints) {
+    needs::bash();
     let ask = "source ./script; COMP_WORDS=($LINE); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _kraftlint kraftlint \"$WORD\"; \
                printf '%s\\n' \"${COMPREPLY[@]}\"";
     completed("bash", ask, c);

@@ -11,7 +11,6 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("exit code 2: unknown option", unknown_option),
     ("exit code 2: missing PATH", missing_path),
     ("exit code 2: one PATH of two is missing", one_missing_path),
-    #[cfg(unix)]
     ("PATH that may not be read", unreadable),
     ("exit code 2: bad values", bad_values),
     ("exit code 2: output cannot be written", unwritable),
@@ -48,15 +47,13 @@ fn one_missing_path(c: &mut Complaints) {
     refused(&run::run(&cluster("one-missing", "KL101"), &["host1", "hots2"]), "hots2", c);
 }
 
-#[cfg(unix)]
 fn unreadable(c: &mut Complaints) {
-    use std::os::unix::fs::PermissionsExt as _;
     let folder = cluster("unreadable", "KL101");
     let closed = folder.join("host1");
-    fs::set_permissions(&closed, fs::Permissions::from_mode(0o000)).unwrap();
+    run::unix_tool("chmod 000", &closed);
     let may = fs::read_dir(&closed).is_ok();
     let ran = run::run(&folder, &["host1"]);
-    fs::set_permissions(&closed, fs::Permissions::from_mode(0o755)).unwrap();
+    run::unix_tool("chmod 755", &closed);
     // Root can read everything, so the file is linted.
     if may {
         c.check(ran.code < 2, || format!("exit code {}: {}", ran.code, ran.err));

@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use super::{Test, empty};
 use crate::harness::{Complaints, run};
@@ -55,7 +54,7 @@ fn crlf(c: &mut Complaints) {
     let folder = clusters("diff-with-crlf", 1, "\r\n");
     run::write(&folder, "fix.patch", run::run(&folder, &["--diff", "--unsafe-fixes"]).out);
     for arguments in [["init", "--quiet"], ["apply", "fix.patch"]] {
-        Command::new("git").current_dir(&folder).args(arguments).output().unwrap();
+        run::git().current_dir(&folder).args(arguments).output().unwrap();
     }
     c.equal("it is fixed", &true, &is_fixed(&folder, 1));
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use super::{Test, empty};
-use crate::harness::{Complaints, case, run};
+use crate::harness::{Complaints, case, needs, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("python -m kraftlint", python_module),
@@ -18,6 +18,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 
 /// The module of the wheel, installed as `pip install --target` does.
 fn python_module(c: &mut Complaints) {
+    needs::python();
     let folder = empty("python-module");
     let module = folder.join("lib/kraftlint");
     fs::create_dir_all(&module).unwrap();
@@ -31,9 +32,9 @@ fn python_module(c: &mut Complaints) {
     let python = |arg: &str| {
         let mut command = Command::new("python3");
         command.args(["-S", "-m", "kraftlint", arg]).current_dir(&folder).env("PYTHONPATH", "lib");
-        command.stdin(Stdio::null()).output()
+        command.stdin(Stdio::null()).output().unwrap()
     };
-    let (Ok(version), Ok(nothing)) = (python("-V"), python("lib/kraftlint")) else { return };
+    let (version, nothing) = (python("-V"), python("lib/kraftlint"));
     let out =
         String::from_utf8_lossy(&version.stdout).into_owned() + &String::from_utf8_lossy(&version.stderr);
     c.equal("version", &format!("kraftlint {}\n", env!("CARGO_PKG_VERSION")), &out);
@@ -97,19 +98,21 @@ fn hook_files(c: &mut Complaints) {
         a/Dockerfile Dockerfile.dev server.properties.j2 jaas.conf sink.json a/user-data kraftlint.toml \
         hosts a/kafka_hosts inventory.ini inventories/live group_vars/all production server.properties.template";
     const SEARCH: &str = "import re, sys; print(*filter(re.compile(sys.argv[1]).search, sys.argv[2:]))";
+    needs::python();
     let hooks = fs::read_to_string(case::root().join(".pre-commit-hooks.yaml")).unwrap();
     let hooks: serde_yaml::Value = serde_yaml::from_str(&hooks).unwrap();
     let mut python = Command::new("python3");
     python.args(["-c", SEARCH, hooks[0]["files"].as_str().unwrap()]);
-    let Ok(ran) = python.args(READ.split(' ')).args(["README.md", "Main.java"]).output() else { return };
+    let ran = python.args(READ.split(' ')).args(["README.md", "Main.java"]).output().unwrap();
     c.equal("files", &READ, &String::from_utf8_lossy(&ran.stdout).trim_end());
 }
 
 /// The first step of a release, which would otherwise only run once the tag is pushed.
 fn release(c: &mut Complaints) {
+    needs::bash();
     let mut check = Command::new("bash");
     check.args(["dist/release", "check", concat!("v", env!("CARGO_PKG_VERSION"))]).current_dir(case::root());
-    let Ok(ran) = check.output() else { return };
+    let ran = check.output().unwrap();
     let complaint = String::from_utf8_lossy(&ran.stderr);
     // This is checked last. Its section only gets its number at the release.
     c.check(ran.status.success() || complaint.contains("CHANGELOG.md"), || complaint.to_string());

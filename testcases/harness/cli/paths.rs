@@ -107,16 +107,11 @@ fn folder_named_show(c: &mut Complaints) {
 
 /// Such links are made here: in the repository, cargo and others would follow them.
 fn circle(c: &mut Complaints) {
-    #[cfg(unix)]
-    {
-        let folder = cluster("circle", "KL101");
-        let before = run::run(&folder, &["--format", "json"]).out;
-        std::os::unix::fs::symlink("..", folder.join("host1/all")).unwrap();
-        std::os::unix::fs::symlink(".", folder.join("self")).unwrap();
-        c.equal("output", &before, &run::run(&folder, &["--format", "json"]).out);
-    }
-    #[cfg(not(unix))]
-    c.check(true, String::new);
+    let folder = cluster("circle", "KL101");
+    let before = run::run(&folder, &["--format", "json"]).out;
+    run::symlink("..", &folder.join("host1/all"));
+    run::symlink(".", &folder.join("self"));
+    c.equal("output", &before, &run::run(&folder, &["--format", "json"]).out);
 }
 
 fn exclude(c: &mut Complaints) {

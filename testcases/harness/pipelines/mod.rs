@@ -6,7 +6,6 @@ mod github;
 mod gitlab;
 mod guide;
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -14,17 +13,17 @@ use libtest_mimic::Trial;
 use serde_yaml::Value;
 
 use super::run::{self, Ran};
-use super::{Test, case, cli, trial};
+use super::{case, cli, needs, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
-    let has_helm =
-        env::split_paths(&env::var_os("PATH").unwrap()).any(|folder| folder.join("helm").is_file());
-    let is_skipped = !has_helm && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
-    let named = |(name, test): &(&str, Test)| trial(format!("pipelines::{name}"), *test);
-
-    let mut trials: Vec<Trial> =
-        action::TESTS.iter().chain(gitlab::TESTS).chain(guide::TESTS).map(named).collect();
-    trials.extend(action::WITH_HELM.iter().map(|test| named(test).with_ignored_flag(is_skipped)));
+    let tests = [action::TESTS, gitlab::TESTS, guide::TESTS].into_iter().flatten();
+    let mut trials = Vec::from_iter(tests.map(|(name, test)| trial(format!("pipelines::{name}"), *test)));
+    for (name, test) in action::WITH_HELM {
+        trials.push(trial(format!("pipelines::{name}"), |c| {
+            needs::program("helm");
+            test(c);
+        }));
+    }
     trials
 }
 
@@ -57,9 +56,13 @@ impl Runner {
 
     /// The same, with the example in a folder of the repository.
     fn with_folder(name: &str, folder: &str, example: &str, change: &str) -> Runner {
+        needs::bash();
+        needs::gnu_tools();
+        needs::symbolic_links();
+        needs::program("git");
         let runner = Runner { home: cli::empty(&format!("pipeline-{}", name.replace(' ', "-"))) };
         run::write(&runner.home, "bin/cargo", CARGO);
-        fs::set_permissions(runner.home.join("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
+        run::unix_tool("chmod 755", &runner.home.join("bin/cargo"));
         run::write(&runner.home, ".gitconfig", "[user]\nname = tester\nemail = tester@example.com\n");
 
         let script = format!(

@@ -12,7 +12,7 @@ use std::{env, fs, thread};
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-use crate::harness::{Complaints, cli, run, sample};
+use crate::harness::{Complaints, cli, needs, run, sample};
 
 /// A value in the files outside. As the number of partitions, it would be quoted in a finding.
 const MARKER: &str = "outsidevalue";
@@ -84,8 +84,7 @@ fn try_all(tool: &str, c: &mut Complaints) {
     for number in 0..sample::size(OVERLAYS) {
         let overlay = repository.join(format!("wrong-{number}"));
         write_overlay(&overlay, &kustomization(&mut random, &address, &outside));
-        #[cfg(unix)]
-        std::os::unix::fs::symlink(&outside, overlay.join("link")).unwrap();
+        run::symlink(&outside, &overlay.join("link"));
     }
 
     let mut command = run::command(&repository);
@@ -191,7 +190,7 @@ fn listen() -> (String, Arc<AtomicUsize>) {
 
 /// A folder for `PATH` that only has this tool.
 fn only(tool: &str, folder: &Path) -> PathBuf {
-    let real = super::tools::find(tool).unwrap_or_else(|| panic!("{tool} is not in PATH"));
+    let real = needs::program(tool);
     let own = folder.join("bin").join(format!("{tool}{}", env::consts::EXE_SUFFIX));
     fs::create_dir_all(folder.join("bin")).unwrap();
     fs::hard_link(real.canonicalize().unwrap(), &own).or_else(|_| fs::copy(&real, &own).map(drop)).unwrap();

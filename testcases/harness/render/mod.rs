@@ -3,7 +3,6 @@
 mod charts;
 mod generated;
 mod shared_lines;
-#[cfg(target_os = "linux")]
 mod signals;
 
 use std::fs;
@@ -11,7 +10,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 
 use super::view::{View, text};
-use super::{Complaints, Test, cli, docs, run, tools, trial};
+use super::{Complaints, Test, cli, docs, needs, run, trial};
 use libtest_mimic::Trial;
 
 const WITHOUT_TOOLS: &[(&str, Test)] = &[
@@ -21,9 +20,7 @@ const WITHOUT_TOOLS: &[(&str, Test)] = &[
     ("a fault of two inventories names both", shared_lines::both_inventories),
     ("advice leaves the common values of Bitnami's chart", shared_lines::common_values),
     ("dependencies have an end", endless_dependencies),
-    #[cfg(target_os = "linux")]
     ("SIGINT leaves nothing behind", signals::interrupt),
-    #[cfg(target_os = "linux")]
     ("SIGTERM leaves nothing behind", signals::terminate),
 ];
 
@@ -59,10 +56,15 @@ const WITH_TOOLS: &[(&str, Test)] = &[
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let is_skipped = tools::are_skipped();
-    let named = |(name, test): &(&str, Test)| trial(format!("render::{name}"), *test);
-    let with_tools = WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(is_skipped));
-    WITHOUT_TOOLS.iter().map(named).chain(with_tools).collect()
+    let mut trials =
+        Vec::from_iter(WITHOUT_TOOLS.iter().map(|(name, test)| trial(format!("render::{name}"), *test)));
+    for (name, test) in WITH_TOOLS {
+        trials.push(trial(format!("render::{name}"), |c| {
+            needs::renderers();
+            test(c);
+        }));
+    }
+    trials
 }
 
 const TEMPLATE: &str = "templates/kafka.yaml";

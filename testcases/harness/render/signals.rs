@@ -1,14 +1,12 @@
 //! The copy is private, and a signal ends the tool and removes the copy.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
-use std::os::unix::process::ExitStatusExt as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::thread;
 use std::time::Duration;
 
-use crate::harness::{Complaints, cli, run};
+use crate::harness::{Complaints, cli, needs, run};
 
 pub(super) fn interrupt(c: &mut Complaints) {
     send("INT", 2, c);
@@ -19,6 +17,7 @@ pub(super) fn terminate(c: &mut Complaints) {
 }
 
 fn send(signal: &str, number: i32, c: &mut Complaints) {
+    needs::linux();
     let folder = cli::empty(&format!("render-{signal}-tool"));
     let (temporary, note) = (folder.join("tmp"), folder.join("pid"));
     fs::create_dir(&temporary).unwrap();
@@ -28,7 +27,7 @@ fn send(signal: &str, number: i32, c: &mut Complaints) {
         "helm",
         format!("#!/bin/sh\n/bin/sleep 100 &\necho $! >'{}'\nwait\n", note.display()),
     );
-    fs::set_permissions(folder.join("helm"), fs::Permissions::from_mode(0o755)).unwrap();
+    run::unix_tool("chmod 755", &folder.join("helm"));
 
     let chart = super::chart(signal);
     run::write(&chart, "kraftlint.toml", "[[release]]\nchart = '.'\n");
@@ -38,11 +37,11 @@ fn send(signal: &str, number: i32, c: &mut Complaints) {
 
     let read_note = || fs::read_to_string(&note).unwrap_or_default();
     c.check(comes_true(|| read_note().ends_with('\n')), || "the tool was not started".to_owned());
-    let modes = entries(&temporary).map(|copy| copy.metadata().unwrap().permissions().mode() & 0o777);
-    c.equal("the modes of the copies", &vec![0o700], &modes.collect());
+    let modes = entries(&temporary).map(|copy| run::unix_tool("stat -c %a", &copy.path()));
+    c.equal("the modes of the copies", &"700\n".to_owned(), &modes.collect());
 
-    Command::new("sh").arg("-c").arg(format!("kill -s {signal} {}", program.id())).status().unwrap();
-    c.equal("the signal that has ended it", &Some(number), &program.wait().unwrap().signal());
+    run::sh().arg("-c").arg(format!("kill -s {signal} {}", program.id())).status().unwrap();
+    c.has(&program.wait().unwrap().to_string(), &[&format!("signal: {number} ")]);
     c.equal("copies that are left", &0, &entries(&temporary).count());
     c.check(comes_true(|| !is_running(read_note().trim())), || "the tool still runs".to_owned());
 }

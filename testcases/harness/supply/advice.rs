@@ -10,7 +10,7 @@ use super::{
     private_image, report, save, two_revisions,
 };
 use crate::harness::pastes;
-use crate::harness::{Complaints, case, run, tools, trial};
+use crate::harness::{Complaints, case, needs, run, trial};
 
 /// The files that give such advice, below `crates/checks/src`.
 const GIVERS: &[&str] = &[
@@ -274,19 +274,17 @@ fn edit_after_saving(folder: &Path) -> &'static [&'static str] {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let has_tools = ["helm", "kustomize"].into_iter().all(|tool| tools::find(tool).is_some());
-    let can_render = has_tools || std::env::var_os("KRAFTLINT_TEST_TOOLS").is_some();
-
     let mut trials = vec![trial("supply::each advice is followed", each_is_followed)];
     for (number, way) in ways().into_iter().enumerate() {
-        let renders = ["helm template", "--render"].iter().any(|sign| way.advice.contains(sign));
-        let test = trial(format!("supply::{}", way.advice), move |c| follow(number, &way, c));
-        trials.push(test.with_ignored_flag(renders && !can_render));
+        trials.push(trial(format!("supply::{}", way.advice), move |c| follow(number, &way, c)));
     }
     trials
 }
 
 fn follow(number: usize, way: &Way, c: &mut Complaints) {
+    if ["helm template", "--render"].iter().any(|sign| way.advice.contains(sign)) {
+        needs::renderers();
+    }
     let folder = files(&format!("advice-{number}"), &(way.files)(), way.hidden);
     let before = report(&folder, (way.prepare)(&folder));
     let helps = answers(&before).chain(all(&before, "unread")).filter_map(|one| one["help"].as_str());

@@ -3,7 +3,6 @@
 mod cluster;
 mod commands;
 mod outputs;
-#[cfg(unix)]
 mod saving;
 mod situations;
 
@@ -12,12 +11,7 @@ use libtest_mimic::Trial;
 use super::trial;
 
 pub(super) fn trials() -> Vec<Trial> {
-    let tests = [
-        commands::TESTS,
-        outputs::TESTS,
-        #[cfg(unix)]
-        saving::TESTS,
-    ];
+    let tests = [commands::TESTS, outputs::TESTS, saving::TESTS];
     let tests = tests.into_iter().flatten().map(|(name, test)| trial(format!("with_state::{name}"), *test));
     tests.chain(situations::trials()).collect()
 }

@@ -1,19 +1,20 @@
 //! `kraftlint state`: its script is run, with programs that only print how they were called.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use crate::harness::cli::empty;
 use crate::harness::run::{self, Ran};
-use crate::harness::{Complaints, Test, answers, tools};
+use crate::harness::{Complaints, Test, answers, needs};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("state-on-each-platform", on_each_platform),
     ("state-of-containers", of_containers),
     ("state-of-pods", of_pods),
     ("state-of-old-clusters", of_old_clusters),
-    ("state-in-each-shell", in_each_shell),
+    ("state-in-sh", |c| in_shell("sh", c)),
+    ("state-in-bash", |c| in_shell("bash", c)),
+    ("state-in-zsh", |c| in_shell("zsh", c)),
     ("state-asks-for-what-is-missing", asks_for_what_is_missing),
     ("state-keeps-files-and-errors", keeps_files_and_errors),
     ("state-of-several-clusters", of_several_clusters),
@@ -79,8 +80,8 @@ fn paste(folder: &Path, shell: &str, variables: &[(&str, &str)]) -> Ran {
     let tools = tools.into_iter().flat_map(|tool| [format!("kafka-{tool}"), format!("kafka-{tool}.sh")]);
     for name in tools.chain(["docker".to_owned(), "kubectl".to_owned()]) {
         run::write(&stubs, &name, STUB);
-        fs::set_permissions(stubs.join(name), fs::Permissions::from_mode(0o755)).unwrap();
     }
+    run::unix_tool("chmod -R 755", &stubs);
 
     let printed = run::run(folder, &["state"]);
     assert_eq!(printed.code, 0, "{}", printed.err);
@@ -162,14 +163,14 @@ fn of_old_clusters(c: &mut Complaints) {
     }
 }
 
-fn in_each_shell(c: &mut Complaints) {
-    for shell in ["sh", "bash", "zsh"].into_iter().filter(|shell| tools::find(shell).is_some()) {
-        let folder = with_file(shell, "compose.yml", COMPOSE);
-        let ran = paste(&folder, shell, &[]);
-        c.equal(shell, &"Next, run: kraftlint --state kafka-state\n", &(ran.err + &ran.out).as_str());
-        c.equal(shell, &FILES.to_vec(), &saved_files(&folder));
-        c.has(&saved(&folder, ".gitignore"), &["\n*\n"]);
-    }
+fn in_shell(shell: &str, c: &mut Complaints) {
+    needs::unix();
+    needs::program(shell);
+    let folder = with_file(shell, "compose.yml", COMPOSE);
+    let ran = paste(&folder, shell, &[]);
+    c.equal(shell, &"Next, run: kraftlint --state kafka-state\n", &(ran.err + &ran.out).as_str());
+    c.equal(shell, &FILES.to_vec(), &saved_files(&folder));
+    c.has(&saved(&folder, ".gitignore"), &["\n*\n"]);
 }
 
 fn asks_for_what_is_missing(c: &mut Complaints) {
@@ -207,6 +208,8 @@ fn of_several_clusters(c: &mut Complaints) {
 }
 
 fn keeps_text_as_text(c: &mut Complaints) {
+    // Windows refuses these names.
+    needs::unix();
     for text in ["$(touch ran)", "`touch ran`", "a'; touch ran; '", "a\nEND\ntouch ran\n", "--user", "a\\"] {
         let in_yaml = |text: &str| serde_json::to_string(&text.replace('$', "$$")).unwrap();
         let compose = COMPOSE.replace("DATA://bus:9092", &in_yaml(&format!("DATA://{text}:9092")));

@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    #[cfg(unix)]
+    #[cfg_attr(not(unix), ignore = "it needs Unix")]
     fn no_file_leads_to_another_server() {
         path::IS_WINDOWS.set(true);
         assert_eq!(DiskFiles::below(&["."]).read("//box/share/a.env"), Err(ReadError::Outside));
