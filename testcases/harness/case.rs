@@ -58,7 +58,8 @@ pub(super) struct Place {
 
 /// The folder of the package.
 pub(super) fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    // A build for Wine has the path of Linux, without a drive.
+    std::path::absolute(env!("CARGO_MANIFEST_DIR")).unwrap()
 }
 
 /// Every case, by name.

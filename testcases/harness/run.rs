@@ -42,7 +42,7 @@ pub(super) fn command(folder: &Path) -> assert_cmd::Command {
 
 /// A folder for files that tests write.
 pub(super) fn temporary() -> PathBuf {
-    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
+    let folder = std::path::absolute(env!("CARGO_TARGET_TMPDIR")).unwrap();
     // The nearest settings file counts, so this one hides those above it.
     let settings = folder.join("kraftlint.toml");
     if !settings.exists() {
