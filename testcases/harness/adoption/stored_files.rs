@@ -16,6 +16,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("stored files: a known fault is new in another stage", further_stage),
     ("stored files: a known fault is new in the first overlay", first_overlay),
     ("stored files: a known fault is new in another inventory", further_variant),
+    ("stored files: a plain start brings no known fault back", plain_start),
     ("stored files: fixing one stage leaves the other known", fixed_in_one_stage),
     ("stored files: an update narrows an older entry", narrowed),
     ("stored files: a secret in the name of a topic", secret_in_topic),
@@ -122,6 +123,18 @@ fn first_overlay(c: &mut Complaints) {
 
     copy_folder(&stored("project"), &folder);
     c.has(&told(&folder, &KNOWN), &["KL314", "KL401"]);
+}
+
+fn plain_start(c: &mut Complaints) {
+    for (file, text) in [
+        ("README.md", "```sh\ndocker compose up -d\n```\n"),
+        ("compose.override.yml", "services:\n  web:\n    image: nginx:1.27\n"),
+    ] {
+        let folder = project(&format!("plain-start-{file}"));
+        write_baseline(&folder, "create");
+        run::write(&folder, file, text);
+        c.lacks(&told(&folder, &KNOWN), &["KL314", "KL401"]);
+    }
 }
 
 const PLAY: &str = "\

@@ -22,6 +22,9 @@ use serde::{Deserialize, Serialize};
 /// The version of the file format. Other versions are not supported.
 const VERSION: u64 = 1;
 
+/// What an entry calls the stage of a plain `docker compose up`.
+pub(crate) const PLAIN_START: &str = "default";
+
 /// Known findings, by fingerprint.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub struct Baseline {
@@ -291,7 +294,10 @@ impl Baseline {
         if known.is_empty() {
             return found.len() <= 1;
         }
-        found.is_subset(known) || self.stages.get(&entry.subject()).is_some_and(|all| found.is_subset(all))
+        // A line in a guide or an override file for another service is enough to make these two a stage.
+        let is_plain = |stage: &&String| [PLAIN_START, "override"].contains(&stage.as_str());
+        let all = self.stages.get(&entry.subject()).unwrap_or(known);
+        found.iter().filter(|stage| !is_plain(stage)).all(|stage| all.contains(stage))
     }
 
     /// The stages that `entry` keeps, now that its finding is the `current` one.

@@ -22,6 +22,7 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use crate::base::path_base::PathBase;
+pub(crate) use baseline::PLAIN_START;
 pub use baseline::{Baseline, files_with_alike, keep_new_topics};
 pub use code::{Code, Meta};
 pub use deletion::{Deletion, real_name};

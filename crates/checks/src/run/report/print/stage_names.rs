@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::diagnostic::PLAIN_START;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
 use model::Variant;
-
-/// The stage of a plain `docker compose up`.
-const PLAIN_START: &str = "default";
 
 /// See `HelpLayout::stages`.
 pub(super) fn stage_names(
