@@ -19,7 +19,7 @@ const PROCEDURES: &[(&str, &str, &[&str])] = &[
     ("KL961", "second-user", &["plain-second-user", "scram-second-user"]),
     ("KL965", "users", &["scram-clients-after-format", "scram-user-created-before-full-stop"]),
     ("KL975", "mirror empty", &["repair-of-both-ids", "repair-of-a-broker-id"]),
-    ("KL975", "mirror empty format remove status add", &["repair-of-a-dynamic-voter"]),
+    ("KL975", "lag empty format remove status add", &["repair-of-a-dynamic-voter"]),
     ("KL975", "mirror empty copy-back", &["repair-of-separate-quorums"]),
     ("KL975", "lag", &["repair-of-a-voter-list"]),
 ];

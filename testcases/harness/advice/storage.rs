@@ -140,7 +140,9 @@ fn keep_all(subjects: &[Subject], c: &mut Complaints) {
         let is_about_place = |finding: &&Diagnostic| matches!(finding.code, Code::KL952 | Code::KL953);
         for finding in now.report.diagnostics.iter().filter(is_about_place) {
             // The other lines need the old mount, too.
-            let Some(paste) = Paste::of(finding).filter(|paste| paste.lead.starts_with("To keep")) else {
+            let Some(paste) =
+                Paste::of(finding).filter(|paste| paste.lead.to_lowercase().contains("to keep"))
+            else {
                 continue;
             };
             let Some(files) = paste.apply(&after, &now.report, &now.model).unwrap() else { continue };

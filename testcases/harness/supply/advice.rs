@@ -242,6 +242,18 @@ fn of_other_files() -> Vec<Way> {
                 &[]
             },
         ),
+        Way {
+            prepare: include_from_other_work_tree,
+            ..way("a folder that has both files", || form("compose"), |_| &[])
+        },
+        Way {
+            prepare: add_many_overlays,
+            ..way(
+                "name its compose files with -f",
+                || form("compose"),
+                |_| &["-f", "compose.yml", "-f", "compose.site1.yml"],
+            )
+        },
         way("together with the Kafka resource", with_lone_pools, |_| &[]),
         way("add a [[project]] with `files` and `env_files`", with_env_file, |at| {
             configured(at, "[[project]]\nfiles = [\"compose.yml\"]\nenv_files = [\"env/elm1.env\"]\n", &[])
@@ -264,6 +276,28 @@ fn of_other_files() -> Vec<Way> {
             })
         },
     ]
+}
+
+/// Nothing above the top of a work tree is read.
+fn include_from_other_work_tree(folder: &Path) -> &'static [&'static str] {
+    fs::rename(folder.join("compose.yml"), folder.join("kafka.yml")).unwrap();
+    run::write(
+        folder,
+        "prod/compose.yml",
+        "include: [../kafka.yml]\nservices:\n  web: {image: 'nginx:1.27'}\n",
+    );
+    fs::create_dir(folder.join("prod/.git")).unwrap();
+    &["prod"]
+}
+
+/// The large base is read again for each of them, which is beyond the budget of a run.
+fn add_many_overlays(folder: &Path) -> &'static [&'static str] {
+    edit(folder, "compose.yml", "services:", &format!("#{}\nservices:", "-".repeat(400_000)));
+    for number in 1..=30 {
+        let overlay = format!("services: {{b7: {{environment: {{KAFKA_NUM_PARTITIONS: {number}}}}}}}\n");
+        run::write(folder, format!("compose.site{number}.yml"), overlay);
+    }
+    &[]
 }
 
 fn edit_after_saving(folder: &Path) -> &'static [&'static str] {
