@@ -70,7 +70,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     saved_nodes.apply(&mut reader, &mut model, view);
 
     // All nodes are there now. Their final settings hint at their releases, and give them their names.
-    platform::record_profiles(&reader, &mut model);
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));

@@ -1,6 +1,5 @@
 //! Compose projects that share the lines of their nodes, such as a base with the overlay for prod or with that for staging.
 
-use crate::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};
 use reading::compose::{Basis, Starts};
 use reading::hash::{HashMap, HashSet};
@@ -43,9 +42,7 @@ pub struct Stages {
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, Starts>,
-    /// For a project with profiles, those that each start switches on; `*` for all.
-    pub switched_on: HashMap<DeploymentRef, Vec<Vec<String>>>,
-    /// The starts of the projects with nodes. Only collected when two revisions are compared.
+    /// The same for the projects with nodes. Only collected when two revisions are compared.
     pub recorded: Vec<(DeploymentRef, Recorded)>,
     /// What each of those was in the earlier revision. Several may come from one.
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
@@ -75,12 +72,6 @@ impl Stages {
         starts.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect()
     }
 
-    /// Does one start of `project` switch on a profile of each of these services?
-    pub fn are_switched_on_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
-        let mut sets = self.switched_on.get(&project).into_iter().flatten();
-        sets.any(|profiles| is_switched_on(a, profiles) && is_switched_on(b, profiles))
-    }
-
     /// The cluster that stands for all stages of this one.
     pub fn first_cluster(&self, cluster: ClusterRef) -> ClusterRef {
         self.first_clusters.get(&cluster).copied().unwrap_or(cluster)
@@ -94,10 +85,6 @@ impl Stages {
             (Some(own), Some(theirs)) => own.name == theirs.name,
         }
     }
-}
-
-fn is_switched_on(service: &Workload, profiles: &[String]) -> bool {
-    profiles.iter().any(|on| on == "*" || service.profiles.iter().any(|own| own.as_str() == on))
 }
 
 impl Stage {

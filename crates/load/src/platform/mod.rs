@@ -17,8 +17,6 @@ mod lone_dockerfiles;
 mod machines;
 mod workflows;
 
-pub(crate) use compose::record_profiles;
-
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;

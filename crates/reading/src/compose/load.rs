@@ -102,6 +102,7 @@ pub(super) fn load(
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
+    switch_on(&selected_profiles(&state), &mut services);
     templates(&state, &mut services);
     let project = Project {
         name,
@@ -138,6 +139,14 @@ fn may_hide_declarations(problem: &Problem) -> bool {
     }
 }
 
+/// Records that one start switches on all of these profiles, so that their services run at the same time.
+pub(super) fn switch_on(profiles: &[String], services: &mut [Service]) {
+    let is_on = |own: &Text| profiles.iter().any(|on| on == "*" || on == own.as_str());
+    for service in services.iter_mut().filter(|service| service.profiles.iter().any(is_on)) {
+        service.active_profiles.extend_from_slice(profiles);
+    }
+}
+
 /// Those that the user has chosen, or else those of `COMPOSE_PROFILES`.
 fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
     if let Some(active) = &state.active {
@@ -157,10 +166,9 @@ fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
     let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
     let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
-    let selected = selected_profiles(state);
-    let is_on = |own: &str| of_others.contains(own) || selected.iter().any(|on| on == "*" || on == own);
     for service in services {
-        let is_used = service.profiles.iter().any(|own| is_on(own.as_str()));
+        let is_used = !service.active_profiles.is_empty()
+            || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
         let is_off = state.active.is_none() && !service.profiles.is_empty() && !is_used;
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);

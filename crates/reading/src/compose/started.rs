@@ -1,6 +1,7 @@
 //! Reads the project of one start.
 
 use super::finder::Finder;
+use super::load::switch_on;
 use super::options::{Options, Spec, View};
 use super::projects::Projects;
 use super::start::Start;
@@ -16,7 +17,8 @@ impl Start {
         options: &Options,
     ) -> Projects {
         let mut finder = Finder::new(files, sources, options, View::Rules);
-        let project = finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project;
+        let mut project = finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() }).project;
+        switch_on(&self.profiles, &mut project.services);
         Projects {
             projects: vec![project],
             skipped: Vec::new(),

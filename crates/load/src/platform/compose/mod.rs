@@ -4,10 +4,8 @@ mod earlier;
 mod extended;
 mod hosts;
 mod nodes;
-mod profiles;
 mod stages;
 
-pub(crate) use profiles::record_profiles;
 pub(super) use stages::word_for;
 
 use std::sync::Arc;

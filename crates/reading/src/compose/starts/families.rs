@@ -15,7 +15,7 @@ use crate::budget::{Budget, beyond};
 use crate::by_name;
 use crate::compose::commands::{self, Command, Habits};
 use crate::compose::finder::Finder;
-use crate::compose::load::Loaded;
+use crate::compose::load::{Loaded, switch_on};
 use crate::compose::options::Spec;
 use crate::compose::problem::Problem;
 use crate::compose::project::Service;
@@ -42,6 +42,9 @@ impl Finder<'_> {
             }
         }
         for one in &mut all {
+            for start in one.starts.all.iter().filter(|start| start.basis != Basis::Mentioned) {
+                switch_on(&start.profiles, &mut one.project.services);
+            }
             // Whoever starts the project sets these variables.
             one.project
                 .problems
