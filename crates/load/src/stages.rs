@@ -67,6 +67,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
     container::read(&mut reader, &mut model, first_image);
     caveats::mark_programs(&reader, &mut model);
+    selected.add_doubts(&reader.sources, &mut model);
     saved_nodes.apply(&mut reader, &mut model, view);
 
     // All nodes are there now. Their final settings hint at their releases, and give them their names.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::applied::Applied;
 use crate::deployer;
 use crate::node::Node;
+use crate::spares::may_be_spare;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Clusters, Model, cluster_of};
 use reading::hash::HashMap;
@@ -77,8 +78,19 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
             None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
         }
     }
+    all.iter_mut().for_each(|change| forget_files_left_behind(after.model, change));
     all.retain(|change| !is_half_rendered(before.model, after.model, change));
     all
+}
+
+/// The unused copy of a removed container now has an address of its own, but that makes it no new node.
+fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
+    let removed = change.nodes.iter().filter(|node| node.after.is_none());
+    let removed = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
+    change.nodes.retain(|node| match (node.before, node.after) {
+        (None, Some(new)) => !may_be_spare(after, new) || new.id().is_none_or(|id| !removed.contains(&id)),
+        _ => true,
+    });
 }
 
 /// Does the file with this `name` come, go or differ?

@@ -84,6 +84,8 @@ pub enum About {
     AsWritten,
     /// The node gets the files that it was read with. They are certainly for some node.
     Placed,
+    /// A node runs with this property file. See [`crate::spares`].
+    InUse,
     /// The program has no other settings.
     AllSettings(Program),
     /// All of the file of the node is given, which is likely.

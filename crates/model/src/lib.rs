@@ -61,6 +61,7 @@ mod scripts;
 mod siblings;
 pub mod size_limits;
 pub mod slip;
+pub mod spares;
 pub mod spread;
 mod stack;
 pub mod stage;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
+use crate::spares::may_be_spare;
 use crate::stage::{Stage, Stages};
 use crate::storage::disks::Disk;
 use crate::table::{DeploymentRef, NodeRef};
@@ -117,6 +118,10 @@ fn by_signs<'m>(
 
 /// False if `new` cannot get the disks of `old`, whatever else they have in common.
 fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
+    // A service may have been removed, while its file stayed behind.
+    if old.process.is_some() && may_be_spare(after, new) {
+        return false;
+    }
     let are_on_hosts = (old.host.is_some() && new.host.is_some()) || for_two_hosts(&old.folder, &new.folder);
     if are_on_hosts && !before.is_pod(old) && !after.is_pod(new) {
         let (was, is) = (machine_names(old), machine_names(new));

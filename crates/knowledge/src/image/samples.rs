@@ -3,7 +3,7 @@
 //! Source: those folders in the history of apache/kafka, since 2.8.
 
 use super::apache::{SAMPLE, SAMPLE_OF_4};
-use crate::kafka::setting::KafkaSettings;
+use crate::kafka::setting::{KafkaSettings, Setting};
 
 type Lines = &'static [(&'static str, &'static str)];
 
@@ -99,7 +99,14 @@ pub fn value(roles: &str, key: &str) -> Option<&'static str> {
 
 /// Is each setting as in one of these files? `log.dirs` must be among them, because anybody may write `node.id=1`.
 pub fn is_sample(settings: &KafkaSettings) -> bool {
-    settings.get("log.dirs").is_some() && FILES.iter().any(|file| has_all(file, settings))
+    settings.get("log.dirs").is_some() && FILES.iter().any(|file| has_all(file, settings.iter()))
+}
+
+/// Is each setting as in one of the files for KRaft, apart from `log.dirs`?
+pub fn is_sample_with_own_data(settings: &KafkaSettings) -> bool {
+    const OF_ALL: [&str; 4] = ["process.roles", "node.id", "listeners", "log.dirs"];
+    let others = || settings.iter().filter(|setting| setting.key() != "log.dirs");
+    OF_ALL.iter().all(|key| settings.get(key).is_some()) && FILES.iter().any(|file| has_all(file, others()))
 }
 
 /// Is it a line of these files, in any release, that says nothing about one particular node?
@@ -107,8 +114,8 @@ pub fn is_general_line(key: &str, value: &str) -> bool {
     [RECOVERY, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&(key, value)))
 }
 
-fn has_all(file: Lines, settings: &KafkaSettings) -> bool {
-    settings.iter().all(|setting| {
+fn has_all<'s>(file: Lines, mut settings: impl Iterator<Item = &'s Setting>) -> bool {
+    settings.all(|setting| {
         let value = setting.value.as_str().trim();
         // Homebrew and other packages with a prefix move the data from `/tmp` to their own `var/lib`.
         let packaged = value.split_once("/var/lib/").filter(|(prefix, _)| !prefix.is_empty());

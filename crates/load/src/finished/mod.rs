@@ -69,7 +69,7 @@ impl Homes {
         }
 
         let mut residents: HashMap<String, Vec<NodeRef>> = HashMap::default();
-        for node in &model.nodes {
+        for node in model.nodes.iter().filter(|node| !model::spares::may_be_spare(model, node)) {
             if let Some((home, _)) = self.above(&node.folder) {
                 residents.entry(home.clone()).or_default().push(node.at);
             }

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::scopes::{Scope, Scopes};
 use super::view::{self, Entry, QuorumView, Token};
-use super::{copied_list, founding_formats, side_by_side, strays};
+use super::{beside_containers, copied_list, founding_formats, side_by_side, strays};
 use crate::options::Options;
 use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
@@ -20,6 +20,8 @@ use knowledge::kafka::list;
 use model::stage::Stage;
 use model::{Cluster, Clusters, Table, quorum};
 use reading::sort::Union;
+
+const ALONE: &str = "no other node shares its quorum";
 
 /// Groups the nodes of `model` into clusters, and says which of them are only in theirs because they are side by side.
 pub(crate) fn group(
@@ -32,6 +34,13 @@ pub(crate) fn group(
 ) -> (Clusters, Vec<NodeRef>) {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
+    let is_among = |at: &NodeRef, is_wanted: &dyn Fn(&FileId) -> bool| {
+        model.node(*at).is_some_and(|node| node.process.is_none() && is_wanted(&node.anchor.file))
+    };
+    // These repeat the containers, so they stay apart from them whatever the user declares.
+    let second = Vec::from_iter(
+        free.extract_if(.., |at| is_among(at, &|file| selected.in_second_cluster.contains(file))),
+    );
     if options.one_cluster {
         let all = by_stage(model, std::mem::take(&mut free));
         clusters.extend(
@@ -55,7 +64,14 @@ pub(crate) fn group(
         }
     }
     let member = |n: &NodeRef| model.nodes.get(*n)?.member.as_deref();
-    let (operated, free): (Vec<NodeRef>, Vec<NodeRef>) = free.into_iter().partition(|n| member(n).is_some());
+    let (operated, mut free): (Vec<NodeRef>, Vec<NodeRef>) =
+        free.into_iter().partition(|n| member(n).is_some());
+    // A file that may be unused has no say in how the other nodes are grouped, or what their cluster is called.
+    let in_doubt = Vec::from_iter(
+        free.extract_if(.., |at| is_among(at, &|file| selected.containers.contains_key(file))),
+    );
+    free.extend(second);
+    free.order();
     let views = view::views(model, &founding_formats::find(model, sources, scripts));
     let mut grouper = Grouper::new(&model.nodes, &views, sources);
     let mut joined = Vec::new();
@@ -65,15 +81,23 @@ pub(crate) fn group(
         copied_list::separate(&mut found, model);
         strays::bring_home(&mut found, model, sources);
         joined.extend(side_by_side::join(&mut found, model, sources));
+        joined.extend(beside_containers::join_brokers(&mut found, model));
         clusters.extend(found);
     }
     for cluster in &mut clusters {
         add_reasons(cluster, model, selected);
-        let mut members = BTreeSet::new();
-        members.extend(&cluster.nodes);
-        cluster.complete = grouper.closes(&members);
+        cluster.complete = grouper.closes(&cluster.nodes.iter().copied().collect());
         if cluster.name.is_empty() {
             cluster.name = name(model, &cluster.nodes, root_name);
+        }
+    }
+    if !in_doubt.is_empty() {
+        for alone in beside_containers::add_to_containers(&mut clusters, model, in_doubt, selected) {
+            let name = name(model, &[alone], root_name);
+            clusters.push(Cluster { name, ..cluster(vec![alone], ALONE.into(), false) });
+        }
+        for cluster in &mut clusters {
+            cluster.complete |= grouper.closes(&cluster.nodes.iter().copied().collect());
         }
     }
     for nodes in operated.chunk_by(|a, b| member(a).map(|own| own.first) == member(b).map(|own| own.first)) {
@@ -273,7 +297,7 @@ impl<'m> Grouper<'m> {
         }
         let mut out = Vec::new();
         for (root, nodes) in roots {
-            let why = self.evidence.remove(&root).unwrap_or_else(|| "no other node shares its quorum".into());
+            let why = self.evidence.remove(&root).unwrap_or_else(|| ALONE.into());
             out.push(Cluster { complete: self.closed.contains(&root), ..cluster(nodes, why, false) });
         }
         out

@@ -1,6 +1,7 @@
 //! Which nodes form a cluster, and what belongs to it.
 
 pub(crate) mod assign;
+mod beside_containers;
 mod copied_list;
 mod founding_formats;
 pub(crate) mod grouping;
@@ -16,9 +17,10 @@ mod view;
 use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
-use model::Clusters;
 use model::doubts::{About, Doubt, Target};
 use model::inferred::Inferred;
+use model::spares::is_all_spares;
+use model::{Cluster, Clusters};
 
 const SIDE_BY_SIDE: &str = "This assumes that the nodes are one cluster, because they are side by side. If they are not, \
     give each cluster a [[cluster]] in kraftlint.toml.";
@@ -30,13 +32,24 @@ pub(crate) fn clusters(
     scripts: &[ScriptFile],
     selected: &Selected,
 ) -> Clusters {
-    let (mut clusters, side_by_side) =
+    let (clusters, side_by_side) =
         grouping::group(model, &reader.sources, &reader.options, scripts, selected, reader.names.of_root());
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
     Inferred::of_mut(model).doubts.add(guess, side_by_side.into_iter().map(Target::Node));
 
+    // Clients and commands could not tell a second cluster from the containers that it repeats.
+    let is_second = |cluster: &Cluster| {
+        let first = cluster.nodes.first().and_then(|at| model.node(*at));
+        first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
+            && is_all_spares(model, cluster)
+    };
+    let (second, first): (Vec<Cluster>, Vec<Cluster>) = clusters.into_iter().partition(is_second);
+    let mut clusters = Clusters::from(first);
     assign::assign(reader, model, &mut clusters, scripts);
+    for cluster in second {
+        clusters.push(cluster);
+    }
     clusters
 }
 

@@ -24,8 +24,10 @@ pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta
         true => owners.with_id_of(meta),
         false => mounted.get(&path::normalise(&meta.folder)).copied().flatten().or_else(|| owners.of(meta)),
     };
-    let owners: Vec<_> =
-        metas.iter().map(|meta| owner(meta).filter(|node| may_see(model, *node, meta))).collect();
+    let owners: Vec<_> = metas
+        .iter()
+        .map(|meta| owner(meta).filter(|node| may_see(model, *node, meta, is_renamed(meta))))
+        .collect();
 
     for (meta, node) in metas.into_iter().zip(owners) {
         let Some(node) = node.and_then(|at| model.nodes.get_mut(at)) else { continue };
@@ -113,14 +115,17 @@ impl<'n> Owners<'n> {
     }
 }
 
-/// A container only gets to a directory outside of its own folder through a mount.
-fn may_see(model: &Model, node: NodeRef, meta: &Meta) -> bool {
+/// A container only gets to a directory through a mount. But people also copy the file out of it, to look at it.
+fn may_see(model: &Model, node: NodeRef, meta: &Meta, is_renamed: bool) -> bool {
     let Some((node, process)) = model.node(node).and_then(|node| Some((node, model.process_of(node)?)))
     else {
         return true;
     };
     let leads_there = |mount: &Mount| matches!(&mount.source, MountSource::Bind(_, folder) if folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder)));
-    path::is_below(&meta.folder, &node.folder) || process.mounts.iter().any(leads_there)
+    let is_collected = meta.folder == node.folder
+        || meta.folder == path::child(&node.folder, process.name.as_str())
+        || is_renamed && path::is_below(&meta.folder, &node.folder);
+    is_collected || process.mounts.iter().any(leads_there)
 }
 
 /// Records the owner of a key: `None` if there are several.

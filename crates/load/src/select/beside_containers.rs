@@ -1,72 +1,52 @@
-//! Property files beside a Compose project that none of its containers reads.
+//! Decides what an [`Unused`] property file beside containers is.
 //!
-//! Such a file looks like a node on a further host. It is not one if it is a spare among the mounted files, or if it
-//! describes the node of a container a second time.
+//! | the first row that fits | is | its findings |
+//! |---|---|---|
+//! | it lies among Kafka's other samples | a sample | none |
+//! | it is unmounted among files that containers mount | a spare | none |
+//! | it is the other form of one machine's container, and differs from it | a variant | all |
+//! | it forms a whole cluster with other such files | a node of that second cluster, in doubt | at most warnings |
+//! | it repeats one container, at its address | a copy | none; the note says which compared values differ |
+//! | it is a backup, test data or part of another project | a spare | none |
+//! | it shares a voter with containers, and has an address of its own | a node of their cluster, in doubt | at most warnings |
 
-use super::projects::{Project, Projects};
+use super::projects::Projects;
+use super::samples;
 use super::servers::{Server, Verdict};
-use super::{drafts, samples};
+use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{doubts, quorum};
+use model::{doubts, project_of, quorum};
 
-/// A file that describes the same node as a container.
-struct Twin<'s, 'm> {
-    file: &'s Server,
-    container: &'m Node,
-}
+/// The group in which the files of a cluster that also runs in containers stay among themselves.
+pub(super) const WITHOUT_CONTAINERS: &str = "without containers";
 
-/// The verdicts on those of the `files` that are not further nodes.
+/// The verdicts on those of the `files` that may not be further nodes.
 pub(super) fn decide<'s>(
     reader: &Reader<'_>,
-    model: &'s Model,
+    model: &Model,
     files: &'s [Server],
 ) -> Vec<(&'s Server, Verdict)> {
     let projects = Projects::of(model, &reader.sources);
-    let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
-    let mut verdicts = samples::beside_containers(model, &unread);
-    remove_decided(&mut unread, &verdicts);
-    verdicts.extend(with_voters_of_project(&projects, &unread));
-    remove_decided(&mut unread, &verdicts);
-    verdicts.extend(drafts::decide(reader, model, &unread));
-    verdicts
-}
-
-fn remove_decided(files: &mut Vec<&Server>, verdicts: &[(&Server, Verdict)]) {
-    let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
-    files.retain(|file| !decided.contains(&file.file));
-}
-
-/// The verdicts on the files that grouping would add to the cluster of a project.
-fn with_voters_of_project<'s>(projects: &Projects<'_>, unread: &[&'s Server]) -> Vec<(&'s Server, Verdict)> {
-    let unread = Vec::from_iter(unread.iter().filter_map(|file| Some((*file, projects.around(file)?))));
-
-    // One such file shows how the hosts in a folder are laid out, so a slip in another makes no further node.
-    let mut with_all_files = HashSet::default();
-    for (file, project) in &unread {
-        if is_mounted_on_other_host(projects, project, file) {
-            with_all_files.insert(path::parent(project.folder));
-        }
-    }
+    let unused = find_unused(reader, model, &projects, files);
+    let in_second_cluster = second_clusters(&projects, &unused);
 
     let mut verdicts = Vec::new();
-    let (mut spares, mut twins) = (Groups::default(), Groups::default());
-    for (file, project) in unread {
-        if with_all_files.contains(path::parent(project.folder)) && may_be_for_other_host(project, file) {
-            verdicts.push((file, spare()));
-        } else if is_spare(project, file) {
-            spares.add(project.at, file);
-        } else if let Some(container) = same_node(projects, project, file) {
-            twins.add(likeness::coordinator(container), Twin { file, container });
-        }
-    }
-
-    // Files with a quorum of their own are another cluster, which grouping keeps apart.
-    for files in spares.into_values().filter(|files| !have_all_controllers(files)) {
-        verdicts.extend(files.into_iter().map(|file| (file, spare())));
-    }
-    for twins in twins.into_values() {
-        verdicts.extend(decide_twins(&twins));
+    for Unused { file, sign } in unused {
+        let verdict = match sign {
+            Sign::Sample => Verdict::SetAside { what: samples::UNUSED.to_owned(), is_guess: false },
+            Sign::AmongMounted => spare(),
+            Sign::OtherForm(container) => {
+                Verdict::Variant { of: container.name.clone(), group: WITHOUT_CONTAINERS.to_owned() }
+            }
+            _ if in_second_cluster.contains(&file.file) => Verdict::InSecondCluster,
+            Sign::Draft(container) => unused_copy(file, container),
+            Sign::Twin(container) => {
+                Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
+            }
+            Sign::ListsContainers => with_voters_of_containers(&projects, file).unwrap_or_else(spare),
+        };
+        verdicts.push((file, verdict));
     }
     verdicts
 }
@@ -75,80 +55,95 @@ fn spare() -> Verdict {
     Verdict::SetAside { what: "a spare that no container mounts".to_owned(), is_guess: false }
 }
 
-/// Each host has the files of all hosts, and mounts its own.
-fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
-    if !may_be_for_other_host(project, file) {
-        return false;
+/// The files that repeat several containers of one cluster, and have all of its controllers.
+fn second_clusters(projects: &Projects<'_>, unused: &[Unused<'_, '_>]) -> HashSet<FileId> {
+    let mut by_cluster = Groups::default();
+    for &Unused { file, sign } in unused {
+        let (container, project) = match sign {
+            Sign::Draft(container) => (container, project_of(container)),
+            Sign::Twin(container) => (container, None),
+            _ => continue,
+        };
+        if !projects.is_foreign(file, container) {
+            by_cluster.add((project, likeness::coordinator(container)), (file, container));
+        }
     }
-    let Some(container) = projects.with_id_beside(project, &file.node) else { return false };
-    container.folder != project.folder && !likeness::have_own_hosts(&file.node, container)
+
+    let mut found = HashSet::default();
+    for copies in by_cluster.into_values() {
+        let (files, containers): (Vec<&Server>, Vec<&Node>) = copies.into_iter().unzip();
+        let repeats_several = containers.iter().any(|container| Some(container) != containers.first());
+        if repeats_several && have_all_controllers(&files) {
+            found.extend(files.iter().map(|file| file.file));
+        }
+    }
+    found
 }
 
-fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
-    !file.is_known_to_run() && project.mounts_files_beside(file) && !project.has_all_controllers(&file.node)
-}
+/// The last three rows of the table. `None` for a spare.
+fn with_voters_of_containers(projects: &Projects<'_>, file: &Server) -> Option<Verdict> {
+    // Stages have the same voters, and the file can only be in one of them.
+    let peers = projects.sharing_voter(file).into_iter();
+    let peer = peers.min_by_key(|peer| differing_keys(&file.node, peer).len())?;
 
-fn is_spare(project: &Project<'_>, file: &Server) -> bool {
-    let Some(voters) = quorum::addresses(&file.node) else { return false };
-    if file.is_known_to_run() || project.has_unknown_node {
-        return false;
+    if let Some(container) = repeated_container(projects, file, peer) {
+        return Some(unused_copy(file, container));
     }
-    let containers = Vec::from_iter(voters.iter().filter(|voter| project.has_name(&voter.host)));
-
-    if !project.mounts_files_beside(file) {
-        // A machine publishes a port only once, so no other machine could use this list.
-        return matches!(*containers, [a, b, ..] if a.port == b.port);
-    }
-    if containers.len() > 1 || containers.len() == voters.len() {
-        return true;
-    }
-    project.has_all_controllers(&file.node) && !likeness::have_own_hosts(&file.node, project.first)
-}
-
-/// The container that is at the same address as the file's node.
-fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) -> Option<&'m Node> {
-    let node = &file.node;
-    // Such a project is a whole cluster, so grouping never adds one of its nodes again.
-    if project.has_all_controllers(node) {
+    if projects.is_foreign(file, peer) {
         return None;
     }
-    if let Some(container) = projects.advertising_like(project, node) {
-        return Some(container);
+    Some(Verdict::InClusterOf(peer.process?))
+}
+
+/// The container beside `peer` whose address the file has. Without an address, the id decides.
+fn repeated_container<'m>(projects: &Projects<'m>, file: &Server, peer: &Node) -> Option<&'m Node> {
+    let (node, project) = (&file.node, projects.project_of(peer)?);
+    let at_address = projects.advertising_like(project, node).or_else(|| project.called_like(node));
+    if at_address.is_some() || likeness::hosts(node).next().is_some() {
+        return at_address;
     }
 
     let container = projects.with_id_in(project, node)?;
-    (container.roles() == node.roles() && !likeness::have_own_places(node, container)).then_some(container)
+    let is_own_node = container.roles() != node.roles()
+        || likeness::have_own_places(node, container)
+        || is_named_after_other_voter(file, |host| !project.has_name(host));
+    (!is_own_node).then_some(container)
 }
 
-fn have_all_controllers(files: &[&Server]) -> bool {
-    let controllers = files.iter().filter(|file| quorum::is_meant_as_controller(&file.node)).count();
-    files.iter().filter_map(|file| quorum::addresses(&file.node)).any(|voters| voters.len() <= controllers)
+/// A controller need not advertise an address, so `bus3.properties` may be the only sign that it is the voter at `bus3`.
+fn is_named_after_other_voter(file: &Server, is_other: impl Fn(&str) -> bool) -> bool {
+    let voters = quorum::addresses(&file.node).unwrap_or_default();
+    let is_in_path = |host: &str| file.path.split(['/', '.']).any(|part| part.eq_ignore_ascii_case(host));
+    voters.iter().any(|voter| is_other(&voter.host) && is_in_path(&voter.host))
 }
 
-/// Either form may be the one that runs, so a file that says something else than its container is still checked.
-fn decide_twins<'s>(twins: &[Twin<'s, '_>]) -> Vec<(&'s Server, Verdict)> {
-    let files = Vec::from_iter(twins.iter().map(|twin| twin.file));
-    let is_second_cluster = have_all_controllers(&files)
-        && twins.iter().any(|twin| twin.file.is_known_to_run() || twin.other_keys().next().is_some());
-
-    let mut verdicts = Vec::new();
-    for twin @ Twin { file, container } in twins {
-        let may_break_cluster = twin.other_keys().any(|key| doubts::KEYS.contains(&key));
-        let verdict = if is_second_cluster || may_break_cluster || file.is_known_to_run() {
-            Verdict::Variant { of: container.name.clone(), group: "without containers".to_owned() }
-        } else {
-            Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
-        };
-        verdicts.push((*file, verdict));
+fn unused_copy(file: &Server, container: &Node) -> Verdict {
+    let mut what = format!("an unused copy of the settings of the container {}", container.name);
+    let keys = differing_keys(&file.node, container);
+    if let Some((last, others)) = keys.split_last() {
+        let listed = if others.is_empty() { String::new() } else { format!("{} and ", others.join(", ")) };
+        what.push_str(&format!(", but it differs in {listed}{last}"));
     }
-    verdicts
+    Verdict::SetAside { what, is_guess: true }
 }
 
-impl Twin<'_, '_> {
-    /// The keys for which the file has another value than the container. Their paths differ anyway.
-    fn other_keys(&self) -> impl Iterator<Item = &str> {
-        let node = &self.file.node;
-        let keys = node.settings.iter().map(Setting::key).filter(|key| *key != "log.dirs");
-        keys.filter(|key| node.lookup(key).known() != self.container.lookup(key).known())
+/// The keys of the founding checks that a file sets to another value than the container has.
+fn differing_keys(file: &Node, container: &Node) -> Vec<&'static str> {
+    let mut keys = Vec::new();
+    for key in doubts::KEYS {
+        // An unfinished file lacks many keys, but the size limit has a default that counts.
+        let is_compared = file.settings.get(key).is_some() || key == "message.max.bytes";
+        if let (Some(own), Some(other)) = (file.lookup(key).known(), container.lookup(key).known())
+            && is_compared
+            && entries(own) != entries(other)
+        {
+            keys.push(key);
+        }
     }
+    keys
+}
+
+/// The entries of a list, in any order.
+fn entries(value: &str) -> Vec<&str> {
+    distinct(value.split(',').map(str::trim))
 }

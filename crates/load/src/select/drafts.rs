@@ -5,7 +5,8 @@
 use std::borrow::Cow;
 
 use super::references;
-use super::servers::{Server, Verdict};
+use super::servers::Server;
+use super::unused::{Sign, Unused};
 use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
 use model::{DeploymentRef, quorum};
@@ -14,12 +15,12 @@ use reading::words::{contains_any, ends_with_any};
 /// A file is compared with this many containers that have its id, and as many that have its address.
 const MOST_COMPARED: usize = 16;
 
-/// The verdicts on the drafts among the `files`, which no container mounts.
-pub(super) fn decide<'s>(
+/// The drafts among the `files`, which no container mounts.
+pub(super) fn find_drafts<'s: 'm, 'm>(
     reader: &Reader<'_>,
-    model: &'s Model,
+    model: &'m Model,
     files: &[&'s Server],
-) -> Vec<(&'s Server, Verdict)> {
+) -> Vec<Unused<'s, 'm>> {
     if files.is_empty() {
         return Vec::new();
     }
@@ -35,12 +36,7 @@ pub(super) fn decide<'s>(
     let used = references::find(reader, model, drafts.iter().map(|(file, _)| *file));
     drafts.retain(|(file, _)| !used.contains(&file.file));
     keep_clusters_whole(&mut drafts, files);
-
-    let verdict = |container: &Node| Verdict::SetAside {
-        what: format!("an unused copy of the settings of the container {}", container.name),
-        is_guess: true,
-    };
-    drafts.into_iter().map(|(file, container)| (file, verdict(container))).collect()
+    drafts.into_iter().map(|(file, container)| Unused { file, sign: Sign::Draft(container) }).collect()
 }
 
 /// Does the user, a script or a mount say that it runs?
@@ -160,11 +156,12 @@ impl<'m> Containers<'m> {
     fn repeated_by(&self, file: &'m Server) -> Option<&'m Node> {
         let node = &file.node;
         for home in homes(file) {
-            let mut lists = Vec::from_iter(node.id().and_then(|id| self.by_id.get(&(home, id))));
+            let mut lists = Vec::new();
             // With another id, a broker may be a further one that was copied from the container.
             if node.id().is_none() || quorum::is_meant_as_controller(node) {
                 lists.extend(likeness::hosts(node).filter_map(|host| self.by_host.get(&(home, host))));
             }
+            lists.extend(node.id().and_then(|id| self.by_id.get(&(home, id))));
 
             let mut candidates = lists.into_iter().flat_map(|list| list.iter().take(MOST_COMPARED));
             if let Some(container) = candidates.find(|container| self.is_same_node(file, container)) {

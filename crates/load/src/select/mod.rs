@@ -5,26 +5,29 @@
 //! 1. The user names the file, or a script or unit uses it (`uses`): it runs.
 //! 2. It was saved from the `logs`, or is one of Kafka's `samples` and does not fit the edited files beside it: it is set aside.
 //! 3. It is named like a copy: it runs if the cluster needs it, and is set aside otherwise (`copies`).
-//! 4. It sets up the node of another file in another way: it is checked by itself (`variants`).
-//! 5. It is a spare among mounted files, or repeats a container: it is not a further node (`beside_containers`).
-//! 6. It repeats a node of a whole cluster in containers, and nothing `references` it: it is set aside (`drafts`).
+//! 4. It only has a few lines, and is not called like a property file: nothing is missing from it (`excerpts`).
+//! 5. It sets up the node of another file in another way: it is checked by itself (`variants`).
+//! 6. It lies beside containers, and seems to be `unused`: `beside_containers` says whether it is set aside, or checked with a doubt.
 
 mod beside_containers;
 mod copies;
 mod drafts;
+mod excerpts;
 mod logs;
 mod projects;
 mod references;
 mod samples;
 mod servers;
+mod unused;
 mod uses;
 mod variants;
 
 use crate::discover::Found;
 use crate::shared::log::Log;
 use crate::shared::prelude::*;
+use model::doubts::{About, Doubt, Target};
 use model::file_note::FileNote;
-use model::inferred::SetAside;
+use model::inferred::{Inferred, SetAside};
 use servers::{Server, Servers, Verdict};
 
 /// What the later stages need to know of the decisions.
@@ -36,6 +39,11 @@ pub(crate) struct Selected {
     pub(crate) variants: HashMap<FileId, String>,
     /// The copies that are only assumed to run.
     pub(crate) assumed: HashSet<FileId>,
+    /// The files that may be unused, each with the container whose cluster it is in.
+    pub(crate) containers: HashMap<FileId, ProcessRef>,
+    /// The files that may be unused, and describe a cluster of containers a second time.
+    pub(crate) in_second_cluster: HashSet<FileId>,
+    excerpts: HashSet<FileId>,
     pub(crate) set_aside: Vec<SetAside>,
     /// The property files that run, unless a container speaks against it.
     on_hosts: Vec<Server>,
@@ -48,6 +56,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     let logs = logs::take(reader, &mut servers);
     samples::decide(&mut servers);
     copies::decide(&mut servers);
+    excerpts::decide(&mut servers);
     variants::decide(&mut servers);
 
     let mut removed = copies::without_nodes(reader, found, &servers);
@@ -84,6 +93,30 @@ impl Selected {
         }
     }
 
+    /// Says in the `model` which of its nodes may not run, or lack settings.
+    pub(crate) fn add_doubts(&self, sources: &Sources, model: &mut Model) {
+        let mut files = Vec::new();
+        for node in model.nodes.iter_mut().filter(|node| node.process.is_none()) {
+            let file = node.anchor.file;
+            let is_excerpt = self.excerpts.contains(&file);
+            if is_excerpt {
+                node.incomplete
+                    .get_or_insert_with(|| gap(node.anchor, "its file only has some of its settings"));
+            }
+            if is_excerpt || self.containers.contains_key(&file) || self.in_second_cluster.contains(&file) {
+                files.push(file);
+            }
+        }
+
+        for file in files {
+            let name = path::file_name(sources.name(file));
+            let text = format!(
+                "This assumes that a node runs with {name}. If none does, leave it out with --exclude."
+            );
+            Inferred::of_mut(model).doubts.add(Doubt::assumed(About::InUse, text), [Target::File(file)]);
+        }
+    }
+
     fn record(&mut self, log: &mut Log, server: &Server, verdict: &Verdict) {
         match verdict {
             Verdict::Runs => {}
@@ -95,6 +128,16 @@ impl Selected {
                 self.reasons
                     .insert(server.file, format!("is a variant of {of}, and is checked apart from it"));
                 self.variants.insert(server.file, group.clone());
+            }
+            Verdict::InClusterOf(container) => {
+                self.containers.insert(server.file, *container);
+            }
+            Verdict::InSecondCluster => {
+                self.in_second_cluster.insert(server.file);
+                self.variants.insert(server.file, beside_containers::WITHOUT_CONTAINERS.to_owned());
+            }
+            Verdict::Excerpt => {
+                self.excerpts.insert(server.file);
             }
             Verdict::SetAside { what, is_guess } => {
                 log.note(&server.path, false, what);

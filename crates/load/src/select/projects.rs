@@ -5,7 +5,10 @@ use std::borrow::Cow;
 use super::servers::Server;
 use crate::shared::likeness::{self, Address};
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Platform, quorum};
+use model::{DeploymentRef, Platform, project_of, quorum};
+
+/// A file is compared with this many projects that have one of its voters.
+const MOST_COMPARED: usize = 16;
 
 pub(super) struct Project<'m> {
     pub(super) at: DeploymentRef,
@@ -14,22 +17,23 @@ pub(super) struct Project<'m> {
     /// The id of one of its nodes is unknown, so that node may run with any file.
     pub(super) has_unknown_node: bool,
     controllers: usize,
-    /// The names of its nodes on their networks, in lower case.
-    names: HashSet<Cow<'m, str>>,
+    /// Its nodes by their names on their networks, in lower case.
+    names: HashMap<Cow<'m, str>, &'m Node>,
     /// The folder with all files that its nodes mount.
     mounted: Option<&'m str>,
 }
 
 impl<'m> Project<'m> {
     fn new(at: DeploymentRef, first: &'m Node) -> Project<'m> {
-        let (folder, names) = (first.folder.as_str(), HashSet::default());
+        let (folder, names) = (first.folder.as_str(), HashMap::default());
         Project { at, folder, first, has_unknown_node: false, controllers: 0, names, mounted: None }
     }
 
     fn add(&mut self, node: &'m Node, process: &'m Process, sources: &'m Sources) {
         self.has_unknown_node |= node.id().is_none();
         self.controllers += usize::from(quorum::is_meant_as_controller(node));
-        self.names.extend(process.instance.endpoints.iter().map(|own| address::lower(own.host.as_str())));
+        self.names
+            .extend(process.instance.endpoints.iter().map(|own| (address::lower(own.host.as_str()), node)));
 
         for file in &node.mounted_files {
             let folder = path::parent(sources.name(*file));
@@ -38,7 +42,12 @@ impl<'m> Project<'m> {
     }
 
     pub(super) fn has_name(&self, host: &str) -> bool {
-        self.names.contains(host)
+        self.names.contains_key(host)
+    }
+
+    /// The container whose name is in a listener of `node`.
+    pub(super) fn called_like(&self, node: &Node) -> Option<&'m Node> {
+        likeness::hosts(node).find_map(|host| self.names.get(&*host).copied())
     }
 
     pub(super) fn has_all_controllers(&self, node: &Node) -> bool {
@@ -54,19 +63,23 @@ impl<'m> Project<'m> {
 #[derive(Default)]
 pub(super) struct Projects<'m> {
     all: HashMap<DeploymentRef, Project<'m>>,
-    by_voter: HashMap<(&'m str, Address<'m>), DeploymentRef>,
+    /// The first node of each project that lists the voter.
+    by_voter: HashMap<(&'m str, Address<'m>), Vec<&'m Node>>,
     by_advertised: HashMap<(&'m str, Address<'m>), &'m Node>,
     by_id: HashMap<(&'m str, i32), &'m Node>,
     /// By the folder above that of the node, its voter list and its id.
     neighbours: HashMap<(&'m str, &'m str, i32), &'m Node>,
     /// The files that containers mount, and the folders in which they may read any file.
     readable: HashSet<&'m str>,
+    /// The folders of all deployments, also of those without nodes.
+    folders: HashSet<&'m str>,
 }
 
 impl<'m> Projects<'m> {
     pub(super) fn of(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
         let mut projects = Projects::default();
         let mut understood = HashSet::default();
+        projects.folders.extend(model.deployments.iter().map(|deployment| deployment.folder.as_str()));
 
         for node in &model.nodes {
             projects.readable.extend(node.mounted_files.iter().map(|file| sources.name(*file)));
@@ -100,7 +113,12 @@ impl<'m> Projects<'m> {
         let folder = node.folder.as_str();
         for voter in quorum::addresses(node).unwrap_or_default() {
             for folder in mounted.into_iter().chain([folder]) {
-                self.by_voter.entry((folder, (voter.host.clone(), voter.port))).or_insert(project);
+                let listing = self.by_voter.entry((folder, (voter.host.clone(), voter.port))).or_default();
+                if listing.len() < MOST_COMPARED
+                    && listing.iter().all(|other| project_of(other) != Some(project))
+                {
+                    listing.push(node);
+                }
             }
         }
         self.by_advertised.extend(advertised(node).map(|address| ((folder, address), node)));
@@ -118,15 +136,33 @@ impl<'m> Projects<'m> {
 
     /// The nearest project above a file that has a voter in common with it.
     pub(super) fn around(&self, file: &Server) -> Option<&Project<'m>> {
-        let voters = quorum::addresses(&file.node)?;
+        self.project_of(self.sharing_voter(file).first()?)
+    }
+
+    /// A node of each project that has a voter in common with a file, in the nearest folder above it.
+    pub(super) fn sharing_voter(&self, file: &Server) -> Vec<&'m Node> {
+        let voters = quorum::addresses(&file.node).unwrap_or_default();
         for folder in path::upwards(file.folder()) {
             for voter in &voters {
-                if let Some(at) = self.by_voter.get(&(folder, (voter.host.clone(), voter.port))) {
-                    return self.all.get(at);
+                if let Some(nodes) = self.by_voter.get(&(folder, (voter.host.clone(), voter.port))) {
+                    return nodes.clone();
                 }
             }
         }
-        None
+        Vec::new()
+    }
+
+    pub(super) fn project_of(&self, container: &Node) -> Option<&Project<'m>> {
+        self.all.get(&project_of(container)?)
+    }
+
+    /// Whether the way from a container to the file shows that it is a backup, test data or part of another project.
+    pub(super) fn is_foreign(&self, file: &Server, container: &Node) -> bool {
+        let common = path::common(file.folder(), &container.folder);
+        let mut between = path::upwards(file.folder()).take_while(|folder| folder.len() > common.len());
+        file.suspicion.is_some()
+            || between.any(|folder| self.folders.contains(folder))
+            || file.path.strip_prefix(common).is_some_and(by_name::is_for_tests)
     }
 
     /// The container in the project's folder that advertises an address of `node`.

@@ -1,40 +1,39 @@
-//! Kafka's untouched samples, which stay in `config/` beside the file that was edited.
+//! Kafka's samples, which stay in `config/` beside the file that was edited.
 
-use super::servers::{Server, Servers, Verdict, is_declared};
+use super::servers::{Server, Servers, Verdict, is_declared, missing_voters};
+use super::unused::{Sign, Unused};
 use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::image::samples::{is_sample, of_client};
+use knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
+use model::quorum;
 
-const UNUSED: &str = "one of Kafka's samples, which nothing uses";
+pub(super) const UNUSED: &str = "one of Kafka's samples, which nothing uses";
 
 /// The port of a broker without `listeners`.
 const DEFAULT_PORT: u16 = 9092;
 
 pub(super) fn decide(servers: &mut Servers) {
     servers.decide(verdict);
+    servers.decide(with_own_data);
 }
 
-/// The verdicts on whole sets of samples that are kept below the folder of a container, and that none of them reads.
-pub(super) fn beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec<(&'s Server, Verdict)> {
+/// The whole sets of samples that are kept below the folder of a container, and that none of them reads.
+pub(super) fn sets_beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec<Unused<'s, 'static>> {
     let containers = model.nodes.iter().filter(|node| node.process.is_some() && node.id().is_some());
     let with_container: HashSet<&str> = containers.map(|node| node.folder.as_str()).collect();
     let mut by_folder = Groups::default();
     unread.iter().for_each(|file| by_folder.add(config_folder(file), *file));
 
     let is_unused = |file: &&Server| is_sample(&file.node.settings) && !file.is_known_to_run();
-    let mut verdicts = Vec::new();
+    let mut samples = Vec::new();
     for (folder, files) in by_folder {
         let is_near = path::upwards(folder).take(2).any(|above| with_container.contains(above));
         if is_near && files.len() > 2 && files.iter().all(is_unused) {
-            verdicts.extend(
-                files
-                    .into_iter()
-                    .map(|file| (file, Verdict::SetAside { what: UNUSED.to_owned(), is_guess: false })),
-            );
+            samples.extend(files.into_iter().map(|file| Unused { file, sign: Sign::Sample }));
         }
     }
-    verdicts
+    samples
 }
 
 /// The samples for clients that lie beside the file of a server, and that no file near them names.
@@ -100,6 +99,31 @@ fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {
         what: "one of Kafka's samples, beside an edited file".to_owned(),
         is_guess: false,
     })
+}
+
+/// People replace `/tmp` in all of Kafka's files at once, and then write files of their own beside them.
+fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
+    let is_open = matches!(sample.verdict, Verdict::Runs) && !sample.is_compose && !sample.is_known_to_run();
+    if !is_open || !is_sample_with_own_data(&sample.node.settings) {
+        return None;
+    }
+
+    let folder = config_folder(sample);
+    let mut edited = Vec::from_iter(servers.below(folder).filter(|other| config_folder(other) == folder));
+    edited
+        .retain(|other| other.runs() && !other.is_compose && !is_sample_with_own_data(&other.node.settings));
+    let is_whole =
+        |file: &Server| quorum::list(&file.node).is_some() && missing_voters(&file.node, &edited).is_empty();
+    let controller = edited.iter().find(|file| file.node.is_controller() && is_whole(file))?;
+
+    // With the same controller, it may be one more broker, and a repeated id would be a fault.
+    let has_same_quorum = likeness::coordinator(&sample.node) == likeness::coordinator(&controller.node);
+    let may_be_member = has_same_quorum && !clash(&sample.node, &controller.node);
+    if may_be_member || !edited.iter().any(|file| file.node.is_broker()) {
+        return None;
+    }
+    let what = "one of Kafka's samples with another data path, beside a whole cluster".to_owned();
+    Some(Verdict::SetAside { what, is_guess: false })
 }
 
 /// Kafka 3 has some of its samples in `config/`, and the others in `config/kraft/`.

@@ -28,6 +28,12 @@ pub(super) enum Verdict {
         of: String,
         group: String,
     },
+    /// It may be unused. If it runs, it is in the cluster of this container.
+    InClusterOf(ProcessRef),
+    /// It may be unused. With other such files, it describes a cluster of containers a second time.
+    InSecondCluster,
+    /// It may be unused, and has only some of the settings of its node.
+    Excerpt,
     SetAside {
         what: String,
         is_guess: bool,
@@ -70,7 +76,7 @@ impl Server {
     }
 
     pub(super) fn runs(&self) -> bool {
-        matches!(self.verdict, Verdict::Runs | Verdict::Needed { .. })
+        matches!(self.verdict, Verdict::Runs | Verdict::Needed { .. } | Verdict::Excerpt)
     }
 
     pub(super) fn is_named_like_copy(&self) -> bool {

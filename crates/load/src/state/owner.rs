@@ -7,6 +7,7 @@ use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Cluster;
 use model::change::Side;
+use model::spares::is_all_spares;
 use model::stage::{Stage, Stages};
 use model::state::{Owner, address_in_files, address_of};
 use reading::state::{State, Value};
@@ -35,6 +36,10 @@ pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Si
     let mut clusters =
         Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
     clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
+    // Files that describe the containers a second time would fit just as well.
+    if clusters.iter().any(|(_, cluster)| !is_all_spares(files.model, cluster)) {
+        clusters.retain(|(_, cluster)| !is_all_spares(files.model, cluster));
+    }
     clusters
         .order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));
 

@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
 use crate::quorum::may_be_controller;
+use crate::spares::{has_spare_controller, without_spares};
 use crate::spread::is_on_unlisted_hosts;
 use crate::{Cluster, Model, Node, Resolved, machine, project_of};
 use knowledge::kafka::address;
@@ -44,7 +45,8 @@ impl<'m> Members<'m> {
         let mut members = Members {
             model,
             cluster,
-            is_one_deployment: nodes.iter().all(|node| project_of(node) == first),
+            is_one_deployment: without_spares(model, cluster).all(|node| project_of(node) == first)
+                && !has_spare_controller(model, cluster),
             has_unseen_machines: false,
             nodes,
             controllers,

@@ -1,5 +1,6 @@
 //! Finds a node that runs in another network stack than a given one.
 
+use crate::spares::without_spares;
 use crate::{Cluster, Model, Node, machine};
 use reading::hash::HashMap;
 
@@ -18,8 +19,7 @@ pub struct Peers<'m> {
 impl<'m> Peers<'m> {
     /// From the nodes that `wanted` accepts.
     pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> Peers<'m> {
-        let all = cluster.nodes.iter().filter_map(|at| model.node(*at));
-        let mut nodes = all.filter(|node| wanted(node) && runs(model, node));
+        let mut nodes = without_spares(model, cluster).filter(|node| wanted(node) && runs(model, node));
         let first = nodes.by_ref().take(MOST_COMPARED).collect();
 
         let mut by_port: HashMap<u16, Vec<&Node>> = HashMap::default();

@@ -4,6 +4,7 @@ use super::members::{Members, differ, exclude_each_other};
 use super::published::{self, Arrival};
 use super::{Asked, Barrier, Gap, Source, Way};
 use crate::connections::{Route, Wanted};
+use crate::spares::may_be_spare;
 use crate::{Model, Node, Resolved, Stack, Through, firewall, project_of};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
@@ -28,12 +29,19 @@ impl<'t, 'm> Trip<'t, 'm> {
         let Some(port) = asked.port() else { return Way::Unknown(Gap::Address) };
         let trip = Trip { members, model: members.model, from, asked, port, to };
 
-        match asked.host() {
+        let way = match asked.host() {
             None => trip.with_unknown_host(),
             // Kafka advertises the name of the machine or container.
             Some(host) if address::is_wildcard(host) => trip.by_name_of(to),
             Some(host) if address::is_loopback(host) => trip.on_localhost(),
             Some(host) => trip.with_host(host),
+        };
+        match way {
+            // The files do not say where such a node runs, so it may have its own way into the network of the containers.
+            Way::Blocked(_) if to.process.is_some() && may_be_spare(members.model, from) => {
+                Way::Unknown(Gap::Forwarded)
+            }
+            way => way,
         }
     }
 

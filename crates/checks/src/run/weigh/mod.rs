@@ -5,6 +5,7 @@
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
+mod spares;
 mod stages;
 mod unset;
 
@@ -66,7 +67,9 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
         About::AsWritten => Severity::Info,
-        About::AllNodes { is_likely: true } | About::Placed | About::WholeFile(_) => Severity::Warning,
+        About::AllNodes { is_likely: true } | About::Placed | About::InUse | About::WholeFile(_) => {
+            Severity::Warning
+        }
         // The protocol and the mechanism fit, which speaks for this cluster.
         About::Together if finding.code == Code::KL807 => Severity::Warning,
         // The values are written down, and they do not fit.
@@ -101,6 +104,7 @@ fn rests_on(
         }
         About::AsWritten => true,
         About::Placed => finding.refused_by != Some(RefusedBy::Compose),
+        About::InUse => spares::needs_spare(finding, cx.model),
         About::OneCluster => finding.nodes.len() > 1,
         About::Together => {
             !finding.nodes.is_empty()

@@ -23,6 +23,7 @@ mod voters;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::voter_lists;
 use crate::base::prelude::*;
+use model::spares::may_be_spare;
 use outlier::{EarlierIds, Outlier, Peers};
 use quorum_list::QuorumList;
 use seats::Seats;
@@ -30,19 +31,29 @@ use seats::Seats;
 /// The outliers of a cluster. If the files cannot tell which value is wrong, there is none for it.
 pub(crate) fn find<'m>(cx: &Context<'m>, cluster: &'m Cluster, earlier_ids: &EarlierIds) -> Vec<Outlier<'m>> {
     let peers = Peers::new(cx, cluster, earlier_ids);
-    let lists = voter_lists::listed(peers.iter());
-    let seats = Seats::assign(&peers, QuorumList::agreed(&peers, &lists));
+    let mut all = outliers_among(&peers);
+    // A file that may be unused outvotes no container.
+    if let Some(certain) = peers.without_spares() {
+        all.retain(|outlier| may_be_spare(cx.model, outlier.node));
+        all.extend(outliers_among(&certain));
+    }
+    all
+}
 
-    let hosts = hosts::find(&peers, &seats);
-    let ports = ports::find(&peers, &seats, &hosts);
-    let mut all = ids::find(&peers, &seats);
-    all.extend(voters::find(&peers, &lists));
-    all.extend(bootstrap::find(&peers));
-    all.extend(names::find(&peers, &seats));
+fn outliers_among<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
+    let lists = voter_lists::listed(peers.iter());
+    let seats = Seats::assign(peers, QuorumList::agreed(peers, &lists));
+
+    let hosts = hosts::find(peers, &seats);
+    let ports = ports::find(peers, &seats, &hosts);
+    let mut all = ids::find(peers, &seats);
+    all.extend(voters::find(peers, &lists));
+    all.extend(bootstrap::find(peers));
+    all.extend(names::find(peers, &seats));
     all.extend(hosts.into_iter().chain(ports));
 
-    saved::drop_refuted(&peers, &mut all);
-    unite(&peers, all)
+    saved::drop_refuted(peers, &mut all);
+    unite(peers, all)
 }
 
 /// The nodes that were meant to have another id, each with that id.

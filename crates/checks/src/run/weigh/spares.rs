@@ -1,0 +1,19 @@
+//! A fault that the other nodes have among themselves stays as certain as it is without a file that may be unused.
+
+use crate::base::prelude::*;
+use model::spares::may_be_spare;
+
+/// Whether a finding that shows such a file may be gone without it.
+pub(super) fn needs_spare(finding: &Finding, model: &Model) -> bool {
+    let nodes = finding.nodes.iter().filter_map(|at| model.node(*at));
+    let (spares, certain): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| may_be_spare(model, node));
+    if certain.len() < 2 || spares.iter().any(|node| node.anchor.file == finding.primary.span.file) {
+        return true;
+    }
+    let have_one_id = finding.code == Code::KL101;
+    !have_one_id && finding.keys.iter().all(|key| have_one_value(&certain, key))
+}
+
+fn have_one_value(nodes: &[&Node], key: &str) -> bool {
+    distinct(nodes.iter().filter_map(|node| node.lookup(key).known())).len() < 2
+}

@@ -1,0 +1,116 @@
+//! Puts nodes in property files into the cluster of the containers whose names they list as voters.
+//!
+//! Only containers can resolve such a name, so grouping by addresses does not see that they belong together.
+
+use std::borrow::Cow;
+
+use crate::select::Selected;
+use crate::shared::likeness;
+use crate::shared::prelude::*;
+use model::{Cluster, Resolved, quorum};
+
+/// The position of the cluster that has a container with this name and controller port, in a folder. `None` if there are several.
+type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
+
+/// Adds each of the `files`, which are in no cluster yet, to that of the container which was selected for it. Returns the others.
+pub(super) fn add_to_containers(
+    clusters: &mut [Cluster],
+    model: &Model,
+    files: Vec<NodeRef>,
+    selected: &Selected,
+) -> Vec<NodeRef> {
+    let mut positions = HashMap::default();
+    for (position, cluster) in clusters.iter().enumerate() {
+        positions.extend(members(model, cluster).filter_map(|node| Some((node.process?, position))));
+    }
+
+    let mut left_over = Vec::new();
+    for node in files.into_iter().filter_map(|at| model.node(at)) {
+        let position = selected.containers.get(&node.anchor.file).and_then(|at| positions.get(at));
+        match position.and_then(|position| clusters.get_mut(*position)) {
+            Some(cluster) => {
+                cluster.evidence.push(format!("{node} has their voters, though nothing shows that it runs"));
+                cluster.nodes.push(node.at);
+            }
+            None => left_over.push(node.at),
+        }
+    }
+    clusters.iter_mut().for_each(|cluster| cluster.nodes.order());
+    left_over
+}
+
+/// Moves brokers that have found no controller to the containers beside them that they list. Returns the nodes that were moved.
+pub(super) fn join_brokers(clusters: &mut Vec<Cluster>, model: &Model) -> Vec<NodeRef> {
+    if !clusters.iter().any(|cluster| has_only_broker_files(model, cluster)) {
+        return Vec::new();
+    }
+    let by_voter = index_controllers(clusters, model);
+
+    let mut moved = Vec::new();
+    for position in 0..clusters.len() {
+        let Some(home) = home_of_brokers(clusters, position, &by_voter, model) else { continue };
+        let Ok([brokers, home]) = clusters.get_disjoint_mut([position, home]) else { continue };
+        home.evidence.push("the brokers in property files list the names of these containers".to_owned());
+        moved.extend(&brokers.nodes);
+        home.nodes.append(&mut brokers.nodes);
+        home.nodes.order();
+    }
+    clusters.retain(|cluster| !cluster.nodes.is_empty());
+    moved
+}
+
+fn members<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+    cluster.nodes.iter().filter_map(|at| model.node(*at))
+}
+
+fn has_only_broker_files(model: &Model, cluster: &Cluster) -> bool {
+    let is_broker_file = |node: &Node| node.process.is_none() && node.is_broker() && !node.is_controller();
+    !cluster.nodes.is_empty() && members(model, cluster).all(is_broker_file)
+}
+
+fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> {
+    let mut by_voter = ByVoter::default();
+    for (position, cluster) in clusters.iter().enumerate() {
+        let containers = members(model, cluster).filter(|node| node.process.is_some() && !model.is_pod(node));
+        for node in containers.filter(|node| node.is_controller()) {
+            for voter in quorum::addresses(node).unwrap_or_default() {
+                if !address::is_loopback(&voter.host) && model.resolve(node, &voter.host) == Resolved::Own {
+                    let key = (by_name::home(&node.folder), voter.host, voter.port);
+                    let known = by_voter.entry(key).or_insert(Some(position));
+                    *known = known.filter(|known| *known == position);
+                }
+            }
+        }
+    }
+    by_voter
+}
+
+/// The cluster that the one at `position` is meant for, if it only has brokers in property files.
+fn home_of_brokers(
+    clusters: &[Cluster],
+    position: usize,
+    by_voter: &ByVoter<'_>,
+    model: &Model,
+) -> Option<usize> {
+    let brokers = clusters.get(position).filter(|cluster| has_only_broker_files(model, cluster))?;
+    let home = members(model, brokers).find_map(|broker| listed_cluster(broker, by_voter))?;
+
+    // Otherwise the files describe its brokers a second time.
+    let mut containers = members(model, clusters.get(home)?).filter(|node| node.is_broker());
+    let is_repeated =
+        |container: &Node| members(model, brokers).any(|file| !likeness::have_own_hosts(file, container));
+    (!containers.any(is_repeated)).then_some(home)
+}
+
+/// The cluster of a voter of the broker, in the broker's own folder or in the one above it.
+fn listed_cluster(broker: &Node, by_voter: &ByVoter<'_>) -> Option<usize> {
+    let own = by_name::home(&broker.folder);
+    for folder in [own, by_name::home(path::parent(own))] {
+        for voter in quorum::addresses(broker)? {
+            if let Some(found) = by_voter.get(&(folder, voter.host, voter.port)) {
+                return *found;
+            }
+        }
+    }
+    None
+}

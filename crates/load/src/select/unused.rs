@@ -1,0 +1,170 @@
+//! Finds the property files beside containers that nothing seems to run. Any other file is a node on a further host.
+
+use super::projects::{Project, Projects};
+use super::servers::Server;
+use super::{drafts, samples};
+use crate::shared::likeness;
+use crate::shared::prelude::*;
+use model::{doubts, quorum};
+
+/// A property file that no container reads, and that may not be a further node.
+pub(super) struct Unused<'s, 'm> {
+    pub(super) file: &'s Server,
+    pub(super) sign: Sign<'m>,
+}
+
+/// What speaks against a file being a further node.
+#[derive(Clone, Copy)]
+pub(super) enum Sign<'m> {
+    /// It lies among Kafka's other samples.
+    Sample,
+    /// Containers mount the files around it.
+    AmongMounted,
+    /// Its voters are the names of containers.
+    ListsContainers,
+    /// It repeats this container, whose project has the whole cluster.
+    Draft(&'m Node),
+    /// It says the same as this container, whose project is one machine of the cluster.
+    Twin(&'m Node),
+    /// It has the place of this container on such a machine, but other values. Either form may be the one that runs.
+    OtherForm(&'m Node),
+}
+
+/// A file that describes the same node as a container.
+struct Twin<'s, 'm> {
+    file: &'s Server,
+    container: &'m Node,
+}
+
+/// Those of the `files` that have a [`Sign`].
+pub(super) fn find_unused<'s: 'm, 'm>(
+    reader: &Reader<'_>,
+    model: &'m Model,
+    projects: &Projects<'m>,
+    files: &'s [Server],
+) -> Vec<Unused<'s, 'm>> {
+    let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
+    let mut unused = samples::sets_beside_containers(model, &unread);
+    remove_found(&mut unread, &unused);
+    unused.extend(with_voters_of_project(projects, &unread));
+    remove_found(&mut unread, &unused);
+    unused.extend(drafts::find_drafts(reader, model, &unread));
+    unused
+}
+
+fn remove_found(files: &mut Vec<&Server>, unused: &[Unused<'_, '_>]) {
+    let found: HashSet<FileId> = unused.iter().map(|one| one.file.file).collect();
+    files.retain(|file| !found.contains(&file.file));
+}
+
+/// The unused files among those that grouping would add to the cluster of a project.
+fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]) -> Vec<Unused<'s, 'm>> {
+    let unread = Vec::from_iter(unread.iter().filter_map(|file| Some((*file, projects.around(file)?))));
+
+    // One such file shows how the hosts in a folder are laid out, so a slip in another makes no further node.
+    let mut with_all_files = HashSet::default();
+    for (file, project) in &unread {
+        if is_mounted_on_other_host(projects, project, file) {
+            with_all_files.insert(path::parent(project.folder));
+        }
+    }
+
+    let mut unused = Vec::new();
+    let (mut by_project, mut twins) = (Groups::default(), Groups::default());
+    for (file, project) in unread {
+        if with_all_files.contains(path::parent(project.folder)) && may_be_for_other_host(project, file) {
+            unused.push(Unused { file, sign: Sign::AmongMounted });
+        } else if let Some(sign) = sign_of_voters(project, file) {
+            by_project.add(project.at, Unused { file, sign });
+        } else if let Some(container) = same_node(projects, project, file) {
+            twins.add(likeness::coordinator(container), Twin { file, container });
+        }
+    }
+
+    // Files with a quorum of their own are another cluster, which grouping keeps apart.
+    for group in by_project.into_values() {
+        if !have_all_controllers(&Vec::from_iter(group.iter().map(|one| one.file))) {
+            unused.extend(group);
+        }
+    }
+    for twins in twins.into_values() {
+        unused.extend(signs_of_twins(&twins));
+    }
+    unused
+}
+
+/// Each host has the files of all hosts, and mounts its own.
+fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
+    if !may_be_for_other_host(project, file) {
+        return false;
+    }
+    let Some(container) = projects.with_id_beside(project, &file.node) else { return false };
+    container.folder != project.folder && !likeness::have_own_hosts(&file.node, container)
+}
+
+fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
+    !file.is_known_to_run() && project.mounts_files_beside(file) && !project.has_all_controllers(&file.node)
+}
+
+/// The sign of a file whose voters seem to be written for the inside of the project.
+fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>> {
+    let voters = quorum::addresses(&file.node)?;
+    if file.is_known_to_run() || project.has_unknown_node {
+        return None;
+    }
+    let containers = Vec::from_iter(voters.iter().filter(|voter| project.has_name(&voter.host)));
+
+    if !project.mounts_files_beside(file) {
+        // A machine publishes a port only once, so another machine needs a way into the network of the containers.
+        return matches!(*containers, [a, b, ..] if a.port == b.port).then_some(Sign::ListsContainers);
+    }
+    let lists_containers = containers.len() > 1 || containers.len() == voters.len();
+    let is_on_same_machine =
+        project.has_all_controllers(&file.node) && !likeness::have_own_hosts(&file.node, project.first);
+    (lists_containers || is_on_same_machine).then_some(Sign::AmongMounted)
+}
+
+/// The container that is at the same address as the file's node.
+fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) -> Option<&'m Node> {
+    let node = &file.node;
+    // Such a project is a whole cluster, so grouping never adds one of its nodes again.
+    if project.has_all_controllers(node) {
+        return None;
+    }
+    if let Some(container) = projects.advertising_like(project, node) {
+        return Some(container);
+    }
+
+    let container = projects.with_id_in(project, node)?;
+    (container.roles() == node.roles() && !likeness::have_own_places(node, container)).then_some(container)
+}
+
+/// Whether there are as many controllers among the files as one of them lists.
+pub(super) fn have_all_controllers(files: &[&Server]) -> bool {
+    let controllers = files.iter().filter(|file| quorum::is_meant_as_controller(&file.node)).count();
+    files.iter().filter_map(|file| quorum::addresses(&file.node)).any(|voters| voters.len() <= controllers)
+}
+
+fn signs_of_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<Unused<'s, 'm>> {
+    let files = Vec::from_iter(twins.iter().map(|twin| twin.file));
+    let is_second_cluster = have_all_controllers(&files)
+        && twins.iter().any(|twin| twin.file.is_known_to_run() || twin.other_keys().next().is_some());
+
+    let mut unused = Vec::new();
+    for twin @ &Twin { file, container } in twins {
+        let may_break_cluster = twin.other_keys().any(|key| doubts::KEYS.contains(&key));
+        let differs = is_second_cluster || may_break_cluster || file.is_known_to_run();
+        let sign = if differs { Sign::OtherForm(container) } else { Sign::Twin(container) };
+        unused.push(Unused { file, sign });
+    }
+    unused
+}
+
+impl Twin<'_, '_> {
+    /// The keys for which the file has another value than the container. Their paths differ anyway.
+    fn other_keys(&self) -> impl Iterator<Item = &str> {
+        let node = &self.file.node;
+        let keys = node.settings.iter().map(Setting::key).filter(|key| *key != "log.dirs");
+        keys.filter(|key| node.lookup(key).known() != self.container.lookup(key).known())
+    }
+}
