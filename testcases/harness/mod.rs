@@ -45,6 +45,7 @@ mod logs;
 mod lsp;
 mod markers;
 mod misleading_names;
+mod moved_service;
 mod names;
 mod needs;
 mod node_verdicts;
@@ -180,6 +181,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(unrelated::trials(&subjects));
     trials.extend(sample::of(last_node::trials()));
     trials.extend(layouts::trials(&subjects));
+    trials.extend(moved_service::trials(&subjects));
     trials.extend(accounted::trials(&subjects));
     trials.extend(misleading_names::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));

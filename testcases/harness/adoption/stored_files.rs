@@ -17,6 +17,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("stored files: a known fault is new in the first overlay", first_overlay),
     ("stored files: a known fault is new in another inventory", further_variant),
     ("stored files: a plain start brings no known fault back", plain_start),
+    ("stored files: a known fault is new in a plain start that a script runs", plain_start_in_script),
     ("stored files: fixing one stage leaves the other known", fixed_in_one_stage),
     ("stored files: an update narrows an older entry", narrowed),
     ("stored files: a secret in the name of a topic", secret_in_topic),
@@ -135,6 +136,22 @@ fn plain_start(c: &mut Complaints) {
         run::write(&folder, file, text);
         c.lacks(&told(&folder, &KNOWN), &["KL314", "KL401"]);
     }
+}
+
+fn plain_start_in_script(c: &mut Complaints) {
+    let folder = project("plain-start-in-script");
+    run::write(&folder, "deploy.sh", "docker compose up -d\n");
+    let fault = "  oak2:\n    environment:\n      KAFKA_NODE_ID: 1";
+    for overlay in [PROD, STAGING] {
+        edit(&folder.join(overlay), "  oak2:\n    environment:", fault);
+    }
+    write_baseline(&folder, "create");
+
+    edit(&folder.join("compose.yml"), "KAFKA_NODE_ID: 2", "KAFKA_NODE_ID: 1");
+    for overlay in [PROD, STAGING] {
+        edit(&folder.join(overlay), fault, "  oak2:\n    environment:");
+    }
+    c.has(&told(&folder, &KNOWN), &["KL101"]);
 }
 
 const PLAY: &str = "\

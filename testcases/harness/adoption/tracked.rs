@@ -79,6 +79,7 @@ fn without_git(c: &mut Complaints) {
     let files = ["a/server.properties", "site/b/server.properties", "elm.properties"];
     let folder = tracking("without-git", &files, "site/\nelm.*\n");
     run::write(&folder, "site/web.yml", "services: {web: {image: nginx}}\n");
+    run::write(&folder, "site/compose.prod.yml", "services: {oak: {environment: {KAFKA_NODE_ID: 2}}}\n");
     let strict = |more: &[&str]| {
         let mut command = run::command(&folder);
         run::finish(
@@ -89,6 +90,7 @@ fn without_git(c: &mut Complaints) {
 
     let out = strict(&[]);
     c.has(&out, &["site/b/server.properties:1:1", "elm.properties:1:1: error[KL903]", "git is missing"]);
+    c.has(&out, &["site/compose.prod.yml:1:1"]);
     c.lacks(&out, &["web.yml"]);
     c.lacks(&strict(&["--exclude", "site/", ".", "elm.properties"]), &["git is missing"]);
     c.lacks(&run::run(&folder, &["--strict"]).out, &["git is missing"]);

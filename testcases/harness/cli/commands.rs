@@ -78,7 +78,6 @@ fn mistyped(c: &mut Complaints) {
         (&["rule", "KL101"], "`kraftlint explain KL101`"),
         (&["rule"], "`kraftlint rules`"),
         (&["--exit-zero"], "--fail-on never"),
-        (&["changes", "main"], "--since main"),
         (&["fix"], "kraftlint --fix"),
         (&["baseline", "craete"], "create"),
         (&["baseline"], "create, update or prune"),
@@ -88,6 +87,13 @@ fn mistyped(c: &mut Complaints) {
     refused(&run::run(&folder, &["no-such-folder"]), "no-such-folder: it does not exist\n", c);
     fs::write(folder.join("shwo"), "").unwrap();
     c.equal("exit code of an empty file with that name", &3, &run::run(&folder, &["shwo"]).code);
+
+    // Git refuses to work in the checkout around the folder if another user owns that.
+    let commit = "-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit --quiet --allow-empty --message first";
+    for command in ["init --quiet", commit] {
+        assert!(run::git().current_dir(&folder).args(command.split(' ')).status().unwrap().success());
+    }
+    refused(&run::run(&folder, &["changes", "main"]), "--since main", c);
 }
 
 fn cluster_id(c: &mut Complaints) {

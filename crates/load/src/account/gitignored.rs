@@ -26,6 +26,7 @@ fn may_be_node(reader: &Reader<'_>, name: &str) -> bool {
 fn has_sign_of_node(text: &[u8]) -> bool {
     SIGNS.iter().any(|sign| signs::has_in_line(text, sign))
         || signs::server_settings(text).is_some()
+        || signs::may_be_compose_with_node(text)
         || signs::may_name_server(text) && signs::lines(text).any(deploys_kafka)
 }
 

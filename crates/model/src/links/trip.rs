@@ -39,7 +39,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         match way {
             // The files do not say where such a node runs, so it may have its own way into the network of the containers.
             Way::Blocked(_) if to.process.is_some() && may_be_spare(members.model, from) => {
-                Way::Unknown(Gap::Forwarded)
+                Way::Unknown(Gap::Spare)
             }
             way => way,
         }

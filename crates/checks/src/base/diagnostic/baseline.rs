@@ -25,6 +25,11 @@ const VERSION: u64 = 1;
 /// What an entry calls the stage of a plain `docker compose up`.
 pub(crate) const PLAIN_START: &str = "default";
 
+/// Whether an entry means a start without `-f` by this name of a stage.
+pub(crate) fn is_plain_start(stage: &str) -> bool {
+    stage == PLAIN_START || stage == "override"
+}
+
 /// Known findings, by fingerprint.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub struct Baseline {
@@ -294,10 +299,10 @@ impl Baseline {
         if known.is_empty() {
             return found.len() <= 1;
         }
-        // A line in a guide or an override file for another service is enough to make these two a stage.
-        let is_plain = |stage: &&String| [PLAIN_START, "override"].contains(&stage.as_str());
+        // A line in a guide or an override file for another service is enough to make the plain start a stage.
+        let counts = |stage: &&String| finding.help_layout.is_in_proven_plain_start || !is_plain_start(stage);
         let all = self.stages.get(&entry.subject()).unwrap_or(known);
-        found.iter().filter(|stage| !is_plain(stage)).all(|stage| all.contains(stage))
+        found.iter().filter(counts).all(|stage| all.contains(stage))
     }
 
     /// The stages that `entry` keeps, now that its finding is the `current` one.

@@ -77,6 +77,8 @@ pub struct HelpLayout {
     pub(crate) in_other_stages: Vec<String>,
     /// The stages or variants that have it. Empty for a Compose project with one way to start, and `None` on other platforms.
     pub(crate) stages: Option<BTreeSet<String>>,
+    /// A script or the user runs the plain start that is among those stages, so it is no mere guess.
+    pub(crate) is_in_proven_plain_start: bool,
     pub(crate) parties: super::concerned::Parties,
     /// With parties: a fingerprint for which only their own findings are numbered.
     pub(crate) series: Option<u64>,
@@ -102,6 +104,7 @@ impl HelpLayout {
     /// Takes over the topics, clients and stages of a finding that is printed as part of this one.
     pub(crate) fn absorb(&mut self, other: &mut HelpLayout) {
         self.parties.absorb(&mut other.parties);
+        self.is_in_proven_plain_start |= other.is_in_proven_plain_start;
         if let Some(stages) = other.stages.take() {
             self.stages.get_or_insert_default().extend(stages);
         }

@@ -22,8 +22,8 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use crate::base::path_base::PathBase;
-pub(crate) use baseline::PLAIN_START;
 pub use baseline::{Baseline, files_with_alike, keep_new_topics};
+pub(crate) use baseline::{PLAIN_START, is_plain_start};
 pub use code::{Code, Meta};
 pub use deletion::{Deletion, real_name};
 pub(crate) use fingerprints::Fingerprints;

@@ -26,7 +26,7 @@ pub(super) struct Wire {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
     Open,
-    /// Open, unless a firewall or a second address is in the way.
+    /// Open, unless a firewall, a second address or the network of the containers is in the way.
     Likely,
     Unknown,
     /// Something outside the files may lift the barrier.
@@ -73,7 +73,7 @@ fn starting_at<'w>(wires: &'w [Wire], node: &Node) -> &'w [Wire] {
 fn wire(link: &Link<'_>) -> Wire {
     let state = match link.way {
         Way::Reaches(_) => State::Open,
-        Way::Unknown(Gap::Firewall(_) | Gap::SecondAddress(_)) => State::Likely,
+        Way::Unknown(Gap::Firewall(_) | Gap::SecondAddress(_) | Gap::Spare) => State::Likely,
         Way::Unknown(_) => State::Unknown,
         // A broker fetches nothing from itself, and its clients come another way.
         Way::Blocked(_) if link.asked.source == Source::Broker && link.to == Some(link.from) => State::Open,

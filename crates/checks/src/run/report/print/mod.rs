@@ -25,7 +25,7 @@ use model::Variant;
 use model::finished::Finished;
 use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
-use stage_names::stage_names;
+use stage_names::{is_proven_plain_start, stage_names};
 
 /// A diagnostic for each fault, which points into the user's own files.
 pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> {
@@ -94,6 +94,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         let stages = stage_names(cx, finding, &variants);
         let mut diagnostic = diagnostic(cx, fault);
         diagnostic.help_layout.stages = stages;
+        diagnostic.help_layout.is_in_proven_plain_start = stage.is_some_and(is_proven_plain_start);
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
         printed.push(Printed { diagnostic, gist, variants, stage, to_change });
@@ -181,6 +182,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             former_key: None,
             in_other_stages: Vec::new(),
             stages: None,
+            is_in_proven_plain_start: false,
             parties: finding.parties,
             series: None,
             split_from: None,

@@ -1,0 +1,1 @@
+kafka-server-start.sh config/broker.properties
