@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::applied::Applied;
 use crate::deployer;
 use crate::node::Node;
-use crate::spares::may_be_spare;
+use crate::spares::{is_all_spares, may_be_spare};
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Clusters, Model, cluster_of};
 use reading::hash::HashMap;
@@ -75,6 +75,8 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
         let gone = gone.map(|node| NodeChange { before: before.model.node(*node), after: None });
         match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
             Some(heir) => heir.nodes.extend(gone),
+            // Deleting the files that repeat a cluster of containers removes no node.
+            None if is_all_spares(before.model, cluster) => {}
             None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
         }
     }

@@ -95,6 +95,7 @@ impl Selected {
 
     /// Says in the `model` which of its nodes may not run, or lack settings.
     pub(crate) fn add_doubts(&self, sources: &Sources, model: &mut Model) {
+        self.name_second_clusters(sources, model);
         let mut files = Vec::new();
         for node in model.nodes.iter_mut().filter(|node| node.process.is_none()) {
             let file = node.anchor.file;
@@ -114,6 +115,21 @@ impl Selected {
                 "This assumes that a node runs with {name}. If none does, leave it out with --exclude."
             );
             Inferred::of_mut(model).doubts.add(Doubt::assumed(About::InUse, text), [Target::File(file)]);
+        }
+    }
+
+    /// `oak1.properties` would otherwise have the name of the container `oak1`.
+    fn name_second_clusters(&self, sources: &Sources, model: &mut Model) {
+        if self.in_second_cluster.is_empty() {
+            return;
+        }
+        let containers = model.nodes.iter().filter(|node| node.process.is_some());
+        let taken: HashSet<String> = containers.map(|node| node.name.clone()).collect();
+        for node in model.nodes.iter_mut().filter(|node| node.process.is_none()) {
+            if self.in_second_cluster.contains(&node.anchor.file) && taken.contains(&node.name) {
+                node.name =
+                    path::child(path::parent(&node.name), path::file_name(sources.name(node.anchor.file)));
+            }
         }
     }
 

@@ -118,8 +118,7 @@ fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
 
     // With the same controller, it may be one more broker, and a repeated id would be a fault.
     let has_same_quorum = likeness::coordinator(&sample.node) == likeness::coordinator(&controller.node);
-    let may_be_member = has_same_quorum && !clash(&sample.node, &controller.node);
-    if may_be_member || !edited.iter().any(|file| file.node.is_broker()) {
+    if has_same_quorum || !edited.iter().any(|file| file.node.is_broker()) {
         return None;
     }
     let what = "one of Kafka's samples with another data path, beside a whole cluster".to_owned();
