@@ -34,6 +34,7 @@ mod run;
 mod setup;
 mod task;
 mod written;
+mod written_ports;
 
 // What that means for Kafka.
 mod beside;

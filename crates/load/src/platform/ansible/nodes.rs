@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::rendered::{as_file, certain_text, parse};
 use super::setup::{Setup, Written};
 use super::task::Chance;
-use super::{containers, units};
+use super::{containers, units, written_ports};
 use crate::platform::machines::Machines;
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
@@ -47,9 +47,8 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
     }
     for (file, filled) in files().filter(|(file, _)| !by_name::is_env_file(&file.path)) {
         if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
-            projects.extend(
-                of_compose(reader, host, file, &filled.text).map(|project| (Platform::Compose, project)),
-            );
+            projects
+                .extend(of_compose(reader, host, file, filled).map(|project| (Platform::Compose, project)));
         } else if file.path.ends_with(".service") {
             let unit = units::add(reader, setup, file, &filled.text);
             scripts.push((Script::clone(&reader.script(unit)), file.chance));
@@ -200,7 +199,8 @@ fn names(path: Option<&Text>, server: &Finished<'_>) -> bool {
 }
 
 /// The project of a compose file. What it lacks may be on the host.
-fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Traced) -> Option<Project> {
+fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, filled: &Filled) -> Option<Project> {
+    let text = &filled.text;
     let (mut start, mut unknown) = (0, Vec::<Range<usize>>::new());
     for line in text.as_str().split_inclusive('\n') {
         unknown.extend(line.trim_start().starts_with(HOLE).then_some(start..start + line.trim_end().len()));
@@ -238,7 +238,7 @@ fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Trace
             "no task that was followed writes this env file".clone_into(&mut own.why);
         }
         service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
-        service.ports_incomplete |= gap.is_some();
+        service.ports_incomplete |= gap.is_some() && !written_ports::are_all(reader, service, filled);
         service.build.iter_mut().for_each(|build| build.folder = None);
     }
     project.problems.extend(gap.map(Problem::NotSeen));
