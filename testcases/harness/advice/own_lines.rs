@@ -44,7 +44,7 @@ pub(super) fn follow(
         for service in services_meant(lead, finding, report) {
             edit(&mut files, last_word, |old| with_variables(old, service, lines));
         }
-    } else if last_word.ends_with(".env") {
+    } else if last_word.ends_with(".env") || last_word.starts_with(".env.") {
         edit(&mut files, last_word, |old| with_assignments(old, lines));
     } else {
         return None;

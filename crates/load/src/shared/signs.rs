@@ -8,6 +8,7 @@ use memchr::memmem::{self, Finder};
 use super::reader::has_any;
 use knowledge::image::variable::prefixes;
 use knowledge::kafka::mention;
+use knowledge::neighbour::variables::is_message_size_limit;
 
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [
@@ -48,14 +49,22 @@ impl<'t> Line<'t> {
         Some((bare(key), bare(value)))
     }
 
-    /// The names after each `$`, if it has a setting of a server.
+    /// The names after each `$`, if it has a setting of a server or a size limit that is compared with one.
     pub(crate) fn variables_for_server(self) -> impl Iterator<Item = &'t str> {
         let is_for_server = self.text.contains('$')
             && (["CLUSTER_ID", "BROKER_ID", "broker.id"].iter().any(|name| self.text.contains(name))
-                || self.server_keys().next().is_some());
+                || self.server_keys().next().is_some()
+                || self.sets_size_limit());
         let uses = self.text.split('$').skip(1).filter(move |_| is_for_server);
         uses.filter_map(|rest| {
             rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
+        })
+    }
+
+    /// Is it a broker's limit, or any limit in a variable? The property files of clients are not filled in from env files.
+    fn sets_size_limit(self) -> bool {
+        self.pair().is_some_and(|(key, _)| {
+            key == "message.max.bytes" || (is_message_size_limit(key) && !key.contains(char::is_lowercase))
         })
     }
 
