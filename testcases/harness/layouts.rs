@@ -64,7 +64,11 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL401-message-size-mismatch/limit-in-a-mounted-file", NO_ADDRESS),
     ("KL401-message-size-mismatch/localhost-beside-production", NO_ADDRESS),
     ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
+    ("KL401-message-size-mismatch/reach-code-sent-by-variable", NO_ADDRESS),
+    ("KL401-message-size-mismatch/reach-image-named-like-folder", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-profile-of-stage", NO_ADDRESS),
+    ("KL401-message-size-mismatch/reach-sent-as-image", NO_ADDRESS),
+    ("KL401-message-size-mismatch/reach-sent-by-variable", NO_ADDRESS),
     ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-each-stage", "without a quorum, nothing keeps the two stages apart"),
     (

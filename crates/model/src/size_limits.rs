@@ -3,7 +3,7 @@
 use crate::table::ClusterRef;
 use crate::unread::LooseLimit;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span};
+use reading::source::{FileId, Sources, Span};
 use reading::text::Text;
 
 /// All of them.
@@ -21,6 +21,35 @@ pub struct SizeLimits {
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
     /// The values of clients that are not plain numbers, but whose number is among these limits.
     pub worked_out: HashSet<Span>,
+    /// What the Spring applications that write to a cluster make of the limit in a line.
+    uses: HashMap<(ClusterRef, (FileId, usize)), LimitUse>,
+}
+
+impl SizeLimits {
+    /// Records what one running application makes of the limit at this place.
+    pub fn add_use(&mut self, sources: &Sources, cluster: ClusterRef, place: Span, new: LimitUse) {
+        let known = self.uses.entry((cluster, sources.line(sources.origin(place)))).or_insert(new);
+        *known = new.max(*known);
+    }
+
+    /// What the applications that write to this cluster make of the limit at this place.
+    pub fn use_of(&self, sources: &Sources, cluster: ClusterRef, place: Span) -> LimitUse {
+        let known = self.uses.get(&(cluster, sources.line(sources.origin(place))));
+        known.copied().unwrap_or(LimitUse::AsWritten)
+    }
+}
+
+/// What a running application makes of a limit in its files. Of several applications, the last variant counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LimitUse {
+    /// Its profile is off, or a later profile or a variable overrides it.
+    Replaced,
+    /// It counts, and the producer compresses.
+    Compressed,
+    /// It may count, and only the settings beside it say whether the producer compresses.
+    AsWritten,
+    /// It counts, and compression is turned off.
+    Uncompressed,
 }
 
 /// A program with a limit for the messages that it sends.
@@ -116,6 +145,8 @@ pub struct ForeignKey {
     pub place: Span,
     /// The library, for messages.
     pub library: &'static str,
+    /// What follows from that, as a clause.
+    pub effect: &'static str,
     /// What to write instead, as a sentence.
     pub advice: &'static str,
 }

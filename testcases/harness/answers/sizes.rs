@@ -1,8 +1,8 @@
 //! The ways to write the limit of a producer, and what only looks like one. `sizes.txt` has the cases.
 //!
 //! A case starts with `## KIND: NAME`, and adds its files to a cluster that accepts 6 MB. `§` is 9 in one run,
-//! and 3 in another. The larger limit is `found` as one warning, leaves the answer `open`, fits if it is
-//! `compressed`, or is `ignored`. With the smaller one, the check always holds.
+//! and 3 in another. The larger limit is `found` as one warning, leaves the answer `open`, may fit if it
+//! is `compressed`, or is `ignored`. With the smaller one, the check always holds.
 
 use std::fs;
 
@@ -19,8 +19,8 @@ pub(super) fn trials() -> Vec<Trial> {
         let (title, files) = case.split_once('\n').unwrap();
         let status = match title.split_once(':') {
             Some(("found", _)) => "broken",
-            Some(("open", _)) => "unknown",
-            Some(("ignored" | "compressed", _)) => "holds",
+            Some(("open" | "compressed", _)) => "unknown",
+            Some(("ignored", _)) => "holds",
             _ => panic!("{title}"),
         };
 

@@ -214,6 +214,9 @@ fn of_unused_things() -> Vec<Way> {
         way("If it writes to this cluster, lower its limit", with_other_producer, |at| {
             edited(at, "send.py", "9000000", "4000000")
         }),
+        way("If they do not compress that well, lower its limit", with_compression, |at| {
+            edited(at, "send.py", "9000000", "4000000")
+        }),
         way("If producers write to this topic or broker, raise it", with_other_topic, |at| {
             edited(at, "topics.tf", "2000000", "6000000")
         }),
@@ -469,6 +472,10 @@ fn with_env_file() -> String {
 
 fn with_exported_id() -> String {
     form("compose").replace("«id»", "${ID:-8}") + "=== up.sh\nID=$1 docker compose up -d\n"
+}
+
+fn with_compression() -> String {
+    form("compose") + "=== send.py\nKafkaProducer(compression_type='gzip', max_request_size=9000000)\n"
 }
 
 fn with_other_producer() -> String {

@@ -20,7 +20,7 @@ pub(crate) struct Application {
     pub(crate) program: &'static Program,
     pub(crate) entries: Vec<Entry>,
     /// The profile that its documents name.
-    profile: Option<String>,
+    pub(crate) profile: Option<String>,
 }
 
 impl Application {
@@ -173,7 +173,7 @@ fn active(entries: &[Entry]) -> Vec<&str> {
 }
 
 /// Does a list such as `dev, !cloud` apply? Longer expressions count as off.
-fn is_on(profiles: &str, active: &[&str]) -> bool {
+pub(crate) fn is_on(profiles: &str, active: &[&str]) -> bool {
     profiles.split([',', '|']).map(str::trim).any(|name| match name.strip_prefix('!') {
         Some(name) => is_one_profile(name) && !active.contains(&name),
         None => active.contains(&name),

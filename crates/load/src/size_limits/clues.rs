@@ -138,7 +138,7 @@ fn host_without_port(statement: &str) -> Option<&str> {
     is_host.then_some(host)
 }
 
-fn names_codec(plain: &str) -> bool {
+pub(super) fn names_codec(plain: &str) -> bool {
     contains_any(plain, &["gzip", "snappy", "lz4", "zstd"])
 }
 

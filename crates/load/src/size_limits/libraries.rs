@@ -81,6 +81,8 @@ static OTHERS: [Library; 6] = [
 /// These go to the library as they are written. Any other name may be the program's own.
 const KEYS: [&str; 2] = ["max.request.size", "message.max.bytes"];
 
+pub(super) const MAY_BE_IGNORED: &str = "it may have no effect";
+
 type Libraries = Vec<&'static Library>;
 
 struct Finder<'m> {
@@ -137,7 +139,8 @@ impl Finder<'_> {
                 && mention.owner == Owner::Producer
                 && !libraries.iter().any(|library| self.may_get(library, &mention, path))
             {
-                let key = ForeignKey { place: mention.place, library: library.name, advice: library.advice };
+                let (place, advice) = (mention.place, library.advice);
+                let key = ForeignKey { place, library: library.name, effect: MAY_BE_IGNORED, advice };
                 return Some((mention, key));
             }
         }
@@ -195,7 +198,7 @@ pub(super) fn key_in(code: &str, file: &str) -> Option<&'static str> {
     (!key.is_empty()).then_some(key)
 }
 
-fn is_for_jvm(file: &str) -> bool {
+pub(super) fn is_for_jvm(file: &str) -> bool {
     matches!(by_name::extension(file), "java" | "kt" | "scala" | "groovy")
 }
 

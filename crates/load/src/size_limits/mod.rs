@@ -3,6 +3,7 @@
 //! They are found by their names, in any format or language. A number that is probably a producer's goes to each
 //! cluster that it may reach, with a guess. Any other limit can only keep the check from holding.
 
+mod builds;
 mod clues;
 mod constants;
 mod defaults;
@@ -15,6 +16,7 @@ mod outline;
 mod owner;
 mod programs;
 mod references;
+mod spring;
 mod stage;
 mod target;
 mod topics;

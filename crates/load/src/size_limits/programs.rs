@@ -3,16 +3,19 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::clues::Clues;
+use super::builds::Builds;
+use super::clues::{Clues, names_codec};
 use super::files;
 use super::known::{Known, Member};
 use super::mention::{KEY, Mention};
 use super::outline::Outline;
+use super::spring::profiles_of_container;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::size_limits::Unsure;
 use model::{ClusterRef, DeploymentRef};
 use reading::comments;
+use reading::words::starts_with_any;
 
 /// Where programs keep the address of their brokers, if it is not beside the limit.
 const SETTINGS: [&str; 12] = [
@@ -57,8 +60,7 @@ pub(super) struct Programs<'m> {
     model: &'m Model,
     by_process: HashMap<ProcessRef, &'m Member<'m>>,
     by_file: HashMap<FileId, &'m Member<'m>>,
-    /// The containers by the folder from which they are built.
-    by_folder: HashMap<&'m str, Vec<ProcessRef>>,
+    builds: &'m Builds<'m>,
     /// The deployments that each file is a part of.
     deployments: HashMap<FileId, Vec<DeploymentRef>>,
     /// The clients in files, by folder. A profile adds to the settings beside it.
@@ -72,13 +74,18 @@ pub(super) struct Programs<'m> {
 }
 
 impl<'m> Programs<'m> {
-    pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, known: &'m Known<'m>) -> Programs<'m> {
+    pub(super) fn new(
+        reader: &'m Reader<'m>,
+        model: &'m Model,
+        known: &'m Known<'m>,
+        builds: &'m Builds<'m>,
+    ) -> Programs<'m> {
         let mut all = Programs {
             reader,
             model,
             by_process: HashMap::default(),
             by_file: HashMap::default(),
-            by_folder: HashMap::default(),
+            builds,
             deployments: HashMap::default(),
             beside: HashMap::default(),
             of_tools: of_tools(model),
@@ -86,11 +93,6 @@ impl<'m> Programs<'m> {
             variables: HashSet::default(),
         };
         known.members.iter().for_each(|member| all.add(member));
-        for (at, process) in model.processes().filter(|(at, _)| model.node_of(*at).is_none()) {
-            if let Some(folder) = process.build.as_ref().and_then(|build| build.folder.as_deref()) {
-                all.by_folder.entry(folder).or_default().push(at);
-            }
-        }
         for (at, deployment) in model.deployments.entries() {
             deployment.files.iter().for_each(|file| all.deployments.entry(*file).or_default().push(at));
         }
@@ -196,9 +198,12 @@ impl<'m> Programs<'m> {
 
     /// Those that are built from its folder, and run with a profile in which the limit counts.
     fn add_containers(&self, program: &mut Program, path: &str) {
-        let built = path::folders_above(path).find_map(|folder| self.by_folder.get(folder));
-        let mut containers = built.cloned().unwrap_or_default();
-        let active = |at: &ProcessRef| self.model.process(*at).map(active_profiles).unwrap_or_default();
+        let mut containers = self.builds.built_around(path);
+        let compresses = |at: &ProcessRef| self.model.process(*at).is_some_and(has_codec);
+        program.compresses |=
+            by_name::is_source(path) && !containers.is_empty() && containers.iter().all(compresses);
+
+        let active = |at: &ProcessRef| self.model.process(*at).map(profiles_of_container).unwrap_or_default();
         let has_profile = |at: &ProcessRef, profile: &String| active(at).contains(&profile.as_str());
 
         containers.retain(|at| !program.replaced_in.iter().any(|other| has_profile(at, other)));
@@ -219,6 +224,43 @@ impl<'m> Programs<'m> {
         program.in_containers = program.clues.len()..program.clues.len() + members.len();
         program.clues.extend(members.iter().map(|member| Rc::clone(&member.clues)));
         program.deployments = containers.iter().map(|at| at.deployment).collect();
+    }
+
+    /// The client that a container is.
+    pub(super) fn client_in(&self, container: ProcessRef) -> Option<&'m Member<'m>> {
+        self.by_process.get(&container).copied()
+    }
+
+    /// The containers whose variables send a program to their brokers, whatever address its own files have.
+    pub(super) fn redirected(&self, program: &Program) -> Vec<ProcessRef> {
+        let path = self.reader.sources.name(program.file);
+        let is_for_stage = program.profile.is_some() || by_name::stage(path::file_name(path)).is_some();
+        if program.is_bound || program.unused.is_some() || is_for_stage {
+            return Vec::new();
+        }
+
+        let mut containers = self.builds.around(path).to_vec();
+        containers.retain(|at| self.builds.has_module_of(*at, path) && self.takes_address(program, *at));
+        containers
+    }
+
+    /// Does the container have a variable with an address that the program takes?
+    fn takes_address(&self, program: &Program, container: ProcessRef) -> bool {
+        let Some((member, process)) = self.client_in(container).zip(self.model.process(container)) else {
+            return false;
+        };
+        let path = self.reader.sources.name(program.file);
+        let mut own = program.clues.iter().take(program.in_containers.start);
+        let is_code_without_address = by_name::is_source(path) && own.all(|clues| clues.brokers.is_empty());
+        // A framework binds variables to the keys in its files.
+        let takes_any = is_code_without_address
+            || starts_with_any(path::file_name(path), &["application", "appsettings"]);
+
+        let mut names = member.client.bootstrap.iter().map(|(name, _)| name.as_str());
+        names.any(|name| {
+            process.variable(name).is_some()
+                && (takes_any || self.reader.code(program.file).as_str().contains(name))
+        })
     }
 
     fn is_in_use(&self, mention: &Mention, file: FileId) -> bool {
@@ -248,9 +290,14 @@ impl<'m> Programs<'m> {
     }
 }
 
-fn active_profiles(process: &Process) -> Vec<&str> {
-    let list = process.variable("SPRING_PROFILES_ACTIVE").and_then(|variable| variable.value.as_ref());
-    list.into_iter().flat_map(|list| list.as_str().split(',')).map(str::trim).collect()
+/// Does a variable of the container, such as `APP_KAFKA_COMPRESSION`, name a codec for Kafka?
+pub(super) fn has_codec(process: &Process) -> bool {
+    process.environment.iter().any(|variable| {
+        let name = bare(variable.name.as_str());
+        name.contains("compress")
+            && (name.contains("kafka") || name.contains("producer"))
+            && variable.value.as_ref().is_some_and(|value| names_codec(&bare(value.as_str())))
+    })
 }
 
 /// The profile of a client that has another limit than this one.

@@ -1,5 +1,6 @@
 //! Finds the limits, and gives each to the clusters that it may concern.
 
+use super::builds::Builds;
 use super::defaults;
 use super::files;
 use super::known::{Known, Member};
@@ -7,8 +8,9 @@ use super::libraries;
 use super::mention::{KEY, Mention, Size};
 use super::mentions;
 use super::owner::Owner;
-use super::programs::{Program, Programs};
+use super::programs::{Program, Programs, has_codec};
 use super::references::References;
+use super::spring::{self, KeyUse, Readers, Run, SpringApplication};
 use super::target::{Target, Targets};
 use super::topics;
 use crate::group::assign::beside;
@@ -17,7 +19,8 @@ use crate::shared::search::Search;
 use model::doubts::{self, About, Doubt};
 use model::inferred::Inferred;
 use model::size_limits::{
-    DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, NearbyLimits, Reach, SizeLimits, Unsure,
+    DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
+    Unsure,
 };
 use model::{ClusterRef, Clusters, LooseLimit};
 
@@ -29,13 +32,24 @@ struct Found {
     sent: Vec<LooseLimit>,
 }
 
+/// What was read before the search, which opens no more files.
+struct Opened<'m> {
+    /// The source files that may start a producer without a limit.
+    with_producer: Vec<FileId>,
+    builds: Builds<'m>,
+    /// By their folders.
+    applications: HashMap<String, SpringApplication>,
+}
+
 pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     if model.nodes.is_empty() {
         return;
     }
     files::open(reader, model);
     let with_producer = defaults::open(reader, model);
-    let found = find(reader, model, clusters, &with_producer);
+    let builds = Builds::new(reader, model);
+    let applications = spring::read(reader, model, &builds);
+    let found = find(reader, model, clusters, &Opened { with_producer, builds, applications });
 
     model.loose_limits = found.sent;
     let inferred = Inferred::of_mut(model);
@@ -45,7 +59,8 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     }
 }
 
-fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, with_producer: &[FileId]) -> Found {
+fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened<'_>) -> Found {
+    let with_producer = &opened.with_producer;
     let named = mentions::names_by_file(reader, model);
     let has_setting =
         || model.clients.iter().flat_map(model::producer_settings).any(|own| own.get(KEY).is_some());
@@ -61,12 +76,21 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, with_producer: 
 
     let (in_tests, named): (Vec<_>, Vec<_>) =
         named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
-    let foreign = libraries::foreign_keys(reader, model, &named);
+    let mut foreign = libraries::foreign_keys(reader, model, &named);
+    let readers = Readers::new(reader, model, &opened.applications, &named);
     let search = Search::new(reader, model);
-    let [all, in_tests] = [named, in_tests].map(|files| {
+    let [mut all, in_tests] = [named, in_tests].map(|files| {
         Vec::from_iter(
             files.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)),
         )
+    });
+    all.retain(|mention| match readers.use_of(mention) {
+        KeyUse::Read => true,
+        KeyUse::Spare => false,
+        KeyUse::Unread(key) => {
+            foreign.push((mention.clone(), key));
+            false
+        }
     });
     if all.is_empty()
         && in_tests.is_empty()
@@ -77,10 +101,11 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, with_producer: 
         return Found::default();
     }
 
-    let mut sorter = Sorter::new(reader, model, clusters, &known);
+    let mut sorter = Sorter::new(reader, model, clusters, &known, opened);
     sorter.found.limits.sent_to = sent_to;
     sorter.add_mentions(all);
     sorter.add_settings(settings);
+    sorter.add_limits_from_starts();
     sorter.add_tests(in_tests);
     for (mention, key) in foreign {
         sorter.add_foreign(&mention, key);
@@ -95,6 +120,7 @@ struct Sorter<'m> {
     sources: &'m Sources,
     model: &'m Model,
     known: &'m Known<'m>,
+    applications: &'m HashMap<String, SpringApplication>,
     programs: Programs<'m>,
     targets: Targets<'m>,
     /// The numbers of producers, with the clusters that they are likely to reach.
@@ -112,12 +138,14 @@ impl<'m> Sorter<'m> {
         model: &'m Model,
         clusters: &'m Clusters,
         known: &'m Known<'m>,
+        opened: &'m Opened<'m>,
     ) -> Sorter<'m> {
         Sorter {
             sources: &reader.sources,
             model,
             known,
-            programs: Programs::new(reader, model, known),
+            applications: &opened.applications,
+            programs: Programs::new(reader, model, known, &opened.builds),
             targets: Targets::new(reader, model, clusters),
             taken: HashMap::default(),
             proven: HashSet::default(),
@@ -154,6 +182,7 @@ impl<'m> Sorter<'m> {
     /// The checks compare a client with its own cluster. It may reach others, too.
     fn add_settings(&mut self, mut all: Vec<(Mention, &'m Member<'m>)>) {
         for (mention, member) in &all {
+            self.add_codec(mention, member);
             if let (Some(number), Some(home)) = (self.number(mention), member.cluster) {
                 self.taken.entry(number).or_default().insert(home);
                 self.proven.insert(number);
@@ -189,6 +218,8 @@ impl<'m> Sorter<'m> {
 
     fn add_producer(&mut self, mention: &Mention, member: Option<&'m Member<'m>>) {
         let program = self.programs.of(mention, member);
+        self.add_starts(mention, &program);
+
         let targets = self.targets.of(&program);
         if self.number(mention).is_some_and(|number| self.proven.contains(&number)) {
             return self.add_same_address(mention, &program, targets.unwrap_or_default());
@@ -221,6 +252,119 @@ impl<'m> Sorter<'m> {
         }
         for target in targets {
             self.give(target.cluster, producer(&program, mention, size, target.reach.clone()));
+        }
+    }
+
+    /// Gives a limit in the files of a program to the clusters to which its containers send it.
+    fn add_starts(&mut self, mention: &Mention, program: &Program) {
+        if mention.process.is_some() {
+            return;
+        }
+        match self.applications.get(path::parent(self.sources.name(program.file))) {
+            Some(application) => self.add_runs(application, mention, program),
+            None => self.add_containers(mention, program),
+        }
+    }
+
+    fn add_containers(&mut self, mention: &Mention, program: &Program) {
+        let Some(size) = &mention.size else { return };
+        for at in self.programs.redirected(program) {
+            if let Some(member) = self.programs.client_in(at)
+                && let Some(cluster) = self.targets.of_start(program.file, Some(at), &member.clues)
+            {
+                self.send(cluster, mention, program, size);
+            }
+        }
+    }
+
+    fn add_runs(&mut self, application: &SpringApplication, mention: &Mention, program: &Program) {
+        let mut of_containers = Vec::new();
+        for run in &application.runs {
+            let cluster = self.cluster_of_run(application, run, program.file);
+            // The profiles in its files only count for a cluster to which none of its containers may write.
+            if run.container.is_some() {
+                of_containers.push(cluster);
+            } else if of_containers.contains(&cluster) || of_containers.contains(&None) {
+                continue;
+            }
+
+            if let Some(cluster) = cluster
+                && let Some(size) = self.record_use(application, run, cluster, mention)
+                && application.is_in_container(self.sources, run, mention.place)
+            {
+                self.send(cluster, mention, program, &size);
+            }
+        }
+    }
+
+    /// Records what a run makes of a limit, and returns its size unless it is replaced or unknown.
+    fn record_use(
+        &mut self,
+        application: &SpringApplication,
+        run: &Run,
+        cluster: ClusterRef,
+        mention: &Mention,
+    ) -> Option<Size> {
+        let limit_use = application.use_of(self.sources, run, mention.place);
+        let filled_in = application.filled_in(self.sources, run, mention.place);
+        let size =
+            filled_in.and_then(|value| Size::of(&mention.name, &value)).or_else(|| mention.size.clone());
+
+        // If the run has the value of the mention, its own use wins.
+        for (value, limit_use) in [(&mention.size, LimitUse::Replaced), (&size, limit_use)] {
+            let place = value.as_ref().map_or(mention.place, |size| size.written.span());
+            self.found.limits.add_use(self.sources, cluster, place, limit_use);
+        }
+        size.filter(|_| limit_use != LimitUse::Replaced)
+    }
+
+    /// Gives a limit to a cluster whose address a container of its program has.
+    fn send(&mut self, cluster: ClusterRef, mention: &Mention, program: &Program, size: &Size) {
+        if !self.proven.contains(&self.sources.origin(size.written.span())) {
+            self.found.doubts.push((takes_effect(mention), size.written.span()));
+        }
+        self.give(cluster, producer(program, mention, size, Reach::Likely));
+    }
+
+    /// Code may take its codec from a variable of its container.
+    fn add_codec(&mut self, mention: &Mention, member: &Member<'_>) {
+        let Some((process, cluster)) =
+            member.client.process.and_then(|at| self.model.process(at)).zip(member.cluster)
+        else {
+            return;
+        };
+        if by_name::is_source(self.sources.name(mention.place.file)) {
+            let limit_use = if has_codec(process) { LimitUse::Compressed } else { LimitUse::AsWritten };
+            self.found.limits.add_use(self.sources, cluster, mention.place, limit_use);
+        }
+    }
+
+    /// The files of an application say whether it compresses, also if its limit is in a variable.
+    fn add_limits_from_starts(&mut self) {
+        for application in self.applications.values() {
+            for run in &application.runs {
+                if let Some((place, limit_use)) = application.limit_from_start(run)
+                    && let Some(cluster) = self.cluster_of_run(application, run, place.file)
+                {
+                    self.found.limits.add_use(self.sources, cluster, place, limit_use);
+                }
+            }
+        }
+    }
+
+    fn cluster_of_run(
+        &mut self,
+        application: &SpringApplication,
+        run: &Run,
+        file: FileId,
+    ) -> Option<ClusterRef> {
+        let address = application.address(run);
+        match run.container.and_then(|at| self.programs.client_in(at)) {
+            // The code may read the address from a variable of its own.
+            Some(member) if !member.clues.brokers.is_empty() => {
+                self.targets.of_start(file, run.container, &member.clues)
+            }
+            _ => self.targets.of_start(file, run.container, &address),
         }
     }
 

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use super::clues::Clues;
 use super::programs::Program;
 use crate::group::assign::declared::Declared;
 use crate::group::assign::unproven::Unproven;
@@ -89,6 +90,28 @@ impl<'m> Targets<'m> {
         let ties =
             Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
         Some(choose(&ties))
+    }
+
+    /// The cluster that a program writes to if it is started with this `address`, in a `container` or outside.
+    /// `None` if there may be several.
+    pub(super) fn of_start(
+        &mut self,
+        file: FileId,
+        container: Option<ProcessRef>,
+        address: &Clues,
+    ) -> Option<ClusterRef> {
+        let brokers = distinct(address.brokers.iter().cloned());
+        let mut own =
+            self.clusters_of(container.into_iter().flat_map(|at| self.model.nodes_of(at.deployment)));
+        own.retain(|at| matches!(self.lead(*at, &brokers), Lead::Names));
+        if own.is_empty() {
+            // In a container, `localhost` is the container itself.
+            let least = if container.is_some() { Lead::Names } else { Lead::Answers };
+            own.extend(
+                self.around(file, &brokers)?.iter().filter(|(_, lead)| *lead >= least).map(|(at, _)| *at),
+            );
+        }
+        if let [only] = own.as_slice() { Some(*only) } else { None }
     }
 
     /// The clusters that a file may be about.
@@ -322,8 +345,10 @@ fn keeps_address(profile: &str, lead: Lead) -> bool {
 
 fn lead(model: &Model, node: &Node, (host, port): &Address) -> Lead {
     if !address::is_loopback(host) && !address::is_docker_host(host) {
-        let is_named =
-            model.claimed(host).binary_search(&node.at).is_ok() || is_behind_service(model, node, host);
+        let is_container = model.process_of(node).is_some_and(|process| process.is_called(host))
+            && may_listen_on(node, *port)
+            && !advertises_localhost(node, *port);
+        let is_named = model.claims(node, host) || is_behind_service(model, node, host) || is_container;
         return if is_named { Lead::Names } else { Lead::Against };
     }
 
@@ -336,6 +361,9 @@ fn lead(model: &Model, node: &Node, (host, port): &Address) -> Lead {
         return if is_here { Lead::Answers } else { Lead::Possible };
     }
     // `docker exec` uses the ports inside the container.
-    let listens = node.broker_listeners().is_none_or(|all| all.iter().any(|own| own.port() == Some(*port)));
-    if listens { Lead::Possible } else { Lead::Against }
+    if may_listen_on(node, *port) { Lead::Possible } else { Lead::Against }
+}
+
+fn may_listen_on(node: &Node, port: u16) -> bool {
+    node.broker_listeners().is_none_or(|all| all.iter().any(|own| own.port() == Some(port)))
 }

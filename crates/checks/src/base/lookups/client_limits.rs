@@ -11,6 +11,9 @@ pub(crate) const MAX_REQUEST_SIZE: &str = "max.request.size";
 /// Kafka's default for it.
 pub(crate) const DEFAULT_REQUEST: i64 = 1_048_576;
 
+/// Kafka's default for a producer's `buffer.memory`.
+pub(crate) const DEFAULT_BUFFER: i64 = 33_554_432;
+
 /// The producer or the consumer of a client.
 pub(crate) struct Side<'m> {
     pub(crate) name: &'m str,

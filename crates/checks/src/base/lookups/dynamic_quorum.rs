@@ -46,6 +46,6 @@ pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
         .filter(|own| own.to == link.to && own.asked.host() == link.asked.host());
     own.any(|own| {
         own.asked.port() != link.asked.port()
-            && matches!(own.way, Way::Reaches(_) | Way::Blocked(Barrier::WrongPort { through: Some(_), .. }))
+            && matches!(own.way, Way::Reaches(..) | Way::Blocked(Barrier::WrongPort { through: Some(_), .. }))
     })
 }

@@ -1,13 +1,11 @@
 //! KL406: a producer's batch that is larger than its request, its buffer or the brokers' limit.
 
-use crate::base::lookups::client_limits::{clients, written};
+use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, clients, written};
 use crate::base::lookups::size_limits::{brokers, smallest, topic_limits};
 use crate::base::prelude::*;
 
-/// Kafka's own defaults (`ProducerConfig`), the same in every release.
+/// Kafka's own default (`ProducerConfig`), the same in every release.
 const BATCH: i64 = 16_384;
-const REQUEST: i64 = 1_048_576;
-const BUFFER: i64 = 33_554_432;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -15,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for producer in clients(cx, cluster, ClientKind::Producer) {
         let batch = written(&producer, "batch.size");
         let bytes = batch.map_or(BATCH, |b| b.0);
-        for (key, default) in [("max.request.size", REQUEST), ("buffer.memory", BUFFER)] {
+        for (key, default) in [("max.request.size", DEFAULT_REQUEST), ("buffer.memory", DEFAULT_BUFFER)] {
             let cap = written(&producer, key);
             let limit = cap.map_or(default, |c| c.0);
             if bytes <= limit {

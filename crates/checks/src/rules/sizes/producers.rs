@@ -1,10 +1,11 @@
 //! The producers of a cluster: how much each may send, and to which topics.
 
-use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
+use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
+use knowledge::neighbour::variables::bare;
 use model::inferred::Inferred;
-use model::size_limits::{LikelyProducer, Reach};
+use model::size_limits::{LikelyProducer, LimitUse, Reach};
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {
@@ -18,6 +19,8 @@ pub(super) struct Producer<'m> {
     anchor: Span,
     /// Each of them compresses its records.
     pub(super) compresses: bool,
+    /// The `buffer.memory` of a Java producer, if it is known. No record may be larger.
+    pub(super) buffer: Option<i64>,
     /// Empty unless all are known.
     pub(super) topics: Vec<&'m Text>,
     /// Only the calls in its file name them, so other files may add more.
@@ -61,12 +64,32 @@ impl<'m> Producers<'m> {
         }
         let found = &Inferred::of(cx.model).size_limits;
         all.known.extend(found.producers.get(&cx.at).into_iter().flatten().map(Producer::likely));
+        all.keep_running_values(cx);
 
         for producer in all.known.iter_mut().filter(|producer| producer.topics.is_empty()) {
             let in_code = found.sent_to.get(&producer.place().file).into_iter().flatten();
             (producer.topics, producer.has_topics_from_code) = (if_all_known(in_code.collect()), true);
         }
         all
+    }
+
+    /// Drops the limits that no running application has, and takes the compression from those that have them.
+    fn keep_running_values(&mut self, cx: &OneCluster<'m>) {
+        let found = &Inferred::of(cx.model).size_limits;
+        let use_of = |place| found.use_of(cx.sources, cx.at, place);
+        self.known.retain(|producer| use_of(producer.place()) != LimitUse::Replaced);
+        self.unknown.retain(|(_, unknown)| match unknown {
+            Unknown::Value(value) => use_of(value.span()) != LimitUse::Replaced,
+            Unknown::Settings(_) => true,
+        });
+
+        for producer in &mut self.known {
+            match use_of(producer.place()) {
+                LimitUse::Compressed => producer.compresses = true,
+                LimitUse::Uncompressed => producer.compresses = false,
+                LimitUse::Replaced | LimitUse::AsWritten => {}
+            }
+        }
     }
 
     fn add(&mut self, producer: Producer<'m>) {
@@ -86,6 +109,7 @@ impl<'m> Producers<'m> {
             value: None,
             anchor: client.anchor,
             compresses,
+            buffer: None,
             topics: topics(cx, client, consoles),
             has_topics_from_code: false,
             reach: &Reach::Likely,
@@ -104,6 +128,7 @@ impl<'m> Producers<'m> {
                         bytes,
                         key: setting.name.as_str(),
                         value: Some(setting.place()),
+                        buffer: buffer(cx, setting, settings),
                         ..with_default(Basis::Setting, compresses(settings))
                     }),
                     None if worked_out.contains(&setting.value.span()) => {}
@@ -128,6 +153,7 @@ impl<'m> Producer<'m> {
             value: Some(found.value.slice()),
             anchor: found.value.span(),
             compresses: found.compresses,
+            buffer: None,
             topics: if_all_known(Vec::from_iter(&found.topics)),
             has_topics_from_code: false,
             reach: &found.reach,
@@ -155,6 +181,7 @@ impl<'m> Producer<'m> {
     fn join(&mut self, other: Producer<'m>) {
         self.names.extend(other.names);
         self.compresses &= other.compresses;
+        self.buffer = self.buffer.zip(other.buffer).map(|(own, other)| own.max(other));
         if self.topics.is_empty() || other.topics.is_empty() {
             self.topics.clear();
         } else {
@@ -186,6 +213,22 @@ fn keeps_default(cx: &Context<'_>, client: &Client) -> bool {
 fn compresses(settings: &KafkaSettings) -> bool {
     let codec = settings.get("compression.type").and_then(|setting| setting.value.known());
     !matches!(codec.map(str::trim), None | Some("" | "none"))
+}
+
+/// The `buffer.memory` beside this `limit`.
+fn buffer(cx: &OneCluster<'_>, limit: &Setting, settings: &KafkaSettings) -> Option<i64> {
+    // librdkafka has no such setting.
+    if bare(limit.name.as_str()).ends_with("messagemaxbytes") {
+        return None;
+    }
+    if let Some(setting) = settings.get("buffer.memory") {
+        return setting.value.known().and_then(number);
+    }
+
+    // Spring also takes `64MB`, which does not become a setting of the producer here.
+    let programs = cx.cluster.neighbours.iter().filter_map(|at| cx.model.neighbours.get(*at));
+    let mut of_programs = programs.flat_map(|program| program.settings.iter());
+    (!of_programs.any(|setting| bare(setting.key()).ends_with("buffermemory"))).then_some(DEFAULT_BUFFER)
 }
 
 fn topics<'m>(cx: &Context<'_>, client: &'m Client, consoles: &Consoles<'m>) -> Vec<&'m Text> {

@@ -23,10 +23,8 @@ const FOR_TOPIC: &str = "If producers write to this topic or broker, raise it or
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
-    let Some(ForeignKey { place, library, advice }) = limits.nearby.foreign else { return Ok(()) };
-    let what = format!(
-        "this line sets a size limit under a name that {library} does not use, so it may have no effect"
-    );
+    let Some(ForeignKey { place, library, effect, advice }) = limits.nearby.foreign else { return Ok(()) };
+    let what = format!("this line sets a size limit under a name that {library} does not use, so {effect}");
     Err(Missing::to_supply(what, place, advice))
 }
 
@@ -80,8 +78,14 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
     }
 }
 
+/// No file can show how well messages compress, so `--strict` does not ask for that.
+pub(super) fn of_compression(compared: &Comparison<'_>, limits: &Limits<'_>) -> Missing {
+    let help = "If they do not compress that well, lower its limit or raise that of the brokers and topics.";
+    Missing::beyond_files(both_limits(compared, limits), compared.producer.place(), help)
+}
+
 /// What a producer may send, and what stands in its way.
-pub(super) fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> String {
+fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> String {
     let (producer, all) = (compared.producer, limits.running());
     let mut parts = vec![producer.may_send()];
     match compared.fit {

@@ -3,6 +3,8 @@
 use std::fmt;
 
 use crate::base::advice::key_spelling::spelled;
+use crate::base::diagnostic::Label;
+use crate::base::finding::Blame;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
 use crate::base::prelude::*;
@@ -101,13 +103,29 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
     }
 
     let ignored = if accepted.setting.key() == MAX_MESSAGE_BYTES { "both keys" } else { MAX_REQUEST_SIZE };
-    let message = format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node);
-    let finding = Finding::at(Code::KL401, sent.setting.place(), &message)
+    let too_high = misplaced.of_producers.iter().filter(|own| own.bytes > accepted.bytes);
+    let too_low = real.iter().chain(&misplaced.of_topics).filter(|own| own.bytes < sent.bytes);
+    let is_lower_odd = distinct(too_low.map(|own| own.node.at)).len() < too_high.count();
+
+    let message = if is_lower_odd {
+        format!("{accepted} on {} is below {sent}, and a broker ignores {ignored}", accepted.node)
+    } else {
+        format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node)
+    };
+    let mut finding = Finding::at(Code::KL401, sent.setting.place(), &message)
         .summary(message)
         .label("the higher limit")
         .related_value(accepted.setting.place(), "the lower limit")
         .help("Producers keep their own limit, and would exceed the lower one with this value.");
+    // Baselines know the finding by the higher limit, so only the blame moves.
+    finding.blame = is_lower_odd.then(|| Box::new(blame_lower(accepted)));
     Some((finding.node(sent.node), sent.bytes))
+}
+
+fn blame_lower(lower: &Written<'_>) -> Blame {
+    let place = lower.setting.place().span();
+    let label = Label { span: place, message: "the lower limit".into() };
+    Blame { causes: vec![place], nodes: vec![lower.node.at], labels: vec![label] }
 }
 
 fn below_producer(

@@ -15,6 +15,7 @@ use super::comparison::{Comparison, Fit, Limits};
 use super::message_exceeds_socket_request;
 use super::producers::Producers;
 use crate::base::english::rough_size;
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::outcome::{
     Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
@@ -75,10 +76,24 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     // Only producers that compress are still above a limit here.
     let tightest =
         compared.iter().filter(|one| one.bottleneck().is_some()).max_by_key(|one| one.producer.bytes);
-    Ok(Outcome::Holds(match tightest {
-        Some(one) => gaps::both_limits(one, &limits),
-        None => format!("producers send at most {}; {}", size(most), limits.describe_lowest()),
-    }))
+    if let Some(one) = tightest {
+        return Err(gaps::of_compression(one, &limits));
+    }
+    Ok(Outcome::Holds(format!("{}; {}", most_sent(&producers, most), limits.describe_lowest())))
+}
+
+/// What the producers send, if the highest of their limits is `most`.
+fn most_sent(producers: &Producers<'_>, most: i64) -> String {
+    let largest = producers.known.iter().filter(|producer| producer.bytes == most);
+    let buffers = Option::<Vec<_>>::from_iter(largest.map(|producer| producer.buffer));
+    match buffers.into_iter().flatten().max().filter(|buffer| *buffer < most) {
+        Some(buffer) => format!(
+            "{MAX_REQUEST_SIZE} is {}, but the producer's buffer.memory limits a message to {}",
+            size(most),
+            size(buffer)
+        ),
+        None => format!("producers send at most {}", size(most)),
+    }
 }
 
 /// `has_limit`: some producer sets one.

@@ -1,0 +1,5 @@
+services:
+  billing:
+    image: registry.example.net/billing:2
+    environment:
+      SPRING_KAFKA_BOOTSTRAP_SERVERS: queue.example.net:9092

@@ -1,0 +1,6 @@
+services:
+  billing:
+    build: ../../billing
+    environment:
+      SPRING_KAFKA_BOOTSTRAP_SERVERS: queue.example.net:9092
+      LARGEST: 1000000
