@@ -102,7 +102,7 @@ fn explain_gaps(row: &mut Row, notes: &Notes<'_>) {
     }
     for gap in &row.gaps {
         if let Some(text) = notes.as_row(*gap) {
-            text.clone_into(&mut row.text);
+            row.text = text;
         } else if let Some(text) = notes.in_place(*gap, needs_place) {
             row.text += if row.text.ends_with('.') { " Also, " } else { ": " };
             row.text += &text;

@@ -91,14 +91,17 @@ impl<'r> Notes<'r> {
     }
 
     /// The whole row for the most common gap, a cluster id that no file has. It is too short to need a note.
-    pub(super) fn as_row(&self, gap: usize) -> Option<&'static str> {
-        match self.gaps.all.get(gap)?.step()? {
-            Step::AddFormatScript if !self.reader.wants_last_resort => {
-                Some("not in these files; add the script that runs `kafka-storage format`")
+    pub(super) fn as_row(&self, at: usize) -> Option<String> {
+        let gap = self.gaps.all.get(at)?;
+        Some(match gap.step()? {
+            Step::FormatAlike => "not known from this text; format every node with the same id".to_owned(),
+            _ if self.reader.wants_last_resort => return None,
+            Step::AddFormatScript => {
+                "not in these files; add the script that runs `kafka-storage format`".to_owned()
             }
-            Step::FormatAlike => Some("not known from this text; format every node with the same id"),
-            _ => None,
-        }
+            Step::AddFormatScriptForId => format!("{}; add the script that runs it", gap.cause),
+            _ => return None,
+        })
     }
 
     /// The cause and the remedy of a gap that has no note.

@@ -7,6 +7,7 @@ mod guard;
 mod known;
 mod origins;
 mod output;
+mod rows;
 mod sizes;
 
 use std::fs;
@@ -61,7 +62,7 @@ const RENDERED: [(&str, &str); 2] = [
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let tables = [guard::trials(), origins::trials(), sizes::trials(), forms()];
+    let tables = [guard::trials(), origins::trials(), sizes::trials(), rows::trials(), forms()];
     tables.into_iter().flat_map(super::sample::of).chain(output::trials()).chain(known::trials()).collect()
 }
 

@@ -205,7 +205,7 @@ impl<'m> Entry<'_, 'm> {
     fn on_machine(&self, nodes: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
         let found = self.best(nodes)?;
         let is_meant = match self.way(found) {
-            Way::Reaches(_) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
+            Way::Reaches(..) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
             _ => may_be_controller(found) && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
         };
         is_meant.then_some(found)
@@ -232,7 +232,7 @@ impl<'m> Entry<'_, 'm> {
         let mut missed = Vec::new();
         for node in candidates.filter(|node| self.members.model.together(self.from, node)) {
             match self.way(node) {
-                Way::Reaches(_) => return Some(node),
+                Way::Reaches(..) => return Some(node),
                 way => missed.push((node, rank(&way))),
             }
         }
@@ -261,7 +261,7 @@ impl<'m> Entry<'_, 'm> {
 /// The lower it is, the further a connection gets.
 fn rank(way: &Way<'_>) -> u8 {
     match way {
-        Way::Reaches(_) => 0,
+        Way::Reaches(..) => 0,
         Way::Unknown(_) => 1,
         Way::Blocked(
             Barrier::BoundToLoopback(_) | Barrier::BoundElsewhere(_) | Barrier::PublishedElsewhere(_),

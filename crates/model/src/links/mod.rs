@@ -50,8 +50,8 @@ impl<'m> Link<'m> {
 /// Where a connection ends.
 #[derive(Clone, Copy)]
 pub enum Way<'m> {
-    /// At this listener of the node that is meant.
-    Reaches(Listener<'m>),
+    /// At this listener of the node that is meant, and through this published port if it needs one.
+    Reaches(Listener<'m>, Option<&'m Port>),
     /// Before that.
     Blocked(Barrier<'m>),
     /// The files do not say.

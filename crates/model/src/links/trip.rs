@@ -58,7 +58,7 @@ impl<'t, 'm> Trip<'t, 'm> {
                 if self.is_on_same_network() =>
             {
                 match self.inside(None) {
-                    Way::Reaches(_) => Way::Unknown(Gap::Address),
+                    Way::Reaches(..) => Way::Unknown(Gap::Address),
                     way => way,
                 }
             }
@@ -112,7 +112,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         }
         match (members.is_elsewhere(to, host), way) {
             (Some(certain @ Way::Blocked(Barrier::AtOtherVoter(..))), _) => certain,
-            (Some(suspected), Way::Reaches(_) | Way::Unknown(Gap::Interface(_))) => suspected,
+            (Some(suspected), Way::Reaches(..) | Way::Unknown(Gap::Interface(_))) => suspected,
             _ => way,
         }
     }
@@ -152,7 +152,7 @@ impl<'t, 'm> Trip<'t, 'm> {
 
         let listener = match (wanted.on_port(self.to, port), wanted) {
             (Route::Broker(answer), Wanted::Broker) | (Route::Controller(answer), Wanted::Controller) => {
-                return self.at_listener(answer.listener, through.is_some());
+                return self.at_listener(answer.listener, through.map(|(entry, _)| entry));
             }
             (Route::Broker(_), _) if self.to.controller_names().is_none() => {
                 return Way::Unknown(Gap::Listeners);
@@ -167,9 +167,10 @@ impl<'t, 'm> Trip<'t, 'm> {
     }
 
     /// A listener with an address of its own only answers there.
-    fn at_listener(&self, listener: Listener<'m>, is_published: bool) -> Way<'m> {
+    fn at_listener(&self, listener: Listener<'m>, entry: Option<&'m Port>) -> Way<'m> {
+        let is_published = entry.is_some();
         let Some(bound) = listener.host().filter(|host| !address::is_wildcard(host)) else {
-            return Way::Reaches(listener);
+            return Way::Reaches(listener, entry);
         };
         let asked = self.asked.host();
 
@@ -179,15 +180,15 @@ impl<'t, 'm> Trip<'t, 'm> {
                 None => self.model.may_share_host(self.from, self.to),
             };
             return if is_local {
-                Way::Reaches(listener)
+                Way::Reaches(listener, entry)
             } else {
                 Way::Blocked(Barrier::BoundToLoopback(listener))
             };
         }
 
-        let Some(asked) = asked else { return Way::Reaches(listener) };
+        let Some(asked) = asked else { return Way::Reaches(listener, entry) };
         if is_published || asked == bound || address::is_wildcard(asked) {
-            return Way::Reaches(listener);
+            return Way::Reaches(listener, entry);
         }
         let is_container = self.to.stack == Stack::Container;
         let is_other = match address::is_loopback(asked) {
@@ -201,7 +202,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         if !is_container && (differ(bound, asked) || address::is_loopback(asked)) {
             return Way::Unknown(Gap::Interface(listener));
         }
-        Way::Reaches(listener)
+        Way::Reaches(listener, entry)
     }
 
     fn through(&self) -> Through<'m> {

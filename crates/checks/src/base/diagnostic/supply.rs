@@ -22,6 +22,8 @@ pub enum Step {
     AddNodes,
     /// Add the script that formats the disks.
     AddFormatScript,
+    /// The same, for files that agree on a `cluster.id` which Kafka does not read.
+    AddFormatScriptForId,
     /// Use one cluster id, which a pasted text need not show.
     FormatAlike,
     /// Replace the placeholders in a pasted text.
@@ -88,7 +90,7 @@ impl Step {
         let text = match self {
             Step::SetVariables => "Set the variables with --env or --env-file.",
             Step::AddNodes => "Give kraftlint the files of all nodes in one run.",
-            Step::AddFormatScript => {
+            Step::AddFormatScript | Step::AddFormatScriptForId => {
                 "If the script with that command is elsewhere, put it next to the node's settings."
             }
             Step::PinChartVersion => {

@@ -16,7 +16,7 @@ mod manuals;
 pub(crate) mod old_disks;
 pub(crate) mod old_place;
 pub(crate) mod on_disk;
-mod open_port;
+pub(crate) mod open_port;
 pub(crate) mod probe;
 pub(crate) mod repair_page;
 mod run_tool;

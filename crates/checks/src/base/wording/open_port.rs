@@ -28,3 +28,14 @@ pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
     };
     vec![HelpPart::Text(sentence)]
 }
+
+/// What the platform calls the network on which containers need no published ports. `None` if it publishes none.
+pub(crate) fn shared_network(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
+    match cx.model.platform(node.process) {
+        Platform::Compose => Some("a Compose network"),
+        Platform::DockerRun | Platform::Dockerfile | Platform::Workflow | Platform::Ansible => {
+            Some("a Docker network")
+        }
+        Platform::Kubernetes(_) | Platform::Host => None,
+    }
+}

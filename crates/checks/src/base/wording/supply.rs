@@ -18,6 +18,7 @@ pub(crate) const FINISHED_FILE: Supply = Supply { first: None, last_resort: Some
 pub(crate) const META_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::Meta) };
 pub(crate) const ALL_NODES: Supply = Step::AddNodes.or_copy(NodeFiles::All);
 pub(crate) const FORMAT_SCRIPT: Supply = Step::AddFormatScript.or_copy(NodeFiles::Meta);
+pub(crate) const FORMAT_SCRIPT_FOR_ID: Supply = Step::AddFormatScriptForId.or_copy(NodeFiles::Meta);
 pub(crate) const VARIABLES: Supply = Step::SetVariables.alone();
 pub(crate) const CHART_VERSION: Supply = Step::PinChartVersion.or_copy(NodeFiles::All);
 pub(crate) const UNUSED_FILE: Supply = Step::ExcludeFile.or_copy(NodeFiles::All);

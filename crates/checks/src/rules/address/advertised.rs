@@ -48,7 +48,7 @@ fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
     let all = &cx.links.to_brokers;
     let direct = all
         .iter()
-        .filter(|link| matches!(link.way, Way::Reaches(own) if own.port() == link.asked.port()))
+        .filter(|link| matches!(link.way, Way::Reaches(own, _) if own.port() == link.asked.port()))
         .count();
     let have_own_hosts = || distinct(all.iter().map(|link| link.asked.host())).len() == all.len();
     direct < all.len() && 2 * direct >= all.len() && cx.cluster.nodes.len() > 2 && have_own_hosts()

@@ -73,6 +73,8 @@ struct Claim<'m> {
     value: Slice<'m>,
     /// True for a published port, false for a listener on the host itself.
     published: bool,
+    /// The port behind it: that of the container, or of the listener.
+    target: u16,
     /// Its network may not map ports, or a swarm may place it on another host.
     in_doubt: bool,
 }
@@ -127,7 +129,8 @@ fn publishes<'m>(ports: &mut Ports<'m>, port: &'m Port, who: Who<'m>, unsure: bo
 
     let bind = port.host_ip.as_deref().map_or(Bind::All, Bind::new);
     let in_doubt = unsure || is_in_host_mode(port);
-    let claim = Claim { who, bind, value: port.text.slice(), published: true, in_doubt };
+    let target = port.target.start;
+    let claim = Claim { who, bind, value: port.text.slice(), published: true, target, in_doubt };
     ports.entry((published.start, port.protocol.as_str())).or_default().push(claim);
 }
 
@@ -145,7 +148,8 @@ fn listens<'m>(ports: &mut Ports<'m>, node: &'m Node, who: Who<'m>) {
             continue;
         };
         let bind = if address::is_wildcard(host) { Bind::All } else { Bind::new(host) };
-        let claim = Claim { who, bind, value: listener.entry, published: false, in_doubt: false };
+        let claim =
+            Claim { who, bind, value: listener.entry, published: false, target: port, in_doubt: false };
         ports.entry((port, "tcp")).or_default().push(claim);
     }
 }
@@ -257,13 +261,13 @@ fn clash(
         .key(if second.published { "ports" } else { "listeners" });
     for claim in [first, second] {
         if let Some(node) = claim.who.node {
-            finding = finding.node(node).takes_port(node, (!claim.published).then_some(port));
+            finding = finding.node(node).takes_port(node, Some(claim.target));
         }
     }
     for (_, claim) in hits.iter().filter(|(_, c)| c.value.span() != second.value.span()) {
         finding = finding.related_value(claim.value, format!("and by {}", title(claim)));
         if let Some(node) = claim.who.node {
-            finding = finding.node(node);
+            finding = finding.node(node).takes_port(node, Some(claim.target));
         }
     }
     let cluster = cluster.or_else(|| second.who.node.or(first.who.node).and_then(|n| cx.cluster_of(n)));

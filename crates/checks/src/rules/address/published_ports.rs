@@ -6,22 +6,38 @@ use model::container_files::stock_image;
 use model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let cluster = cx.cluster;
-    let meet = meet_inside(cx, cluster);
-    for node in cx.nodes(cluster) {
-        let Some(at) = node.process else { continue };
-        let Some(process) = cx.model.process(at) else { continue };
-        if node.stack != Stack::Container || cx.model.maps_ports(at) == Some(false) {
-            continue;
-        }
-
-        // Compose turns a range into one entry per port.
-        for entry in process.instance.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
+    let meet = meet_inside(cx, cx.cluster);
+    for node in cx.members() {
+        let Some(process) = behind_published_ports(cx, node) else { continue };
+        for entry in entries(process) {
             let idle = idle(cx, node, process, entry);
             let found = idle.or_else(|| if meet { overexposed(node, entry) } else { None });
             out.extend(found.map(|f| f.node(node).key("ports")));
         }
     }
+}
+
+/// Does KL244 report a controller listener that asks for no login?
+pub(super) fn is_open_without_login(cx: &OneCluster<'_>) -> bool {
+    cx.members().any(|node| exposes_plaintext(cx, node)) && meet_inside(cx, cx.cluster)
+}
+
+fn exposes_plaintext(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(process) = behind_published_ports(cx, node) else { return false };
+    let mut exposed = entries(process).filter_map(|entry| exposed_controller_listener(node, entry));
+    exposed.any(|listener| node.protocol_of(listener.name) == Some("PLAINTEXT"))
+}
+
+/// The container of a node, if its published ports lead into it.
+fn behind_published_ports<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
+    let at =
+        node.process.filter(|at| node.stack == Stack::Container && cx.model.maps_ports(*at) != Some(false));
+    cx.model.process(at?)
+}
+
+/// The published ports as they are written. Compose turns a range into one entry per port.
+fn entries(process: &Process) -> impl Iterator<Item = &[Port]> {
+    process.instance.ports.chunk_by(|a, b| a.text.span() == b.text.span())
 }
 
 /// Does the entry lead to the listener?
@@ -119,14 +135,18 @@ fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
         })
 }
 
-/// KL244.
-fn overexposed(node: &Node, entry: &[Port]) -> Option<Finding> {
+/// The controller listener that the entry opens to other hosts.
+fn exposed_controller_listener<'m>(node: &'m Node, entry: &[Port]) -> Option<Listener<'m>> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     if !node.is_controller() || is_local(port) || port.host_ip_unknown {
         return None;
     }
-    let quorum = node.controller_listeners()?;
-    let listener = quorum.iter().find(|l| covers(entry, l))?;
+    node.controller_listeners()?.into_iter().find(|listener| covers(entry, listener))
+}
+
+/// KL244.
+fn overexposed(node: &Node, entry: &[Port]) -> Option<Finding> {
+    let (port, listener) = (entry.first()?, exposed_controller_listener(node, entry)?);
     let number = listener.port_text.as_str();
     let message = format!(
         "{} publishes its controller port {number}, but all nodes of the cluster share a network",

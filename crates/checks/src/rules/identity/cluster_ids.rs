@@ -40,9 +40,16 @@ pub(crate) fn effective(node: &Node) -> Option<&ClusterId> {
     if let Some(first) = node.first_id().filter(|first| matches!(first.id.value, IdValue::Known(_))) {
         return Some(&first.id);
     }
-    let of = |source: IdSource| node.cluster_ids.iter().find(|id| id.source == source);
-    of(IdSource::Meta)
-        .or_else(|| of(IdSource::Format))
-        .or_else(|| of(IdSource::Variable))
-        .or_else(|| of(IdSource::Image))
+    from_source(node, IdSource::Meta).or_else(|| configured(node))
+}
+
+/// The id with which the files format an empty disk of the node.
+pub(crate) fn configured(node: &Node) -> Option<&ClusterId> {
+    [IdSource::Format, IdSource::Variable, IdSource::Image]
+        .into_iter()
+        .find_map(|source| from_source(node, source))
+}
+
+fn from_source(node: &Node, source: IdSource) -> Option<&ClusterId> {
+    node.cluster_ids.iter().find(|id| id.source == source)
 }

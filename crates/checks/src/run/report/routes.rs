@@ -112,7 +112,7 @@ fn of_link<'m>(link: &Link<'m>, caller: &'m Node) -> report::Connection {
     let on = |node| Wanted::Broker.on_port(node, link.asked.port()?).answer();
     let answer = match link.way {
         _ if !link.is_identified || link.asked.host().is_none() => None,
-        Way::Reaches(listener) | Way::Blocked(Barrier::WrongPort { listener: Some(listener), .. }) => {
+        Way::Reaches(listener, _) | Way::Blocked(Barrier::WrongPort { listener: Some(listener), .. }) => {
             link.to.map(|node| Answer { node, listener })
         }
         Way::Blocked(Barrier::OtherNode(other)) => on(other),

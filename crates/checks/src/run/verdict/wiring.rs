@@ -72,7 +72,7 @@ fn starting_at<'w>(wires: &'w [Wire], node: &Node) -> &'w [Wire] {
 
 fn wire(link: &Link<'_>) -> Wire {
     let state = match link.way {
-        Way::Reaches(_) => State::Open,
+        Way::Reaches(..) => State::Open,
         Way::Unknown(Gap::Firewall(_) | Gap::SecondAddress(_)) => State::Likely,
         Way::Unknown(_) => State::Unknown,
         // A broker fetches nothing from itself, and its clients come another way.

@@ -3,6 +3,7 @@
 //! KL240 reports a port that is closed, because it is not published or because of a firewall. The controller
 //! starts all the same, but nobody can ask for its vote or follow it. KL117 and KL124 report a wrong port.
 
+mod reason;
 mod unpublished;
 
 use std::collections::BTreeMap;
@@ -59,9 +60,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         cx.all_nodes()?;
     }
 
-    let ports = distinct(cx.links.listed.iter().filter_map(|link| link.asked.port()));
-    let noun = if ports.len() == 1 { "port" } else { "ports" };
-    Ok(Outcome::Holds(format!("the nodes find each controller's listener on {noun} {}", join_nodes(ports))))
+    Ok(Outcome::Holds(reason::why_open(cx)))
 }
 
 /// One finding for each controller.
@@ -111,7 +110,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
 
     Err(match link.way {
         // The port fits. The host is for the check of the voters.
-        Way::Reaches(_) | Way::Unknown(Gap::SecondAddress(_)) | Way::Blocked(Barrier::AtOtherAddress(_)) => {
+        Way::Reaches(..) | Way::Unknown(Gap::SecondAddress(_)) | Way::Blocked(Barrier::AtOtherAddress(_)) => {
             return Ok(());
         }
         Way::Blocked(_) => Missing::undecided(no_way(), asked.entry.span()),

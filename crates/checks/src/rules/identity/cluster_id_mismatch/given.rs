@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
+use crate::rules::identity::cluster_ids::{as_stored, comparable};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use reading::jinja::StandIn;
 
@@ -37,10 +37,10 @@ impl Given<'_> {
     }
 }
 
-/// Those of the nodes come first.
-pub(super) fn all<'m>(cx: &OneCluster<'m>) -> Vec<Given<'m>> {
+/// The id that `id_of` chooses for each node, and then those of commands that name no node.
+pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId>) -> Vec<Given<'m>> {
     let versions = cx.versions();
-    let of_nodes = cx.members().filter_map(|node| Some((Some(node), effective(node)?)));
+    let of_nodes = cx.members().filter_map(|node| Some((Some(node), id_of(node)?)));
     let of_commands = cx.cluster.ids.iter().map(|id| (None, id));
 
     let mut all = Vec::new();

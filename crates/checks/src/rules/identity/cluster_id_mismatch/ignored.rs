@@ -25,6 +25,14 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     among_themselves(cx, &all).or_else(|| against_id_in_effect(cx, &all, ids))
 }
 
+/// The number of nodes, if there are several and each has the same `cluster.id` line.
+pub(super) fn count_if_all_agree(cx: &OneCluster<'_>) -> Option<usize> {
+    let all = Option::<Vec<_>>::from_iter(cx.members().map(written))?;
+    let [first, others @ ..] = all.as_slice() else { return None };
+    let agrees = |other: &Written<'_>| other.value.as_str() == first.value.as_str();
+    (!others.is_empty() && others.iter().all(agrees)).then_some(all.len())
+}
+
 /// For a node of which the files show no other id.
 fn against_id_in_effect(cx: &OneCluster<'_>, all: &[Written<'_>], ids: &[Given<'_>]) -> Option<Finding> {
     // A format command that names no node may give it the right one.
@@ -62,10 +70,11 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
         .iter()
         .find(|one| one.value.as_str() != usual.value.as_str() && cx.model.together(one.node, usual.node))?;
 
-    let message = format!(
-        "{} and {} have different cluster ids, {} and {}, in a place where Kafka does not read them",
-        odd.node, usual.node, odd.value, usual.value
-    );
+    let (right, wrong): (Vec<_>, Vec<_>) =
+        all.iter().partition(|one| one.value.as_str() == usual.value.as_str());
+    let nodes = |group: &[&Written<'_>]| join_nodes(group.iter().map(|one| one.node));
+    let has = if wrong.len() == 1 { "has" } else { "have" };
+    let message = format!("{} {has} a different {} from {}", nodes(&wrong), odd.name, nodes(&right));
     let mut finding = Finding::at(Code::KL130, odd.value, message)
         .severity(Severity::Warning)
         .label(format!("the id of {}", odd.node))
@@ -78,7 +87,19 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     for other in all.iter().filter(|other| other.node != odd.node) {
         finding = finding.node(other.node).related_value(other.value, format!("the id of {}", other.node));
     }
-    Some(finding)
+    let has_majority = right.len() > wrong.len() && !is_ignored_by_image(odd.node);
+    Some(finding.fix_if(same_id(usual, &wrong).filter(|_| has_majority)))
+}
+
+fn same_id(usual: &Written<'_>, wrong: &[&Written<'_>]) -> Option<Fix> {
+    let id = usual.value.as_str();
+    let edits = wrong.iter().map(|one| one.value.text().edit_at_source(one.value.bounds(), id));
+    Fix::of(format!("use the cluster id {id} everywhere"), Option::<Vec<_>>::from_iter(edits)?)
+}
+
+/// The image formats the disk, with the id from another variable.
+fn is_ignored_by_image(node: &Node) -> bool {
+    node.entry.is_some() && node.image_known && node.formats.is_empty()
 }
 
 fn written(node: &Node) -> Option<Written<'_>> {
@@ -98,7 +119,7 @@ fn is_read(node: &Node, value: &Text) -> bool {
 }
 
 fn where_it_belongs(Written { node, name, .. }: &Written<'_>) -> String {
-    if node.entry.is_some() && node.image_known && node.formats.is_empty() {
+    if is_ignored_by_image(node) {
         return format!(
             "The image ignores {name}, so remove it, and set {} to the same id on every node.",
             variable(node)

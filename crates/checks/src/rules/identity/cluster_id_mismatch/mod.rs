@@ -3,6 +3,7 @@
 //! Formatting writes the cluster id to a node's disk, and the node sends it with each request to the quorum.
 //! The others answer a different id with `INCONSISTENT_CLUSTER_ID`, so that node never joins.
 
+mod behind_disks;
 mod drawn;
 mod given;
 mod ignored;
@@ -19,7 +20,7 @@ use crate::base::outcome::{
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use given::Given;
-use knowledge::kafka::cluster_id::IdSource;
+use knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
 
 /// Many keep the id as a secret, so `--strict` does not ask for it.
 const RELIES_ON: Reliance =
@@ -28,7 +29,7 @@ const RELIES_ON: Reliance =
 pub(crate) const CHECK: Founding = Founding { check: FoundingCheck::ClusterId, judge, relies_on: RELIES_ON };
 
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
-    let ids = given::all(cx);
+    let ids = given::all(cx, effective);
 
     let found = contradictions(cx, &ids);
     if !found.is_empty() {
@@ -49,6 +50,9 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let shared = shared_id(cx, first, &ids)?;
     cx.all_nodes()?;
 
+    if let Some(place) = shared.value().and_then(|id| second_spelling(&ids, id)) {
+        return with_two_spellings(cx, place);
+    }
     Ok(Outcome::Holds(match shared.value() {
         Some(_) if matches!(shared.id.source, IdSource::Image) => {
             "CLUSTER_ID is not set, so every node has the image's default id".to_owned()
@@ -56,6 +60,26 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         Some(_) => "the same on every node".to_owned(),
         None => "all nodes get it from the same variable, secret or command".to_owned(),
     }))
+}
+
+/// Where the files spell the shared id differently. A disk has the spelling that Kafka has made of it.
+fn second_spelling(ids: &[Given<'_>], shared: &str) -> Option<Span> {
+    let with_id = ids.iter().filter(|given| given.value() == Some(shared));
+    let mut spellings = with_id.filter_map(|given| match &given.id.value {
+        IdValue::Known(text) if given.id.source != IdSource::Meta => Some(text.slice().trim()),
+        _ => None,
+    });
+    let first = spellings.next()?;
+    spellings.find(|other| other.as_str() != first.as_str()).map(Slice::span)
+}
+
+fn with_two_spellings(cx: &Subject<'_>, place: Span) -> Judgement {
+    let what =
+        "the id has two spellings, which are one id up to Kafka 3.6, but two ids from 3.7 on".to_owned();
+    if cx.versions().without(checking_releases()).is_empty() {
+        return Ok(Outcome::Holds(what));
+    }
+    Err(Missing::beyond_files(what, place, "Spell it the same way on every node."))
 }
 
 /// Ids differ by their values, or by how they come about.
@@ -66,7 +90,8 @@ fn contradictions(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
         by_origin.extend(drawn::beside_other(cx, ids));
     }
 
-    let by_value = values::check(cx, ids).or_else(|| ignored::check(cx, ids));
+    let by_value =
+        values::check(cx, ids).or_else(|| ignored::check(cx, ids)).or_else(|| behind_disks::check(cx));
     by_value.into_iter().chain(secrets::check(cx, ids)).chain(by_origin).collect()
 }
 
@@ -112,8 +137,16 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
         return in_unknown_image(cx, node);
     }
-    let what = format!("kraftlint found no `kafka-storage format` command for {node}");
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
+    if is_plain_file && let Some(count) = ignored::count_if_all_agree(cx) {
+        let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
+        let what = format!(
+            "cluster.id is the same in {all} files, but Kafka takes the id from `kafka-storage format`"
+        );
+        return Missing::beyond_files(what, node.anchor, supply::FORMAT_SCRIPT_FOR_ID);
+    }
+
+    let what = format!("kraftlint found no `kafka-storage format` command for {node}");
     Missing::beyond_files(
         what,
         node.anchor,

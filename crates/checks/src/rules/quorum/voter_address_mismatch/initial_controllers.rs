@@ -100,7 +100,7 @@ fn wrong_address(cx: &OneCluster<'_>, link: &Link<'_>, node: &Node) -> Option<Fi
 }
 
 fn is_reached(cx: &OneCluster<'_>, node: &Node) -> bool {
-    cx.links.listed_on(node).iter().any(|link| link.to == Some(node) && matches!(link.way, Way::Reaches(_)))
+    cx.links.listed_on(node).iter().any(|link| link.to == Some(node) && matches!(link.way, Way::Reaches(..)))
 }
 
 /// The node that has the list, if only this entry has the host and the port of its controller listener.

@@ -1,0 +1,53 @@
+//! Why the controller port is open, for the row of a check that holds.
+
+use crate::base::outcome::Subject;
+use crate::base::prelude::*;
+use crate::base::wording::open_port::shared_network;
+use crate::rules::address::published_ports::is_open_without_login;
+use model::links::{Link, Way};
+
+pub(super) fn why_open(cx: &Subject<'_>) -> String {
+    let reason = by_way(cx);
+    if is_open_without_login(cx) {
+        return format!("{reason}; it is open to other hosts without a login (KL244)");
+    }
+    reason
+}
+
+fn by_way(cx: &Subject<'_>) -> String {
+    let links = between_nodes(cx);
+    let numbers = distinct(links.iter().filter_map(|link| link.asked.port()));
+    let has_one_port = numbers.len() == 1;
+    let ports = format!("{} {}", if has_one_port { "port" } else { "ports" }, join_nodes(numbers));
+
+    if cx.is_single_node() {
+        return format!("the node reaches its own controller listener on {ports}");
+    }
+    if links.iter().all(|link| matches!(link.way, Way::Reaches(_, Some(_)))) {
+        let who = if has_one_port { "each controller's host publishes" } else { "the controllers publish" };
+        return format!("{who} {ports}");
+    }
+    if let Some(network) = shared_network(cx, cx.first)
+        && links.iter().all(|link| stays_on_network(cx, link))
+    {
+        return format!("the nodes share {network}, so {ports} need not be published");
+    }
+    let them = if has_one_port { "it" } else { "them" };
+    format!("the controllers listen on {ports}, and nothing in these files blocks {them}")
+}
+
+/// The links from one node to another. If there are none, the entry of a node for itself stands for them.
+fn between_nodes<'m>(cx: &Subject<'m>) -> Vec<&'m Link<'m>> {
+    let mut links = Vec::from_iter(&cx.one.links.listed);
+    if links.iter().any(|link| link.to != Some(link.from)) {
+        links.retain(|link| link.to != Some(link.from));
+    }
+    links
+}
+
+/// Does the link lead from one container to another by the name of that one?
+fn stays_on_network(cx: &Subject<'_>, link: &Link<'_>) -> bool {
+    let resolved = link.asked.host().map(|host| cx.model.resolve(link.from, host));
+    matches!(link.way, Way::Reaches(_, None))
+        && matches!(resolved, Some(Resolved::Node(node)) if node.stack == Stack::Container)
+}
