@@ -48,6 +48,9 @@ const NO_ADDRESS: &str = "the address of the program or command no longer leads 
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    ("KL101-duplicate-node-id/cluster-written-twice", BY_CONTENT),
+    ("KL101-duplicate-node-id/file-beside-containers", BY_CONTENT),
+    ("KL116-voters-differ/started-sample-with-own-data", BY_CONTENT),
     ("KL101-duplicate-node-id/content-broker-waits-with-a-tool", BY_CONTENT),
     ("KL101-duplicate-node-id/content-extends-a-running-broker", BY_CONTENT),
     ("KL101-duplicate-node-id/content-image-named-like-a-tool", BY_CONTENT),

@@ -9,7 +9,7 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use model::{Cluster, Resolved, quorum};
 
-/// The position of the cluster that has a container with this name and controller port, in a folder. `None` if there are several.
+/// The position of the cluster that has a container with this name and controller port, below a folder. `None` if there are several.
 type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
 
 /// Adds each of the `files`, which are in no cluster yet, to that of the container which was selected for it. Returns the others.
@@ -39,7 +39,7 @@ pub(super) fn add_to_containers(
     left_over
 }
 
-/// Moves brokers that have found no controller to the containers beside them that they list. Returns the nodes that were moved.
+/// Moves brokers that have found no controller to the nearest containers that they list. Returns the nodes that were moved.
 pub(super) fn join_brokers(clusters: &mut Vec<Cluster>, model: &Model) -> Vec<NodeRef> {
     if !clusters.iter().any(|cluster| has_only_broker_files(model, cluster)) {
         return Vec::new();
@@ -73,16 +73,21 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> 
     for (position, cluster) in clusters.iter().enumerate() {
         let containers = members(model, cluster).filter(|node| node.process.is_some() && !model.is_pod(node));
         for node in containers.filter(|node| node.is_controller()) {
-            for voter in quorum::addresses(node).unwrap_or_default() {
-                if !address::is_loopback(&voter.host) && model.resolve(node, &voter.host) == Resolved::Own {
-                    let key = (by_name::home(&node.folder), voter.host, voter.port);
-                    let known = by_voter.entry(key).or_insert(Some(position));
-                    *known = known.filter(|known| *known == position);
-                }
+            let Some(voter) = own_voter(model, node) else { continue };
+            for folder in path::upwards(&node.folder) {
+                let known =
+                    by_voter.entry((folder, voter.host.clone(), voter.port)).or_insert(Some(position));
+                *known = known.filter(|known| *known == position);
             }
         }
     }
     by_voter
+}
+
+/// The entry in the list of a container that has its own name.
+fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::Address<'m>> {
+    let is_own = |host: &str| !address::is_loopback(host) && model.resolve(container, host) == Resolved::Own;
+    quorum::addresses(container)?.into_iter().find(|voter| is_own(&voter.host))
 }
 
 /// The cluster that the one at `position` is meant for, if it only has brokers in property files.
@@ -102,10 +107,9 @@ fn home_of_brokers(
     (!containers.any(is_repeated)).then_some(home)
 }
 
-/// The cluster of a voter of the broker, in the broker's own folder or in the one above it.
+/// The cluster of a voter of the broker, in the nearest folder around both.
 fn listed_cluster(broker: &Node, by_voter: &ByVoter<'_>) -> Option<usize> {
-    let own = by_name::home(&broker.folder);
-    for folder in [own, by_name::home(path::parent(own))] {
+    for folder in path::upwards(&broker.folder) {
         for voter in quorum::addresses(broker)? {
             if let Some(found) = by_voter.get(&(folder, voter.host, voter.port)) {
                 return *found;

@@ -109,7 +109,11 @@ fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
 /// The sign of a file whose voters seem to be written for the inside of the project.
 fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>> {
     let voters = quorum::addresses(&file.node)?;
-    if file.is_known_to_run() || project.has_unknown_node {
+    let has_own_host =
+        likeness::hosts(&file.node).next().is_some() && project.called_like(&file.node).is_none();
+    let may_be_for_container =
+        project.has_unknown_node && (!has_own_host || project.mounts_files_beside(file));
+    if file.is_known_to_run() || may_be_for_container {
         return None;
     }
     let containers = Vec::from_iter(voters.iter().filter(|voter| project.has_name(&voter.host)));
