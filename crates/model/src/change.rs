@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::applied::Applied;
 use crate::deployer;
 use crate::node::Node;
-use crate::spares::{is_all_spares, may_be_spare};
+use crate::spares::{is_all_spares, may_be_spare, without_spares};
 use crate::table::{ClusterRef, NodeRef, Table};
-use crate::tables::{Clusters, Model, cluster_of};
+use crate::tables::{Cluster, Clusters, Model, cluster_of};
 use reading::hash::HashMap;
 use reading::source::Sources;
 
@@ -72,7 +72,9 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
     }
     for (at, cluster) in before.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
         let gone = cluster.nodes.iter().filter(|node| is_kept.get(**node) == Some(&false));
-        let gone = gone.map(|node| NodeChange { before: before.model.node(*node), after: None });
+        let gone = gone.filter_map(|node| before.model.node(*node));
+        let gone = gone.filter(|node| !is_leftover(before.model, cluster, node));
+        let gone = gone.map(|node| NodeChange { before: Some(node), after: None });
         match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
             Some(heir) => heir.nodes.extend(gone),
             // Deleting the files that repeat a cluster of containers removes no node.
@@ -83,6 +85,12 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
     all.iter_mut().for_each(|change| forget_files_left_behind(after.model, change));
     all.retain(|change| !is_half_rendered(before.model, after.model, change));
     all
+}
+
+/// A file that may be unused is no node of its own if a container has its id. Steps to remove that id would hit the container.
+fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
+    let has_its_id = |other: &Node| other != node && other.id() == node.id();
+    may_be_spare(model, node) && without_spares(model, cluster).any(has_its_id)
 }
 
 /// The unused copy of a removed container now has an address of its own, but that makes it no new node.

@@ -8,7 +8,7 @@ use knowledge::kafka::address;
 
 /// Do the files show that? Each pod, and each task of a swarm, counts as a machine of its own.
 pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
-    let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+    let nodes = Vec::from_iter(crate::spares::without_spares(model, cluster));
     let Some(first) = nodes.first() else { return false };
     let is_whole = cluster.complete || cluster.declared;
 

@@ -11,7 +11,7 @@ use super::search::{self, Searched};
 use super::table::CHECKS;
 use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
-use super::{deletions, stakes, unfilled, views};
+use super::{deletions, stakes, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -137,6 +137,7 @@ impl<'r> Run<'r> {
         let Run { before: Some(before), settings, loaded, .. } = self else { return Sink::new() };
         let mut of_change = search::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
+        weigh::spares::lower_changes(&mut of_change, &loaded.model);
         health.add_change(&of_change, &loaded.model);
         of_change
     }

@@ -7,7 +7,7 @@
 //! | it is the other form of one machine's container, and differs from it | a variant | all |
 //! | it forms a whole cluster with other such files | a node of that second cluster, in doubt | at most warnings |
 //! | it repeats one container, at its address | a copy | none; the note says which compared values differ |
-//! | it is a backup, test data or part of another project | a spare | none |
+//! | it is a backup, test data, part of another project or left out of a `[[cluster]]` | a spare | none |
 //! | it shares a voter with containers, and has an address of its own | a node of their cluster, in doubt | at most warnings |
 
 use super::projects::Projects;
@@ -17,6 +17,7 @@ use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use model::{doubts, project_of, quorum};
+use reading::source::Kind;
 
 /// The group in which the files of a cluster that also runs in containers stay among themselves.
 pub(super) const WITHOUT_CONTAINERS: &str = "without containers";
@@ -29,7 +30,7 @@ pub(super) fn decide<'s>(
 ) -> Vec<(&'s Server, Verdict)> {
     let projects = Projects::of(model, &reader.sources);
     let unused = find_unused(reader, model, &projects, files);
-    let in_second_cluster = second_clusters(&projects, &unused);
+    let in_second_cluster = second_clusters(reader, &projects, &unused);
 
     let mut verdicts = Vec::new();
     for Unused { file, sign } in unused {
@@ -44,7 +45,7 @@ pub(super) fn decide<'s>(
             Sign::Twin(container) => {
                 Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
             }
-            Sign::ListsContainers => with_voters_of_containers(&projects, file).unwrap_or_else(spare),
+            Sign::ListsContainers => with_voters_of_containers(reader, &projects, file).unwrap_or_else(spare),
         };
         verdicts.push((file, verdict));
     }
@@ -56,7 +57,11 @@ fn spare() -> Verdict {
 }
 
 /// The files that repeat several containers of one cluster, and have all of its controllers.
-fn second_clusters(projects: &Projects<'_>, unused: &[Unused<'_, '_>]) -> HashSet<FileId> {
+fn second_clusters(
+    reader: &Reader<'_>,
+    projects: &Projects<'_>,
+    unused: &[Unused<'_, '_>],
+) -> HashSet<FileId> {
     let mut by_cluster = Groups::default();
     for &Unused { file, sign } in unused {
         let (container, project) = match sign {
@@ -64,7 +69,7 @@ fn second_clusters(projects: &Projects<'_>, unused: &[Unused<'_, '_>]) -> HashSe
             Sign::Twin(container) => (container, None),
             _ => continue,
         };
-        if !projects.is_foreign(file, container) {
+        if !is_foreign(reader, projects, file, container) {
             by_cluster.add((project, likeness::coordinator(container)), (file, container));
         }
     }
@@ -81,7 +86,7 @@ fn second_clusters(projects: &Projects<'_>, unused: &[Unused<'_, '_>]) -> HashSe
 }
 
 /// The last three rows of the table. `None` for a spare.
-fn with_voters_of_containers(projects: &Projects<'_>, file: &Server) -> Option<Verdict> {
+fn with_voters_of_containers(reader: &Reader<'_>, projects: &Projects<'_>, file: &Server) -> Option<Verdict> {
     // Stages have the same voters, and the file can only be in one of them.
     let peers = projects.sharing_voter(file).into_iter();
     let peer = peers.min_by_key(|peer| differing_keys(&file.node, peer).len())?;
@@ -89,10 +94,32 @@ fn with_voters_of_containers(projects: &Projects<'_>, file: &Server) -> Option<V
     if let Some(container) = repeated_container(projects, file, peer) {
         return Some(unused_copy(file, container));
     }
-    if projects.is_foreign(file, peer) {
+    if is_foreign(reader, projects, file, peer) || is_left_out_by_user(reader, file, peer) {
         return None;
     }
     Some(Verdict::InClusterOf(peer.process?))
+}
+
+/// Whether the way from a container to the file shows that it is a backup, test data or part of another project.
+fn is_foreign(reader: &Reader<'_>, projects: &Projects<'_>, file: &Server, container: &Node) -> bool {
+    let common = path::common(file.folder(), &container.folder);
+    let mut between = path::upwards(file.folder()).take_while(|folder| folder.len() > common.len());
+    file.suspicion.is_some()
+        || file.path.strip_prefix(common).is_some_and(by_name::is_for_tests)
+        || between.any(|folder| projects.has_folder(folder) || has_build_file(reader, folder))
+}
+
+fn has_build_file(reader: &Reader<'_>, folder: &str) -> bool {
+    by_name::BUILD_FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
+}
+
+/// Whether a `[[cluster]]` lists the container, but not the file.
+fn is_left_out_by_user(reader: &Reader<'_>, file: &Server, container: &Node) -> bool {
+    let lists = |paths: &[String], name: &str| paths.iter().any(|listed| path::is_below(name, listed));
+    reader.options.clusters.iter().any(|cluster| {
+        container.files.iter().any(|own| lists(&cluster.paths, reader.sources.name(*own)))
+            && !lists(&cluster.paths, &file.path)
+    })
 }
 
 /// The container beside `peer` whose address the file has. Without an address, the id decides.

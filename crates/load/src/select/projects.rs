@@ -156,13 +156,9 @@ impl<'m> Projects<'m> {
         self.all.get(&project_of(container)?)
     }
 
-    /// Whether the way from a container to the file shows that it is a backup, test data or part of another project.
-    pub(super) fn is_foreign(&self, file: &Server, container: &Node) -> bool {
-        let common = path::common(file.folder(), &container.folder);
-        let mut between = path::upwards(file.folder()).take_while(|folder| folder.len() > common.len());
-        file.suspicion.is_some()
-            || between.any(|folder| self.folders.contains(folder))
-            || file.path.strip_prefix(common).is_some_and(by_name::is_for_tests)
+    /// Whether any deployment is in this folder.
+    pub(super) fn has_folder(&self, folder: &str) -> bool {
+        self.folders.contains(folder)
     }
 
     /// The container in the project's folder that advertises an address of `node`.

@@ -5,7 +5,7 @@
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
-mod spares;
+pub(super) mod spares;
 mod stages;
 mod unset;
 

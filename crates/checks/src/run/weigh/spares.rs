@@ -1,4 +1,4 @@
-//! A fault that the other nodes have among themselves stays as certain as it is without a file that may be unused.
+//! Which findings rest on a property file that may be unused. A fault that the other nodes have among themselves does not.
 
 use crate::base::prelude::*;
 use model::spares::may_be_spare;
@@ -12,6 +12,20 @@ pub(super) fn needs_spare(finding: &Finding, model: &Model) -> bool {
     }
     let have_one_id = finding.code == Code::KL101;
     !have_one_id && finding.keys.iter().all(|key| have_one_value(&certain, key))
+}
+
+/// Makes warnings of the errors about a change that only concerns such files.
+pub(crate) fn lower_changes(found: &mut [Finding], model: &Model) {
+    for finding in found.iter_mut().filter(|finding| finding.severity == Severity::Error) {
+        let mut nodes = finding.nodes.iter().filter_map(|at| model.node(*at)).peekable();
+        if nodes.peek().is_some() && nodes.all(|node| may_be_spare(model, node)) {
+            finding.severity = Severity::Warning;
+            finding.advice.push(
+                "This assumes that a node has run with this file. If none has, there is nothing to do."
+                    .into(),
+            );
+        }
+    }
 }
 
 fn have_one_value(nodes: &[&Node], key: &str) -> bool {

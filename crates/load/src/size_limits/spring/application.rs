@@ -1,6 +1,6 @@
 //! The files of a Spring application, the ways in which it is started, and the values that it has then.
 
-use super::launch::{Launch, last_value, profiles_of_container};
+use super::launch::{Launch, is_chosen_elsewhere, last_value, profiles_of_container};
 use crate::shared::framework::{self, Application};
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
@@ -66,6 +66,8 @@ pub(crate) fn read(
         model.processes().filter(|(_, process)| !profiles_of_container(process).is_empty());
     let are_all_built = with_profiles.all(|(at, _)| builds.of(at).is_some());
 
+    let files_decide = are_all_built && !is_chosen_elsewhere(reader, model);
+
     let mut applications = HashMap::default();
     for (folder, mut names) in by_folder {
         // A property file wins over YAML.
@@ -80,7 +82,7 @@ pub(crate) fn read(
                 application.add_run(Some(at), Launch::of(reader, process, build));
             }
         }
-        if are_all_built && (around.is_empty() || !application.runs.is_empty()) {
+        if files_decide && (around.is_empty() || !application.runs.is_empty()) {
             application.add_run(None, Launch::default());
         }
         applications.insert(folder, application);

@@ -3,8 +3,10 @@
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::program::Entry;
+use crate::shared::reader::has_any;
 use knowledge::neighbour::variables::bare;
 use reading::compose::Build;
+use reading::source::role_of;
 use reading::words::starts_with_any;
 
 const ACTIVE: &str = "spring.profiles.active";
@@ -102,6 +104,27 @@ impl Launch {
 pub(crate) fn profiles_of_container(process: &Process) -> Vec<&str> {
     let list = process.variable("SPRING_PROFILES_ACTIVE").and_then(|variable| variable.value.as_ref());
     list.into_iter().flat_map(|list| list.as_str().split(',')).map(str::trim).collect()
+}
+
+/// Whether a file that was not followed, such as a script or a unit, may turn on other profiles than an application's own files.
+pub(super) fn is_chosen_elsewhere(reader: &Reader<'_>, model: &Model) -> bool {
+    const SIGNS: [&str; 3] = [ACTIVE, "SPRING_PROFILES_ACTIVE", "spring-boot.run.profiles"];
+    let mut followed = HashSet::default();
+    for (_, process) in model.processes() {
+        let variable = process.variable("SPRING_PROFILES_ACTIVE");
+        followed.extend(variable.map(|variable| reader.sources.name(variable.name.span().file)));
+    }
+
+    let mut others = reader.files.listed(&may_start_application);
+    others.retain(|file| {
+        !followed.contains(file.as_str()) && !by_name::is_for_tests(reader.names.below_root(file))
+    });
+    others.iter().any(|file| reader.content(file).is_ok_and(|content| has_any(content.bytes(), &SIGNS)))
+}
+
+fn may_start_application(name: &str) -> bool {
+    let is_read = role_of(name).is_some() && !name.starts_with("application");
+    is_read || by_name::has_commands(name) || by_name::is_env_file(name) || by_name::is_for_other_tool(name)
 }
 
 /// The value that wins for a key in any of its spellings.
