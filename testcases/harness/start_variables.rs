@@ -57,7 +57,7 @@ const PRINTED: &[(&str, &str, &str)] = &[
     ("up.sh", "HOST=kafka DC up -d", "HOST=kafka DC"),
     ("up.sh", "DOCKER_CONTEXT=prod DC up -d", "DOCKER_CONTEXT=prod DC"),
     ("up.sh", "COMPOSE_PROJECT_NAME=live DIR=prod DC up -d", "DIR=prod DC -p live"),
-    ("up.sh", "env COMPOSE_PROJECT_NAME=live DC up -d", "COMPOSE_PROJECT_NAME=live DC"),
+    ("up.sh", "env COMPOSE_PROJECT_NAME=live DC up -d", "DC -p live"),
     ("up.sh", "COMPOSE_FILE=compose.yml DC up -d", "DC -f compose.yml"),
     ("up.sh", "COMPOSE_PROFILES=ui DC up -d", "DC --profile ui"),
     ("up.sh", "DC --profile ui up -d", "DC --profile ui"),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::host::script_files;
+use crate::shared::known_starts;
 use crate::shared::prelude::*;
 use model::Platform;
 use model::commands::Origin;
@@ -20,10 +20,10 @@ const SIGNS: [&[&str]; 5] = [
 const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let (all, projects) = (list(reader, model), script_files::projects(model, &reader.sources));
-    let jobs = all.iter().filter(|(origin, _)| *origin == Origin::Job);
-    let starts =
-        jobs.flat_map(|(_, script)| script_files::starts(reader, model, &projects, script)).collect();
+    let all = list(reader, model);
+    let in_jobs =
+        known_starts::find(reader, model).into_iter().filter(|(_, call, _)| call.origin == Origin::Job);
+    let starts = in_jobs.map(|(.., start)| start).collect();
 
     let inferred = Inferred::of_mut(model);
     (inferred.commands, inferred.starts_in_jobs) = (all, starts);

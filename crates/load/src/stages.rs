@@ -102,11 +102,12 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     handling::find_erasures_at_start(&mut model);
     if options.is_compared {
-        project_names::add(&reader, &mut model, &clusters, &found.files);
+        let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
+        platform::launch::add_deploys(&mut reader, &mut model, &on_hosts);
         handling::collect(&reader, &mut model, &manifests.objects);
     }
     // The commands that start a project on a host are only known once it has its name.
-    start_environments::add(&reader, &mut model, &found.files);
+    start_environments::add(&reader, &mut model);
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
         // No rule reads the inputs, and no file that is only among them becomes a source.

@@ -58,13 +58,13 @@ pub use keytool::Certificate;
 pub(crate) use paths::has_extension;
 pub use paths::{fits, may_be_same, may_hold_settings};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
-pub use programs::{installs, is_utility, only_waits, unread_wrapper};
+pub use programs::{installs, is_kafka_tool, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
 pub use unit::{script as unit_script, settings as unit_lines};
-pub use wrapper::{called_script, is_shell};
+pub use wrapper::{bare as without_wrappers, called_script, is_shell};
 pub use writes::Created;
 
 use std::ops::Range;
@@ -121,6 +121,8 @@ pub struct Command {
     output: Output,
     /// How many `$(…)` are around it.
     substitutions: u32,
+    /// See [`subshells_of`].
+    subshells: Vec<u32>,
     /// It only shows text to a person.
     is_message: bool,
     /// Those of its words that make up the commands which it starts.
@@ -473,6 +475,13 @@ pub fn ends_well(command: &Command) -> bool {
 /// The name of the function in whose body a command is.
 pub fn function_of(command: &Command) -> Option<&str> {
     command.function.as_deref()
+}
+
+/// The shells around a command that its script has started, each with a number of its own, the innermost last.
+///
+/// `( … )`, `$( … )`, `sh -c` and `ssh` start one. Its folder and its variables end with it.
+pub fn subshells_of(command: &Command) -> &[u32] {
+    &command.subshells
 }
 
 /// Does the shell go on without waiting for this command?

@@ -132,7 +132,7 @@ pub fn installs(name: &str) -> bool {
 }
 
 /// Is it in Kafka's `bin`?
-pub(super) fn is_kafka_tool(name: &str) -> bool {
+pub fn is_kafka_tool(name: &str) -> bool {
     KAFKA_TOOLS.contains(name.trim_end_matches(".sh").trim_end_matches(".bat"))
 }
 

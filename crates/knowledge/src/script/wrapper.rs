@@ -108,7 +108,7 @@ impl<'w> ShellCall<'w> {
 }
 
 /// `words` without commands that only start another one in the same place: `sudo`, `exec`, `env A=b` …
-pub(super) fn bare(mut words: &[Word]) -> &[Word] {
+pub fn bare(mut words: &[Word]) -> &[Word] {
     while let Some((first, rest)) = words.split_first() {
         let takes_value: &[&str] = match program(&first.text) {
             "sudo" => &["-u", "--user", "-g", "--group", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
@@ -121,6 +121,9 @@ pub(super) fn bare(mut words: &[Word]) -> &[Word] {
             "busybox" | "dumb-init" | "tini" => &[],
             "env" => &["-u", "-C", "-S"],
             "nice" => &["-n"],
+            "ionice" => &["-c", "-n", "-p"],
+            "stdbuf" => &["-e", "-i", "-o"],
+            "sshpass" => &["-P", "-d", "-f", "-p"],
             "timeout" => &["-s", "-k"],
             "gosu" | "su-exec" => &[],
             _ => return words,

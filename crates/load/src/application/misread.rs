@@ -2,9 +2,9 @@
 
 use super::code;
 use super::mounted_settings::is_settings;
-use crate::shared::commands::leaves_folder;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::resolved::stays_in_folder;
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
 use model::{ForeignSetting, Misnamed};
@@ -90,7 +90,7 @@ fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSettin
         |command: &&Command| command.words.first().is_some_and(|word| is_kcat(word.text.as_str()));
     let (calls, others): (Vec<&Command>, Vec<&Command>) = script.commands.iter().partition(runs_kcat);
     // Another command may change the folder, or the file.
-    let stays = !others.iter().copied().any(leaves_folder);
+    let stays = stays_in_folder(&script);
     let named =
         others.iter().flat_map(|other| other.words.iter().map(|word| &word.text).chain(&other.writes));
     let touched: HashSet<&str> = named.map(|word| path::file_name(word.as_str())).collect();

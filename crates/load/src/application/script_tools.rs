@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::clients;
 use crate::shared::addresses::is_local;
-use crate::shared::commands::leaves_folder;
 use crate::shared::prelude::*;
+use crate::shared::resolved::stays_in_folder;
 use crate::shared::search::Search;
 use crate::shared::setups::Setups;
 use crate::shared::tool_settings;
@@ -64,7 +64,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     for (script, starts_containers) in scripts {
         let (code, path) = (reader.code(script.file), reader.sources.name(script.file).to_owned());
         let (name, folder) = (reader.names.below_root(&path), path::parent(&path));
-        let (calls, stays) = (script.actions.calls(), !script.actions.commands.iter().any(leaves_folder));
+        let (calls, stays) = (script.actions.calls(), stays_in_folder(&script.actions));
         let mut bootstrap = of_tool(&calls, starts_containers);
         if bootstrap.is_none() && starts_containers {
             bootstrap = of_application(&script.actions);

@@ -8,7 +8,6 @@ use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
 use reading::text::Holes as _;
-use reading::words::is_listed;
 
 /// Reads the container's entrypoint and command.
 pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
@@ -156,23 +155,14 @@ fn of_command(container: &Container<'_>, command: &Command) -> Program {
         // Its file has the address that it connects to, which is usually that of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
         "cub" if !command.has_word("kafka-ready") => Program::Idle,
-        _ if is_listed(name, CLIENTS) => Program::Client,
+        "kafka-rest-start"
+        | "kafka-rest-stop"
+        | "kafka-server-start"
+        | "kafka-server-stop"
+        | "zookeeper-server-stop" => Program::Unknown,
+        "cub" | "kafkacat" | "kcat" | "trogdor" => Program::Client,
+        _ if script::is_kafka_tool(name) => Program::Client,
         _ if script::is_utility(file) => Program::Idle,
         _ => Program::Unknown,
     }
 }
-
-/// Programs that connect to Kafka, by name without `.sh`: those in its `bin`, and Confluent's.
-const CLIENTS: &str = "\
-    connect-distributed connect-plugin-path connect-standalone cub kafka-acls \
-    kafka-avro-console-consumer kafka-avro-console-producer kafka-broker-api-versions \
-    kafka-client-metrics kafka-cluster kafka-configs kafka-console-consumer kafka-console-producer \
-    kafka-console-share-consumer kafka-consumer-groups kafka-consumer-perf-test kafka-delegation-tokens \
-    kafka-delete-records kafka-dump-log kafka-e2e-latency kafka-features kafka-get-offsets kafka-groups \
-    kafka-jmx kafka-json-schema-console-consumer kafka-json-schema-console-producer \
-    kafka-leader-election kafka-log-dirs kafka-metadata-quorum kafka-metadata-shell \
-    kafka-producer-perf-test kafka-protobuf-console-consumer kafka-protobuf-console-producer \
-    kafka-reassign-partitions kafka-replica-verification kafka-run-class kafka-share-consumer-perf-test \
-    kafka-share-groups kafka-streams-application-reset kafka-streams-groups kafka-topics \
-    kafka-transactions kafka-verifiable-consumer kafka-verifiable-producer kafkacat kcat trogdor \
-    zookeeper-server-start zookeeper-shell zookeeper-security-migration";

@@ -15,7 +15,7 @@ mod other_commands;
 mod pieces;
 mod property_files;
 mod rendered_scripts;
-pub(crate) mod script_files;
+mod script_files;
 mod scripts;
 mod shared_files;
 mod spring_boot;

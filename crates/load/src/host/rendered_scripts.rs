@@ -1,6 +1,6 @@
 //! The topics and tools in the scripts and commands that were filled in for a host.
 
-use super::script_files::{self, Projects};
+use super::script_files;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::rendered::HostScript;
@@ -18,7 +18,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostSc
 
         // The rules about the form of a script do not apply to a task, which may have no shell.
         let is_file = script.task.is_none();
-        model.scripts.push(script_files::read(reader, model, &Projects::default(), script.file, is_file));
+        model.scripts.push(script_files::read(reader, script.file, Vec::new(), is_file));
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{installs, script_files};
 use crate::platform::ansible;
 use crate::shared::commands::{Commands, ScriptFile};
+use crate::shared::known_starts;
 use crate::shared::prelude::*;
 use crate::shared::{cloud_init, pipelines};
 use knowledge::script::Shell;
@@ -18,7 +19,10 @@ pub(crate) fn scripts(
     formats: Vec<ScriptFile>,
 ) -> Vec<ScriptFile> {
     let mut out = formats;
-    let projects = script_files::projects(model, &reader.sources);
+    let mut starts: HashMap<FileId, Vec<model::Start>> = HashMap::default();
+    for (file, _, start) in known_starts::find(reader, model) {
+        starts.entry(file).or_default().push(start);
+    }
     // A script that fills in one of these has its nodes already.
     let templates =
         model.nodes.iter().filter(|node| node.host.is_some()).filter_map(|node| node.files.first());
@@ -50,7 +54,12 @@ pub(crate) fn scripts(
         script.possible_edits = possible;
         let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
         reader.log.note(&candidate.path, speaks, what);
-        model.scripts.push(script_files::read(reader, model, &projects, *file, speaks));
+        model.scripts.push(script_files::read(
+            reader,
+            *file,
+            starts.remove(file).unwrap_or_default(),
+            speaks,
+        ));
         if !speaks {
             let matters = !script.possible_edits.is_empty() || !script.scram_users.is_empty();
             out.extend(matters.then_some(ScriptFile { folder, script }));
@@ -67,12 +76,12 @@ pub(crate) fn scripts(
         out.push(ScriptFile { folder, script });
     }
     for unit in &reader.rendered_units {
-        model.scripts.push(script_files::read(reader, model, &projects, *unit, true));
+        model.scripts.push(script_files::read(reader, *unit, Vec::new(), true));
     }
     let is_outside =
         |file: &FileId| by_name::is_shell(reader.sources.file(*file)) && model.scripts.get(*file).is_none();
     for file in distinct(reader.in_containers.iter().copied().filter(is_outside)) {
-        model.scripts.push(script_files::read(reader, model, &projects, file, false));
+        model.scripts.push(script_files::read(reader, file, Vec::new(), false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         out.extend(of_pipeline(reader, model, &candidate.path, *file));

@@ -1,6 +1,7 @@
 //! The commands that leave all nodes alone: they are for other services, or only add a topic.
 
 use crate::shared::prelude::*;
+use crate::shared::resolved::BareCommand;
 use reading::compose::CommandLine;
 use reading::text::HOLE;
 
@@ -36,7 +37,7 @@ impl<'m> Harmless<'m> {
     }
 
     pub(super) fn has_command(&self, command: &Command) -> bool {
-        let words = Vec::from_iter(command.texts());
+        let words = BareCommand::of(command).texts();
         match CommandLine::of(&words).and_then(|line| words.get(line.verb..)?.split_first()) {
             // In some releases of Compose, `down -v api` removes all volumes.
             Some((&"down", _)) => false,

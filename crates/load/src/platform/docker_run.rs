@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use super::builds::{Builds, ByFolder, own_images};
 use super::docker;
-use crate::shared::commands::leaves_folder;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use crate::shared::resolved::stays_in_folder;
 use crate::shared::routines::Routine;
 use crate::shared::{cloud_init, pipelines};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
@@ -222,11 +222,12 @@ fn create_bridge(project: &mut Project, command: &Command) {
 /// Does the script use the file as it is, and where it is?
 fn is_untouched(script: &Script, file: &Text) -> bool {
     let is_it = |text: &str| path::file_name(text) == path::file_name(file.as_str());
-    script.commands.iter().all(|command| {
-        let reads = command.texts().any(|word| word.starts_with("--env-file"));
-        let writes = command.writes.iter().map(Text::as_str).any(is_it);
-        !leaves_folder(command) && !writes && (reads || !command.texts().any(is_it))
-    })
+    stays_in_folder(script)
+        && script.commands.iter().all(|command| {
+            let reads = command.texts().any(|word| word.starts_with("--env-file"));
+            let writes = command.writes.iter().map(Text::as_str).any(is_it);
+            !writes && (reads || !command.texts().any(is_it))
+        })
 }
 
 /// Adds the variables of `--env-file`, if all of these files are here. Docker takes each line as it is, and `--env` overrides it.

@@ -49,7 +49,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let rest = Vec::from_iter(
         files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
     );
-    let commands = launch::commands(reader, &rest);
+    let commands = launch::list_calls(reader, &rest);
     let mut projects = compose::projects(reader, &rest, commands);
     let of_env_files = env_files::read(reader, &mut projects, &rest);
     templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
@@ -60,7 +60,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
         .for_each(|(file, what)| note(reader, file, what));
     compose::add(reader, &mut model, projects);
     machines.add_to(reader, &mut model);
-    launch::read(reader, &mut model, &rest);
+    launch::read(reader, &mut model);
 
     let mut used = model.files_of_deployments();
     used.extend(&templates);

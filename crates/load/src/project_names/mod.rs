@@ -8,14 +8,14 @@ mod sites;
 
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
-use model::Clusters;
 use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site};
 use model::stage::Stages;
+use model::{Clusters, DeploymentRef};
 use reading::compose::{Start, is_default_file, name_from_folder};
 use reading::text::{HOLE, fits};
-use scripts::{Scripts, Transfer};
+use scripts::{CallOnHost, Scripts, Transfer};
 
 /// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
 const SEALS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAULT"];
@@ -29,15 +29,16 @@ struct Project<'p, 'r> {
     copies: &'p [Transfer],
 }
 
+/// Returns the first files of the projects that each call of Compose runs on a host, by the place of its verb.
 pub(crate) fn add(
     reader: &Reader<'_>,
     model: &mut Model,
     clusters: &Clusters,
     files: &[(Candidate, FileId)],
-) {
+) -> HashMap<Span, Vec<FileId>> {
     let launches = &Inferred::of(model).launches;
     if launches.is_empty() {
-        return;
+        return HashMap::default();
     }
     let scripts = Scripts::read(reader, model, files);
     let sites = sites::find(&reader.sources, model, clusters, &scripts);
@@ -47,6 +48,7 @@ pub(crate) fn add(
     for (at, launch) in launches.iter().filter(|(at, _)| model.nodes_of(**at).next().is_some()) {
         let Some(deployment) = model.deployments.get(*at) else { continue };
         let mut on_hosts = sites.get(at).cloned().unwrap_or_default();
+        on_hosts.retain(|one| one.is_up);
         let stages = Stages::of(model);
         if let Some(starts) =
             stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some())
@@ -74,6 +76,21 @@ pub(crate) fn add(
     for (at, places) in commands {
         inferred.launches.entry(at).or_default().own_commands = places;
     }
+    projects_by_call(model, &sites)
+}
+
+fn projects_by_call(
+    model: &Model,
+    sites: &HashMap<DeploymentRef, Vec<&CallOnHost>>,
+) -> HashMap<Span, Vec<FileId>> {
+    let mut by_call = Groups::default();
+    for (at, calls) in sites {
+        let Some(first) = model.deployments.get(*at).and_then(|project| project.files.first()) else {
+            continue;
+        };
+        calls.iter().for_each(|call| by_call.add(call.place, *first));
+    }
+    by_call.into_iter().map(|(place, files)| (place, distinct(files))).collect()
 }
 
 fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {

@@ -2,8 +2,9 @@
 //!
 //! Without a copy, the path on the host must end in the same folder as in git, unless a unit or a `git pull` shows a checkout.
 
-use super::scripts::{Scripts, StartOnHost, Transfer, resolve};
+use super::scripts::{CallOnHost, Scripts, Transfer};
 use crate::shared::prelude::*;
+use crate::shared::resolved::path_on_host;
 use model::project_name::Site;
 use model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use reading::budget::Budget;
@@ -31,13 +32,13 @@ pub(super) fn find<'s>(
     model: &Model,
     clusters: &Clusters,
     scripts: &'s Scripts,
-) -> HashMap<DeploymentRef, Vec<&'s StartOnHost>> {
+) -> HashMap<DeploymentRef, Vec<&'s CallOnHost>> {
     let budget = Budget::default();
     let projects = Projects { all: projects(sources, model, clusters), sources, budget: &budget };
 
-    let mut sites: HashMap<DeploymentRef, Vec<&StartOnHost>> = HashMap::default();
+    let mut sites: HashMap<DeploymentRef, Vec<&CallOnHost>> = HashMap::default();
     let search = budget.part(|| {
-        for start in scripts.starts.iter().take_while(|_| budget.spend(scripts.copies.len())) {
+        for start in scripts.calls.iter().take_while(|_| budget.spend(scripts.copies.len())) {
             for project in projects.started_by(start.script, &start.site, scripts) {
                 sites.entry(project.at).or_default().push(start);
             }
@@ -69,7 +70,7 @@ fn projects(sources: &Sources, model: &Model, clusters: &Clusters) -> Vec<Projec
 impl Projects<'_> {
     fn started_by(&self, script: FileId, site: &Site, scripts: &Scripts) -> Vec<&Project> {
         let file = match site.values("-f").next() {
-            Some(file) => with_default_name(&resolve(&site.working_directory, file)),
+            Some(file) => with_default_name(&path_on_host(&site.working_directory, file)),
             None => path::child(&site.folder, DEFAULT_FILE),
         };
 

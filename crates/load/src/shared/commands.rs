@@ -98,11 +98,6 @@ fn altered_topics(script: &Script) -> Vec<CreateTopic> {
     out
 }
 
-/// Does it change to another folder than that of its script, `cd "$(dirname "$0")"`?
-pub(crate) fn leaves_folder(command: &script::Command) -> bool {
-    matches!(command.words.as_slice(), [program, folder] if matches!(program.text.as_str(), "cd" | "pushd") && !folder.text.slice().is_all_hole())
-}
-
 /// The cluster id of a format command, if it has one.
 pub(crate) fn cluster_id(format: &Format) -> Option<ClusterId> {
     let (value, span) = match format.cluster_id.as_ref()? {

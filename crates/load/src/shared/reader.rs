@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::assumed::Assumed;
 use super::code;
+use super::compose_calls::RoutineCalls;
 use super::delivery::Delivery;
 use super::log::Log;
 use super::names::Names;
@@ -46,6 +47,8 @@ pub(crate) struct Reader<'a> {
     whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     pub(crate) assumed: Assumed,
     routines: RefCell<HashMap<FileId, Rc<[Routine]>>>,
+    /// The routines that may lead to Compose, with their calls of it.
+    pub(crate) calls: Rc<[RoutineCalls]>,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
     /// Shell files that were read as the env file of a host.
@@ -85,6 +88,7 @@ impl<'a> Reader<'a> {
             whole_scripts: RefCell::default(),
             assumed: Assumed::default(),
             routines: RefCell::default(),
+            calls: Rc::new([]),
             in_containers: HashSet::default(),
             sourced: HashSet::default(),
             drop_ins: DropIns::default(),
@@ -200,7 +204,7 @@ impl<'a> Reader<'a> {
             (Role::Script, Origin::Target) => {
                 routines::targets(sources, file, &self.script(file), &self.code(file))
             }
-            (Role::Script, Origin::Unit) => vec![routines::unit(sources, file, self.script(file))],
+            (Role::Script, Origin::Unit) => vec![routines::unit(sources, file, &self.script(file))],
             (Role::Script, _) => vec![routines::whole(sources, file, self.script(file))],
             _ => Vec::new(),
         };

@@ -36,8 +36,6 @@ pub(crate) struct Routine {
 pub(crate) struct Shell {
     pub(crate) origin: Origin,
     pub(crate) folder: String,
-    /// The value of `COMPOSE_PROJECT_NAME` at its start.
-    pub(crate) project_name: Option<String>,
     /// It only runs under a condition of its pipeline.
     pub(crate) is_optional: bool,
     /// An action such as `appleboy/ssh-action` runs it on a `host`.
@@ -107,6 +105,11 @@ impl Shell {
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
         self.steps.iter().flat_map(|step| &step.script().commands)
     }
+
+    /// Does it have a function of this name?
+    pub(crate) fn defines(&self, name: &str) -> bool {
+        self.steps.iter().any(|step| step.script().functions.contains(name))
+    }
 }
 
 /// What a routine seems to be for.
@@ -171,13 +174,12 @@ pub(super) fn whole(sources: &Sources, file: FileId, script: Arc<Script>) -> Rou
 }
 
 /// What a restart of the unit runs.
-pub(super) fn unit(sources: &Sources, file: FileId, script: Arc<Script>) -> Routine {
-    let name = script.exports().find(|(name, _)| name.as_str() == PROJECT_NAME);
-    let mut shell = Shell {
-        origin: Origin::Unit,
-        project_name: name.map(|(_, value)| value.to_string()),
-        ..Shell::default()
-    };
+pub(super) fn unit(sources: &Sources, file: FileId, script: &Script) -> Routine {
+    // All commands get the variables, also those that stop the unit.
+    let sets_variables = |command: &Command| command.is_export || command.program() == ".";
+    let (variables, starts) = script.commands.iter().cloned().partition(sets_variables);
+    let step = |commands| Step::of(Script { commands, ..Script::default() });
+    let mut shell = Shell { origin: Origin::Unit, steps: vec![step(variables)], ..Shell::default() };
 
     for (key, value) in script::unit_settings(file, sources.file(file).bytes()) {
         match key.as_str() {
@@ -186,12 +188,11 @@ pub(super) fn unit(sources: &Sources, file: FileId, script: Arc<Script>) -> Rout
             _ => {}
         }
     }
-    shell.steps.push(Step::of(script));
+    shell.steps.push(step(starts));
     Routine { shells: vec![shell], ..Routine::new(sources, file, "", Purpose::Deploy) }
 }
 
-pub(super) fn targets(sources: &Sources, file: FileId, script: &Script, code: &Text) -> Vec<Routine> {
-    let project_name = code.as_str().lines().find_map(exported_name);
+pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &Text) -> Vec<Routine> {
     let mut commands = script.commands.iter().peekable();
     // The other words may come from a variable further up.
     let last_byte = |command: &Command| command.words.iter().map(|word| word.span.range().end).max();
@@ -219,8 +220,7 @@ pub(super) fn targets(sources: &Sources, file: FileId, script: &Script, code: &T
         while let Some(command) = commands.next_if(|command| last_byte(command) <= Some(end)) {
             own.commands.push(command.clone());
         }
-        let (project_name, steps) = (project_name.clone(), vec![Step::of(own)]);
-        target.shells.push(Shell { origin: Origin::Target, project_name, steps, ..Shell::default() });
+        target.shells.push(Shell { origin: Origin::Target, steps: vec![Step::of(own)], ..Shell::default() });
     }
     targets
 }
@@ -231,17 +231,6 @@ fn rule(line: &str) -> Option<(&str, &str)> {
         return None;
     }
     line.split_once(':').map(|(name, needs)| (name.trim(), needs))
-}
-
-/// The value that a command gives to `COMPOSE_PROJECT_NAME`.
-pub(crate) fn assigned_name(command: &Command) -> Option<String> {
-    let (_, value) = command.assignments.iter().find(|(name, _)| name.as_str() == PROJECT_NAME)?;
-    Some(value.to_string())
-}
-
-fn exported_name(line: &str) -> Option<String> {
-    let (_, value) = line.strip_prefix("export ")?.strip_prefix(PROJECT_NAME)?.split_once('=')?;
-    Some(value.trim().replace('$', &HOLE.to_string()))
 }
 
 /// The jobs of each document, and one routine for all of its other commands.
@@ -345,12 +334,6 @@ fn inside(tree: &Tree, node: NodeId, outer: &Shell) -> Shell {
         Some(text.replace('$', &HOLE.to_string()))
     };
     let folder = first(&[&["working-directory"], &["defaults", "run", "working-directory"], &["dir"]]);
-    let name = first(&[&["env", PROJECT_NAME], &["variables", PROJECT_NAME]]);
 
-    Shell {
-        folder: folder.unwrap_or_else(|| outer.folder.clone()),
-        project_name: name.or_else(|| outer.project_name.clone()),
-        origin: outer.origin,
-        ..Shell::default()
-    }
+    Shell { folder: folder.unwrap_or_else(|| outer.folder.clone()), origin: outer.origin, ..Shell::default() }
 }

@@ -1,14 +1,11 @@
 //! Works out which variables and profiles each start gives to a Compose project with nodes, for the commands that kraftlint prints.
 
 mod collector;
-mod inherited;
 mod routes;
 mod uses;
 
-use std::rc::Rc;
-
+use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::routines::Routine;
 use collector::Collector;
 use model::inferred::Inferred;
 use model::stage::Stages;
@@ -27,17 +24,13 @@ struct Project<'p, 'r> {
     uses: Uses,
 }
 
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
+pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let started =
         Vec::from_iter(model.deployments.refs().filter(|at| may_have_variables(reader, model, *at)));
     if started.is_empty() {
         return;
     }
-    let routines = routines_in(reader, model, files);
-    let mut routes = Routes::default();
-    for (role, of_file) in &routines {
-        of_file.iter().for_each(|routine| routes.add(&reader.sources, *role, routine));
-    }
+    let routes = Routes::new(&reader.calls);
 
     let mut all = HashMap::default();
     for at in started {
@@ -79,22 +72,6 @@ fn commands(model: &Model, at: DeploymentRef) -> Vec<Span> {
     distinct(of_starts.filter_map(|start| start.place).chain(of_launch.copied()))
 }
 
-fn routines_in(
-    reader: &Reader<'_>,
-    model: &Model,
-    files: &[(Candidate, FileId)],
-) -> Vec<(Role, Rc<[Routine]>)> {
-    let (words, of_projects) =
-        (crate::platform::launch::signs_of_start(reader), model.files_of_deployments());
-    let may_start = |(candidate, file): &&(Candidate, FileId)| {
-        let may_have_commands = candidate.role != Role::Yaml
-            || reader.options.is_compared
-            || by_name::has_commands(&candidate.path);
-        may_have_commands && !of_projects.contains(file) && reader.mentions(*file, words)
-    };
-    files.iter().filter(may_start).map(|(one, file)| (one.role, reader.routines(one.role, *file))).collect()
-}
-
 impl Project<'_, '_> {
     /// One for each start of the project `at`.
     fn environments(&self, at: DeploymentRef) -> Vec<StartEnvironment> {
@@ -127,12 +104,12 @@ impl Project<'_, '_> {
     }
 
     fn of_command(&self, up: Span) -> Option<StartEnvironment> {
-        let (command, route) = self.routes.to_compose.get(&up)?;
+        let (routine, ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
         let mut collector = Collector::new(self.reader, self.deployment, &self.uses);
-        collector.add_route(route, true);
-        if !route.exports.is_cut_off {
-            for caller in self.routes.callers(&self.reader.sources, route) {
-                collector.add_route(caller, false);
+        collector.add_handover(handover, true);
+        if !handover.exports.is_cut_off {
+            for caller in self.routes.callers(&self.reader.sources, routine) {
+                collector.add_handover(caller, false);
             }
         }
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::platform::launch::exports::is_name;
 use crate::shared::prelude::*;
+use crate::shared::resolved::exports::is_name;
 use model::start_environment::VariableUse;
 
 /// With these, Compose finds the Docker that runs the project.

@@ -1,6 +1,8 @@
 //! Commands such as `docker compose -f a.yml -f b.yml up`, wherever they stand: in guides, comments, PowerShell or `package.json`.
 //! Such text is not interpreted; only the words of each line count.
 
+use std::ops::Range;
+
 use super::command_line::{CommandLine, is_program, stack_deploy_line};
 use super::start::Basis;
 use crate::by_name;
@@ -27,12 +29,27 @@ pub struct Command {
     pub profiles: Vec<String>,
     /// What its shell exports.
     pub variables: Vec<(Text, Text)>,
-    /// The words after its verb.
+    /// The words after its verb, without options.
     pub services: Vec<String>,
+    /// The values that are in a text which was not parsed, or in a file that its shell loads.
+    pub assignments: Vec<Assignment>,
+    /// It may get files or variables from something that was not read.
+    pub has_unread_source: bool,
     pub(super) env_files: Vec<String>,
-    /// In a text, the variables right before it.
-    pub(super) assignments: Vec<(String, String)>,
     has_project_directory: bool,
+}
+
+/// A variable with a plain value, in a file that is only opened if a project uses it.
+#[derive(Debug, Clone)]
+pub struct Assignment {
+    /// The path of the file.
+    pub file: String,
+    /// The name of the variable.
+    pub name: String,
+    /// Its value.
+    pub value: String,
+    /// Where the name and the value are; `None` for the first `name=value` in the file.
+    pub places: Option<[Range<usize>; 2]>,
 }
 
 impl Command {
@@ -203,7 +220,8 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
         // A guide has placeholders for most other values.
         let is_meant = !file.ends_with(".md") || by_name::is_stage(value) || value.parse::<u32>().is_ok();
         if is_meant && !name.is_empty() && !value.is_empty() && !value.has_hole() {
-            command.assignments.push((name.to_owned(), value.to_owned()));
+            let (file, name, value) = (file.to_owned(), name.to_owned(), value.to_owned());
+            command.assignments.push(Assignment { file, name, value, places: None });
         }
     }
 

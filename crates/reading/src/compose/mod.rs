@@ -73,7 +73,7 @@ pub mod former;
 mod tests;
 
 pub use command_line::{CommandLine, stack_deploy_line};
-pub use commands::{Command, sets_project_directory};
+pub use commands::{Assignment, Command, sets_project_directory};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{Options, ProjectFiles};

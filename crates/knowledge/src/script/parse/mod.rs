@@ -185,6 +185,10 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
     fn list(&mut self, kind: Kind, end: Option<char>) {
         let base = self.state.scopes.len();
         self.state.open(kind);
+        if self.depth == 0 && base == 0 {
+            // This is the script's own shell.
+            self.state.subshells.clear();
+        }
         self.commands(base, end);
         self.end_command();
         self.ends_list();

@@ -74,9 +74,12 @@ impl State<'_> {
             shell.arguments = Some(rest.map(|word| word.text.clone()).collect());
         }
 
-        let first = self.script.commands.len();
+        let (first, level) = (self.script.commands.len(), self.subshells.len());
         self.in_new_shell(text.slice(), shell, depth);
         for inside in self.script.commands.iter_mut().skip(first) {
+            if command.program() == "eval" && level < inside.subshells.len() {
+                inside.subshells.remove(level);
+            }
             // Its output is only a part of what the whole script prints.
             inside.substitutions += u32::from(command.output != Output::Inherited);
         }

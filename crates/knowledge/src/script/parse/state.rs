@@ -135,6 +135,10 @@ pub(super) struct Scope {
 pub(super) struct State<'f> {
     /// Those of the container, if its scripts are followed.
     pub(super) files: Option<&'f mut dyn ScriptFiles>,
+    /// The numbers of the subshells that are open.
+    pub(super) subshells: Vec<u32>,
+    /// How many have been opened.
+    subshell_count: u32,
     /// How many of these scripts are being read.
     pub(super) open_files: u32,
     /// Those that have had their first pass.
@@ -334,6 +338,10 @@ impl State<'_> {
         self.loops += u32::from(kind == Kind::Loop);
         self.functions += u32::from(kind == Kind::Function);
         self.shells += u32::from(kind == Kind::Subshell);
+        if kind == Kind::Subshell {
+            self.subshell_count += 1;
+            self.subshells.push(self.subshell_count);
+        }
         self.work = self.work.saturating_sub(self.scopes.len());
         self.scopes.push(Scope {
             kind,
@@ -355,6 +363,7 @@ impl State<'_> {
         self.loops -= u32::from(scope.kind == Kind::Loop);
         self.functions -= u32::from(scope.kind == Kind::Function);
         self.shells -= u32::from(scope.kind == Kind::Subshell);
+        self.subshells.pop_if(|_| scope.kind == Kind::Subshell);
 
         if scope.has_moved
             && let Some(last) = self.script.commands.last()
@@ -643,6 +652,7 @@ impl State<'_> {
             is_repeated: self.is_repeated(),
             output,
             substitutions: self.substitutions,
+            subshells: self.subshells.iter().take(MAX_DEPTH as usize).copied().collect(),
             shell_sign: None,
             delegates: false,
             is_needed: self.ends_on_failure,

@@ -6,6 +6,7 @@ mod commands;
 mod placement;
 mod projects;
 mod settings;
+mod start_variables;
 mod values;
 
 use super::notes::Notes;

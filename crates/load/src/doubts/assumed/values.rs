@@ -3,13 +3,11 @@
 use std::cell::LazyCell;
 
 use super::settings::no_others;
+use super::start_variables::set_by_start_scripts;
 use crate::doubts::notes::{Notes, Whom};
-use crate::host::script_files;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
 use model::doubts::{About, Doubt, Doubts, Program, Target};
-use model::stage::Stages;
-use model::{Form, cluster_of, commands};
+use model::{Form, cluster_of};
 
 /// What scripts and templates change a file with.
 const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
@@ -26,83 +24,6 @@ fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
         --render to check the result.";
     doubts
         .add(Doubt::assumed(About::AsWritten, text), model.replaced_values.iter().copied().map(Target::Text));
-}
-
-/// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
-fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
-    let Search { reader, model, .. } = search;
-    let mut seen = HashSet::default();
-    let projects = LazyCell::new(|| script_files::projects(model, &reader.sources));
-    let followed = Stages::of(model).followed_variables();
-    for (_, script) in commands::scripts(model) {
-        let passing = script.commands.iter().filter(|one| one.is_export || !one.words.is_empty());
-        let assignments = passing
-            .flat_map(|command| &command.assignments)
-            .filter(|(name, _)| !followed.contains(&name.span()));
-        let given: HashMap<&str, &Text> = assignments.map(|(name, value)| (name.as_str(), value)).collect();
-        if given.is_empty() {
-            continue;
-        }
-
-        let starts = script_files::starts(reader, model, &projects, script);
-        for (project, file) in distinct(starts.iter().map(|start| (start.deployment, start.span.file))) {
-            let file = path::file_name(reader.sources.name(file));
-            let Some(project) = model.deployments.get(project) else { continue };
-            for (name, place) in project.files.iter().flat_map(|own| variables_in(reader, *own)) {
-                let Some(value) = given.get(name.as_str()) else { continue };
-                let is_default = value
-                    .known()
-                    .is_some_and(|own| reader.sources.text(place).ends_with(&format!("-{own}}}")));
-                if is_default
-                    || reader.options.compose.env.iter().any(|(own, _)| *own == name)
-                    || !seen.insert(place)
-                {
-                    continue;
-                }
-
-                let text = format!(
-                    "This assumes that {name} keeps this value, but {file} sets it. Pass its value with --env."
-                );
-                let mounted = mounted_through(&reader.sources, project, place).map(Target::File);
-                let value = Target::Text(with_quotes(&reader.sources, place));
-                doubts.add(Doubt::assumed(About::AsWritten, text), mounted.chain([value]));
-            }
-        }
-    }
-}
-
-/// The name and the place of each `${NAME…}` in a file.
-fn variables_in(reader: &Reader<'_>, file: FileId) -> Vec<(String, Span)> {
-    let code = reader.code(file);
-    let mut found = Vec::new();
-    let mut start = 0;
-    for part in code.as_str().split_inclusive('}') {
-        if let Some((before, inside)) = part.rsplit_once("${") {
-            let name =
-                inside.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or_default();
-            found.push((name.to_owned(), Span::new(file, start + before.len()..start + part.len())));
-        }
-        start += part.len();
-    }
-    found
-}
-
-/// An empty value has no text of its own, so a finding points to all of `"${NAME:-}"`.
-fn with_quotes(sources: &Sources, place: Span) -> Span {
-    let wider = Span { start: place.start.saturating_sub(1), end: place.end + 1, ..place };
-    match sources.file(place.file).bytes().get(wider.range()) {
-        Some([b'"', .., b'"'] | [b'\'', .., b'\'']) => wider,
-        _ => place,
-    }
-}
-
-/// The files that a project mounts with a path from this place.
-fn mounted_through(sources: &Sources, project: &Deployment, place: Span) -> impl Iterator<Item = FileId> {
-    let mounts = project.processes.iter().flat_map(|process| &process.mounts);
-    mounts.filter_map(move |mount| match &mount.source {
-        MountSource::Bind(written, Some(source)) if place.contains(written.span()) => sources.find(source),
-        _ => None,
-    })
 }
 
 /// A template of Terraform, for example, completes the file of an image on each machine.

@@ -3,6 +3,7 @@
 use super::edits;
 use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
+use crate::shared::resolved::BareCommand;
 use reading::text::HOLE;
 
 pub(super) fn docker(notes: &mut Notes<'_>, command: &Command) {
@@ -23,7 +24,7 @@ pub(super) fn docker(notes: &mut Notes<'_>, command: &Command) {
         }
     }
 
-    if command.texts().skip(1).take(2).eq(["network", "connect"]) {
+    if matches!(BareCommand::of(command).texts()[..], [_, "network", "connect", ..]) {
         reachable(notes, command.words.last().map(|word| word.text.slice()));
     } else if command.value("--link").or(command.value("--pod")).is_some() {
         reachable(notes, command.value("--name").or(command.value("--link")));

@@ -9,6 +9,7 @@ mod owners;
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
+use crate::shared::resolved::BareCommand;
 use model::commands::{self, Origin};
 use reading::text::HOLE;
 
@@ -39,8 +40,10 @@ fn of_command(notes: &mut Notes<'_>, command: &Command) {
     if let Some(call) = Call::of(command, &["helm"]) {
         return kubernetes::helm(notes, command, &call);
     }
+    if BareCommand::of(command).runs_containers() {
+        return docker::docker(notes, command);
+    }
     match command.program() {
-        "docker" | "docker-compose" | "podman" | "podman-compose" => docker::docker(notes, command),
         "kustomize" => kubernetes::kustomize(notes, command),
         "keytool" => keytool(notes, command),
         "autossh" | "cloudflared" | "socat" | "ssh" => network::tunnel(notes, command),

@@ -9,11 +9,13 @@ use crate::inputs::harmless::Harmless;
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
+use crate::shared::resolved::{self, BareCommand};
 use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::inferred::Inferred;
 use model::inputs::{self, Content, Parts, Takes};
+use reading::compose::CommandLine;
 use reading::source::Kind;
 use reading::text::{HOLE, Holes as _};
 
@@ -196,16 +198,17 @@ impl<'s> Search<'s> {
     /// Where the commands of a routine may run, the likeliest first.
     fn folders(&self, routine: &Routine) -> Vec<String> {
         let above = self.above(routine.file);
-        let mut ways = Vec::from_iter(routine.shells.iter().map(|shell| shell.folder.as_str()));
-        for command in routine.commands() {
-            match command.program() {
-                "cd" | "pushd" => ways.extend(command.texts().last()),
-                "make" => ways.extend(command.texts().skip_while(|word| *word != "-C").nth(1)),
-                _ => {}
+        let mut ways = Vec::new();
+        for resolved in routine.shells.iter().flat_map(resolved::commands_of) {
+            ways.push(resolved.folder.way.clone());
+            if resolved.command.program() == "make" {
+                ways.extend(
+                    resolved.command.texts().skip_while(|word| *word != "-C").nth(1).map(str::to_owned),
+                );
             }
         }
 
-        let mut folders = Vec::from_iter(distinct(ways).into_iter().flat_map(|way| paths(&above, way)));
+        let mut folders = Vec::from_iter(distinct(ways).iter().flat_map(|way| paths(&above, way)));
         folders.retain(|folder| self.reader.files.kind(folder) == Kind::Directory);
         [folders, above].concat()
     }
@@ -314,11 +317,14 @@ fn deploying_program(command: &Command) -> Option<&'static str> {
     if command.delegates {
         return None;
     }
-    // `sudo docker compose`, or `docker-compose`
-    let first_words = Vec::from_iter(command.texts().take(3).filter_map(|word| word.rsplit('/').next()));
-    let (program, verbs) = DEPLOYING
-        .iter()
-        .find(|(program, _)| first_words.iter().any(|word| word.trim_start_matches("docker-") == *program))?;
+    // `microk8s kubectl`, or `docker-compose`
+    let first_words =
+        Vec::from_iter(BareCommand::of(command).texts().into_iter().take(3).map(path::file_name));
+    let (program, verbs) = DEPLOYING.iter().find(|(program, _)| {
+        first_words
+            .iter()
+            .any(|word| word.trim_start_matches("docker-").trim_start_matches("podman-") == *program)
+    })?;
     (verbs.is_empty() || verbs.iter().any(|verb| command.has_word(verb))).then_some(*program)
 }
 
@@ -326,7 +332,11 @@ fn is_watching(command: &Command) -> bool {
     if !command.writes.is_empty() || command.is_substituted() {
         return false;
     }
-    match Call::of(command, &["compose", "docker-compose", "helm", "kubectl", "oc"]) {
+    let words = BareCommand::of(command).texts();
+    if let Some(line) = CommandLine::of(&words) {
+        return words.get(line.verb).is_some_and(|verb| WATCHING_VERBS.contains(verb));
+    }
+    match Call::of(command, &["helm", "kubectl", "oc"]) {
         Some(call) if call.verb == "rollout" => command.has_word("status"),
         Some(call) => WATCHING_VERBS.contains(&call.verb),
         None => WATCHING.contains(&command.program()),

@@ -1,7 +1,11 @@
 //! What the files say about how an image is built.
 
+use std::rc::Rc;
+
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
+use crate::shared::resolved::{self, Folder, ResolvedCommand, is_on_host};
+use crate::shared::routines::{self, Routine, Step};
 use crate::shared::value::Value;
 use knowledge::image::dockerfile;
 use reading::compose::Build;
@@ -48,11 +52,18 @@ pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build
 pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
     let name = reader.sources.name(file);
     if is_makefile(name) && reader.mentions(file, &["include "]) {
-        return in_script(reader, name, &with_included_files(reader, file));
+        let script = with_included_files(reader, file);
+        return in_routines(
+            reader,
+            role,
+            &routines::targets(&reader.sources, file, &script, &reader.code(file)),
+        );
     }
-    let scripts = reader.scripts_with(role, file, &["build"]);
-    let mut recipes = Vec::from_iter(scripts.iter().flat_map(|script| in_script(reader, name, script)));
-    if role != Role::Yaml || !reader.mentions(file, &["build"]) {
+    if !reader.mentions(file, &["build"]) {
+        return Vec::new();
+    }
+    let mut recipes = in_routines(reader, role, &reader.routines(role, file));
+    if role != Role::Yaml {
         return recipes;
     }
 
@@ -77,29 +88,33 @@ fn with_included_files(reader: &Reader<'_>, makefile: FileId) -> Script {
     script::parse_makefile(&script::text_of(makefile, source.bytes()), &read)
 }
 
-fn in_script(reader: &Reader<'_>, file: &str, script: &Script) -> Vec<Recipe> {
-    let mut recipes = Vec::new();
-    // A `cd` ends with its subshell or its line of a makefile, so a command may be in several folders.
-    let mut ways = vec![String::new()];
-    for command in &script.commands {
-        if let ("cd" | "pushd", Some(folder)) = (command.program(), command.texts().last()) {
-            let folder = without_root(folder);
-            ways = vec![path::join(ways.first().map_or("", String::as_str), folder), folder.to_owned()];
-            continue;
-        }
-
-        for recipe in of_command(command).into_iter().flatten() {
-            let mut possible = ways.iter().filter_map(|way| placed(reader, file, way, recipe.clone()));
-            let Some(first) = possible.next() else { continue };
-            if possible.all(|other| other.build.file() == first.build.file()) {
-                recipes.push(first);
+fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<Recipe> {
+    let (mut recipes, mut seen) = (Vec::new(), HashSet::default());
+    for routine in routines {
+        let file = reader.sources.name(routine.file);
+        for shell in &routine.shells {
+            // The aliases of a step share it.
+            let is_new = |step: &&Rc<Step>| step.mentions(&["build"]) && seen.insert(Rc::as_ptr(*step));
+            if role == Role::Yaml && shell.steps.iter().filter(is_new).count() == 0 {
+                continue;
             }
-        }
-        if !ways.iter().any(String::is_empty) {
-            ways.push(String::new());
+            for command in resolved::commands_of(shell) {
+                let written = of_command(&command).into_iter().flatten();
+                recipes
+                    .extend(written.filter_map(|recipe| placed_in(reader, file, &command.folder, &recipe)));
+            }
         }
     }
     recipes
+}
+
+/// Resolves the paths of a recipe whose command runs in `folder`. If it may also run where `file` begins, both must agree.
+fn placed_in(reader: &Reader<'_>, file: &str, folder: &Folder, recipe: &Recipe) -> Option<Recipe> {
+    let start = (folder.is_conditional || is_on_host(&folder.way)).then_some("");
+    let ways = [folder.way.as_str()].into_iter().chain(start);
+    let mut possible = ways.filter_map(|way| placed(reader, file, way, recipe.clone()));
+    let first = possible.next()?;
+    possible.all(|other| other.build.file() == first.build.file()).then_some(first)
 }
 
 /// `$(dirname "$0")/image` or `$ROOT/image`
@@ -112,12 +127,14 @@ fn for_each_name<'n>(names: impl Iterator<Item = &'n str>, build: &Build) -> Vec
 }
 
 /// `docker build -t IMAGE CONTEXT`
-fn of_command(command: &Command) -> Option<Vec<Recipe>> {
+fn of_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<Recipe>> {
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
-    if !PROGRAMS.contains(&command.program()) || !command.texts().take(3).any(|word| word == "build") {
+    let bare = resolved.bare;
+    let builds = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
+    if !PROGRAMS.contains(&bare.name()) || !builds || resolved.command.delegates {
         return None;
     }
-    let call = Call::with(command, &PROGRAMS, |option| !SWITCHES.contains(&option))?;
+    let call = Call::of_arguments(bare.arguments, |option| !SWITCHES.contains(&option))?;
     let build = Build {
         folder: call.arguments.last().map(|folder| without_root(folder.as_str()).to_owned()),
         dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),

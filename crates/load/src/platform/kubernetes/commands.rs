@@ -51,8 +51,13 @@ impl<'c> Call<'c> {
         programs: &[&str],
         takes_value: fn(&str) -> bool,
     ) -> Option<Call<'c>> {
-        let mut words = command.words.iter().map(|word| word.text.slice());
-        words.by_ref().take(2).find(|word| programs.contains(&path::file_name(word.as_str())))?;
+        let program = command.texts().take(2).position(|word| programs.contains(&path::file_name(word)))?;
+        Call::of_arguments(command.words.get(program + 1..)?, takes_value)
+    }
+
+    /// The call with these words behind its program.
+    pub(crate) fn of_arguments(words: &'c [script::Word], takes_value: fn(&str) -> bool) -> Option<Call<'c>> {
+        let mut words = words.iter().map(|word| word.text.slice());
         let (mut arguments, mut options) = (Vec::new(), Vec::new());
         while let Some(word) = words.next() {
             match (word.as_str(), word.split_once(b'=')) {

@@ -1,16 +1,20 @@
 //! The calls of Compose in scripts, makefiles, units and pipelines: which files they start, and which disks their `-p` and `--env-file` choose.
 
-pub(crate) mod calls;
+mod calls;
 mod deploys;
-pub(crate) mod exports;
+mod list;
 mod reread;
 
+pub(crate) use deploys::add_deploys;
+pub(super) use list::list_calls;
+
+use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine};
-use calls::{Action, Call, Projects, Verb};
-use deploys::{Read, leave_running};
+use crate::shared::routines::Routine;
+use calls::{Call, Projects, Verb};
+use deploys::{NOT_FOLLOWED, leave_running};
 use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::stage::Stages;
@@ -22,102 +26,42 @@ use reading::text::Holes as _;
 /// A `docker compose up` that leaves its project running.
 type Up<'r> = (&'r Routine, &'r Call);
 
-/// All of them, before any project is known.
-pub(super) fn commands(
-    reader: &Reader<'_>,
-    candidates: &[(Candidate, FileId)],
-) -> Vec<reading::compose::Command> {
-    const WORDS: [&str; 3] = ["compose", "COMPOSE", "stack deploy"];
-    let mut all = Vec::new();
-    for (candidate, file) in
-        candidates.iter().filter(|(one, _)| matches!(one.role, Role::Script | Role::Yaml))
-    {
-        let is_yaml = candidate.role == Role::Yaml;
-        let may_have_commands = !is_yaml || by_name::has_commands(&candidate.path);
-        if !may_have_commands || !reader.mentions(*file, &WORDS) {
-            continue;
-        }
-        for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
-            if !is_yaml
-                || routine.shells.iter().flat_map(|shell| &shell.steps).any(|step| step.mentions(&WORDS))
-            {
-                all.extend(calls::commands(&reader.sources, routine));
-            }
-        }
-    }
-    all
-}
+/// A routine, and its calls for known projects.
+type Read<'r> = (&'r Routine, Vec<Call>);
 
-pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let (mut projects, mut all) = (Projects::default(), Vec::new());
+pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model) {
+    let mut all = Vec::new();
     for (at, project) in model.deployments.entries() {
         if let (Platform::Compose, Some(first)) = (&project.platform, project.files.first()) {
-            projects.add(&reader.sources, project, *first);
             all.push((at, *first));
         }
     }
     let Some((_, any_file)) = all.first() else { return };
-
-    let routines = routines_of(reader, model, &projects, candidates);
-    if routines.is_empty() && !reader.options.is_compared {
+    if reader.calls.is_empty() && !reader.options.is_compared {
         return;
+    }
+
+    let (listed, projects) = (Rc::clone(&reader.calls), Projects::of(&reader.sources, model));
+    let mut routines = Vec::new();
+    for one in listed.iter().filter(|one| one.is_lasting()) {
+        routines.push((&one.routine, one.compose_calls().filter_map(|call| projects.call(call)).collect()));
     }
 
     let budget = Budget::default();
     if let Err(limit) = budget.part(|| add_launches(reader, model, &all, &routines, &budget)) {
-        let what = "not all commands that start Compose were followed";
-        reader.log.left_out.push(beyond(limit, Span::new(*any_file, 0..0), what));
+        reader.log.left_out.push(beyond(limit, Span::new(*any_file, 0..0), NOT_FOLLOWED));
     }
-}
-
-/// A file needs one of these words to start Compose. Only a comparison follows one routine into another.
-pub(crate) fn signs_of_start(reader: &Reader<'_>) -> &'static [&'static str] {
-    if reader.options.is_compared { &["compose", "COMPOSE", "make ", ".sh"] } else { &["compose", "COMPOSE"] }
-}
-
-fn routines_of(
-    reader: &Reader<'_>,
-    model: &Model,
-    projects: &Projects,
-    candidates: &[(Candidate, FileId)],
-) -> Vec<Read> {
-    let words = signs_of_start(reader);
-    let of_projects = model.files_of_deployments();
-
-    let mut all = Vec::new();
-    for (candidate, file) in candidates {
-        if of_projects.contains(file) || !reader.mentions(*file, words) {
-            continue;
-        }
-        for routine in reader.routines(candidate.role, *file).iter().filter(|routine| !routine.is_task()) {
-            if routine.purpose == Purpose::Test {
-                continue;
-            }
-            let mut steps = routine.shells.iter().flat_map(|shell| &shell.steps);
-            if candidate.role == Role::Yaml
-                && !reader.options.is_compared
-                && !steps.any(|step| step.mentions(words))
-            {
-                continue;
-            }
-            let actions = calls::actions(&reader.sources, projects, routine);
-            all.push((routine.clone(), actions));
-        }
-    }
-    all
 }
 
 fn add_launches(
     reader: &mut Reader<'_>,
     model: &mut Model,
     all: &[(DeploymentRef, FileId)],
-    routines: &[Read],
+    routines: &[Read<'_>],
     budget: &Budget,
 ) {
     let is_compared = reader.options.is_compared;
     let ups = ups_by_project(routines);
-    let deploys =
-        if is_compared { deploys::find(&reader.sources, routines, budget) } else { HashMap::default() };
     let of_hosts: HashSet<String> =
         model.deployments.iter().filter_map(|one| env_file_of_host(reader, one)).collect();
     let earlier =
@@ -163,7 +107,6 @@ fn add_launches(
         let own_commands = own.iter().map(|(_, call)| call.place).collect();
         let mut launch = Launch { key, options, own_commands, ..Launch::default() };
         if is_compared {
-            launch.deploys = deploys.get(first).cloned().unwrap_or_default();
             launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();
         }
         Inferred::of_mut(model).launches.insert(*at, launch);
@@ -175,15 +118,11 @@ fn env_file_of_host(reader: &Reader<'_>, project: &Deployment) -> Option<String>
     Some(reader.sources.name(*project.env_files.last()?).to_owned())
 }
 
-fn ups_by_project(routines: &[Read]) -> HashMap<FileId, Vec<Up<'_>>> {
+fn ups_by_project<'r>(routines: &'r [Read<'r>]) -> HashMap<FileId, Vec<Up<'r>>> {
     let mut ups: HashMap<FileId, Vec<Up<'_>>> = HashMap::default();
-    for (routine, actions) in routines {
+    for (routine, calls) in routines {
         let mut copies = Groups::default();
-        for action in actions {
-            if let Action::Call(call) = action {
-                copies.add((call.project, &call.options.name), call);
-            }
-        }
+        calls.iter().for_each(|call| copies.add((call.project, &call.options.name), call));
 
         let lasting = copies.into_values().filter(|calls| leave_running(calls)).flatten();
         for call in lasting.filter(|call| call.verb == Verb::Up) {

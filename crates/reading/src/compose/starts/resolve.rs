@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use super::{Basis, Start};
 use crate::budget::Budget;
 use crate::by_name;
-use crate::compose::commands::Command;
+use crate::compose::commands::{Assignment, Command};
 use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
@@ -229,32 +229,56 @@ impl<'r, 'f> Resolver<'r, 'f> {
         fitting.next().filter(|_| fitting.next().is_none())
     }
 
-    /// Those that the files use, unless the user gives them.
+    /// The variables of a command that its files use, unless the user gives them.
     fn variables(&mut self, command: &Command, start: &Start) -> Vec<(Text, Text)> {
-        let is_used = |name: &str| {
-            let has_it = |file: &FileId| {
-                memchr::memmem::find(self.sources().file(*file).bytes(), name.as_bytes()).is_some()
-            };
-            !name.starts_with("COMPOSE_")
-                && start.files.iter().any(has_it)
-                && self.finder.options.env.iter().all(|(given, _)| given != name)
-        };
-        let mut used =
-            Vec::from_iter(command.variables.iter().filter(|(name, _)| is_used(name.as_str())).cloned());
-        let in_text = Vec::from_iter(command.assignments.iter().filter(|(name, _)| is_used(name)));
-
-        for (name, value) in in_text {
-            let Ok(file) = self.finder.store.open(&command.file) else { break };
-            let written = format!("{name}={value}");
-            if let Some(at) = memchr::memmem::find(self.sources().file(file).bytes(), written.as_bytes()) {
-                let text = |text: &str, at: usize| Text::decoded(text, Span::new(file, at..at + text.len()));
-                used.push((text(name, at), text(value, at + name.len() + 1)));
+        let mut used = command.variables.clone();
+        used.retain(|(name, _)| self.is_used(name.as_str(), start));
+        for assignment in &command.assignments {
+            if self.is_used(&assignment.name, start) && !is_read_by_compose(&assignment.file, start) {
+                used.extend(self.open(assignment));
             }
         }
         used
     }
 
+    fn is_used(&self, name: &str, start: &Start) -> bool {
+        !name.starts_with("COMPOSE_")
+            && start.files.iter().any(|file| has_word(self.sources().file(*file).bytes(), name))
+            && self.finder.options.env.iter().all(|(given, _)| given != name)
+    }
+
+    /// The name and the value of an assignment, at their places in its file.
+    fn open(&mut self, Assignment { file, name, value, places }: &Assignment) -> Option<(Text, Text)> {
+        let file = self.finder.store.open(file).ok()?;
+        let [of_name, of_value] = match places {
+            Some(places) => places.clone(),
+            None => {
+                let bytes = self.sources().file(file).bytes();
+                let start = memchr::memmem::find(bytes, format!("{name}={value}").as_bytes())?;
+                let sign = start + name.len();
+                [start..sign, sign + 1..sign + 1 + value.len()]
+            }
+        };
+        Some((Text::decoded(name, Span::new(file, of_name)), Text::decoded(value, Span::new(file, of_value))))
+    }
+
     fn sources(&self) -> &Sources {
         self.finder.store.sources
     }
+}
+
+/// Is it an env file of the start? Then loading it into the shell changes nothing.
+fn is_read_by_compose(file: &str, start: &Start) -> bool {
+    if !start.env_files.is_empty() {
+        return start.env_files.iter().any(|own| own == file);
+    }
+    start.home.iter().chain([&start.folder]).any(|folder| path::child(folder, ".env") == file)
+}
+
+/// Is `name` in the text, and not only as a part of a longer name?
+fn has_word(text: &[u8], name: &str) -> bool {
+    let is_in_name =
+        |byte: Option<&u8>| byte.is_some_and(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+    memchr::memmem::find_iter(text, name)
+        .any(|at| !is_in_name(text.get(at.wrapping_sub(1))) && !is_in_name(text.get(at + name.len())))
 }

@@ -1,0 +1,284 @@
+//! The one list of the commands that run Compose, and of those that run other scripts and targets.
+//!
+//! Starts, launches, project names, the rules about starts and the commands of a plan all read it.
+
+use std::rc::Rc;
+
+use super::resolved::exports::Exports;
+use super::resolved::inherited::Surroundings;
+use super::resolved::variables::{Loader, Value, Variables};
+use super::resolved::{self, Folder, ResolvedCommand};
+use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
+use knowledge::script::{self, Word};
+use model::commands::Origin;
+use reading::by_name;
+use reading::compose::{self, Basis, CommandLine};
+use reading::source::{Sources, Span, path};
+use reading::text::{HOLE, Text};
+
+/// A routine, and what it does.
+pub(crate) struct RoutineCalls {
+    pub(crate) routine: Routine,
+    /// In their order. For a target of make, its prerequisites come first.
+    pub(crate) actions: Vec<Action>,
+}
+
+/// A command that may lead to Compose.
+pub(crate) enum Action {
+    Compose(Box<ComposeCall>),
+    Run(Callee, Handover),
+}
+
+/// A routine that another one runs.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) enum Callee {
+    /// The target of make with this name.
+    Target(String),
+    /// The script with this path.
+    Script(String),
+}
+
+/// What a command gives to the program that it starts.
+#[derive(Clone)]
+pub(crate) struct Handover {
+    /// For Compose, its verb.
+    pub(crate) place: Span,
+    /// The variables of its shell.
+    pub(crate) exports: Rc<Exports>,
+    /// The variables of make or a pipeline, unless `ssh` or `sudo` drops them.
+    pub(crate) inherited: Rc<Exports>,
+    pub(crate) is_conditional: bool,
+}
+
+/// One call of Compose, or of `docker stack deploy`.
+pub(crate) struct ComposeCall {
+    pub(crate) handover: Handover,
+    /// The whole command.
+    pub(crate) span: Span,
+    pub(crate) origin: Origin,
+    pub(crate) verb: Text,
+    /// The words after the verb.
+    pub(crate) arguments: Vec<Word>,
+    /// Its `-f`, `--project-directory` and `--env-file`, as they are written.
+    pub(crate) options: Vec<(&'static str, String)>,
+    /// `-p`, or `COMPOSE_PROJECT_NAME`. It may have holes.
+    pub(crate) project_name: Option<String>,
+    /// Its files, profiles and values, from its options and its variables.
+    pub(crate) command: compose::Command,
+    pub(crate) variables: Variables,
+    pub(crate) folder: Rc<Folder>,
+    /// The machines that `ssh`, `--context` and `-H` name.
+    pub(crate) hosts: Vec<String>,
+    /// It runs in a shell on another host.
+    pub(crate) is_remote: bool,
+    /// It is written as `$(COMPOSE) up`, and that variable may have options, too.
+    pub(crate) is_in_variable: bool,
+}
+
+impl ComposeCall {
+    /// The values of one of its `options`.
+    pub(crate) fn values(&self, option: &str) -> impl Iterator<Item = &str> {
+        self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| value.as_str())
+    }
+
+    pub(crate) fn is_stack(&self) -> bool {
+        self.verb.as_str() == "deploy"
+    }
+
+    /// Is it `up` or `docker stack deploy`?
+    pub(crate) fn is_start(&self) -> bool {
+        self.verb.as_str() == "up" || self.is_stack()
+    }
+}
+
+impl RoutineCalls {
+    pub(crate) fn read(routine: &Routine, around: &Surroundings, loader: &mut Loader<'_>) -> RoutineCalls {
+        let mut search = Search { sources: loader.sources, routine, around, loader, actions: Vec::new() };
+        search.add_prerequisites();
+        for shell in &routine.shells {
+            resolved::commands_of(shell).for_each(|command| search.add(shell, &command));
+        }
+        RoutineCalls { routine: routine.clone(), actions: search.actions }
+    }
+
+    pub(crate) fn compose_calls(&self) -> impl Iterator<Item = &ComposeCall> {
+        self.actions.iter().filter_map(|action| match action {
+            Action::Compose(call) => Some(&**call),
+            Action::Run(..) => None,
+        })
+    }
+
+    /// Is what it starts meant to stay?
+    pub(crate) fn is_lasting(&self) -> bool {
+        self.routine.purpose != Purpose::Test
+    }
+}
+
+struct Search<'s, 'l> {
+    sources: &'l Sources,
+    routine: &'s Routine,
+    around: &'s Surroundings,
+    loader: &'s mut Loader<'l>,
+    actions: Vec<Action>,
+}
+
+impl Search<'_, '_> {
+    /// make passes the variables of a target on to its prerequisites.
+    fn add_prerequisites(&mut self) {
+        for target in &self.routine.needs {
+            let handover = self.handover(self.routine.place, Rc::default(), false);
+            self.actions.push(Action::Run(Callee::Target(target.clone()), handover));
+        }
+    }
+
+    fn add(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) {
+        // The command inside `sh -c` or `ssh` is in the list by itself.
+        if resolved.command.delegates {
+            return;
+        }
+        if let Some(call) = self.compose_call(shell, resolved) {
+            return self.actions.push(Action::Compose(Box::new(call)));
+        }
+
+        let callees = self.callees(resolved);
+        let Some(last) = resolved.command.words.last().filter(|_| !callees.is_empty()) else { return };
+        let mut exports = resolved.exports();
+        if matches!(callees.first(), Some(Callee::Target(_))) {
+            Rc::make_mut(&mut exports).add_arguments(resolved.command);
+        }
+        let handover = self.handover(last.span, exports, resolved.is_conditional);
+        self.actions.extend(callees.into_iter().map(|callee| Action::Run(callee, handover.clone())));
+    }
+
+    fn handover(&self, place: Span, exports: Rc<Exports>, is_conditional: bool) -> Handover {
+        let inherited =
+            if exports.is_cut_off { Rc::default() } else { self.around.exports_at(self.routine, place) };
+        Handover { place, exports, inherited, is_conditional }
+    }
+
+    fn compose_call(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Option<ComposeCall> {
+        let mut words = resolved.bare.texts();
+        let is_in_variable = self.runs_variable(resolved, "COMPOSE");
+        if is_in_variable {
+            *words.first_mut()? = "compose";
+        }
+        let line = CommandLine::of(&words).or_else(|| compose::stack_deploy_line(&words))?;
+        let (verb, arguments) = resolved.bare.arguments.get(line.verb - 1..)?.split_first()?;
+
+        let handover = self.handover(verb.span, resolved.exports(), resolved.is_conditional);
+        let variables = self.loader.variables([&handover.inherited, &handover.exports]);
+        let file = self.sources.name(self.routine.file);
+        let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
+        (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
+        (command.place, command.folders) = (Some(verb.span), resolved.folder.candidates(file));
+        add_variables(&mut command, &variables, resolved.command.span);
+        // A function of this name may add files.
+        command.has_unread_source |= shell.defines(resolved.bare.name());
+
+        let over_ssh = resolved.command.hosts.iter().map(Text::as_str);
+        Some(ComposeCall {
+            span: resolved.command.span,
+            origin: shell.origin,
+            verb: verb.text.clone(),
+            arguments: arguments.to_vec(),
+            options: options_of(&line),
+            project_name: project_name(&line, &handover, is_in_variable),
+            folder: Rc::clone(&resolved.folder),
+            hosts: over_ssh.chain(resolved.bare.engine).map(str::to_owned).collect(),
+            is_remote: resolved.is_remote,
+            handover,
+            command,
+            variables,
+            is_in_variable,
+        })
+    }
+
+    fn basis(&self, line: &CommandLine<'_>, is_in_variable: bool) -> Basis {
+        match self.routine.purpose {
+            Purpose::Test => Basis::Mentioned,
+            // The variable may have further files.
+            _ if is_in_variable && line.files().next().is_none() => Basis::Mentioned,
+            _ if is_in_variable => Basis::Described,
+            _ => Basis::Command,
+        }
+    }
+
+    fn callees(&self, resolved: &ResolvedCommand<'_>) -> Vec<Callee> {
+        let command = resolved.command;
+        if command.program() == "make" || self.runs_variable(resolved, "MAKE") {
+            // That would be another makefile.
+            if command.has_word("-C") || command.has_word("-f") || !resolved.folder.way.is_empty() {
+                return Vec::new();
+            }
+            return command.texts().skip(1).map(|target| Callee::Target(target.to_owned())).collect();
+        }
+
+        // A plain name is a program in the PATH.
+        let is_file = |word: &&str| *word != command.program() || word.contains('.');
+        let Some(script) = script::called_script(command).map(Text::as_str).filter(is_file) else {
+            return Vec::new();
+        };
+        let folders = resolved.folder.candidates(self.sources.name(self.routine.file));
+        let mut paths = folders.iter().map(|folder| path_in(folder, script));
+        Vec::from_iter(paths.find(|path| self.is_script(path)).map(Callee::Script))
+    }
+
+    fn is_script(&self, path: &str) -> bool {
+        self.sources.find(path).is_some_and(|file| by_name::is_shell(self.sources.file(file)))
+    }
+
+    /// Is the program an unknown variable whose name has this `part`?
+    fn runs_variable(&self, resolved: &ResolvedCommand<'_>, part: &str) -> bool {
+        let Some(first) = resolved.bare.program else { return false };
+        first.text.slice().is_all_hole() && self.sources.text(first.span).to_ascii_uppercase().contains(part)
+    }
+}
+
+fn options_of(line: &CommandLine<'_>) -> Vec<(&'static str, String)> {
+    let mut options = Vec::from_iter(line.files().map(|file| ("-f", file.to_owned())));
+    for option in ["--project-directory", "--env-file"] {
+        options.extend(line.values(option).map(|value| (option, value.to_owned())));
+    }
+    options
+}
+
+fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: bool) -> Option<String> {
+    if let Some(name) = line.values("-p").chain(line.values("--project-name")).last() {
+        return Some(name.to_owned());
+    }
+    if is_in_variable {
+        return Some(HOLE.to_string());
+    }
+    let mut layers = [&handover.exports, &handover.inherited].into_iter();
+    layers.find_map(|exports| Some(exports.variables.get(PROJECT_NAME)?.last()?.value.to_string()))
+}
+
+/// Gives `command`, which is written at `span`, the values that are known.
+fn add_variables(command: &mut compose::Command, variables: &Variables, span: Span) {
+    command.has_unread_source = variables.unread.is_some();
+    for (key, value) in &variables.by_name {
+        match value {
+            Value::Written { name, value } if value.known().is_some() => {
+                command.set(key, value.as_str());
+                command.variables.push((name.clone(), value.clone()));
+            }
+            // The known part of a path right before the command still says something about its files.
+            Value::Written { name, value } if span.contains(name.span()) => command.set(key, value.as_str()),
+            Value::Loaded(assignment) => {
+                command.set(key, &assignment.value);
+                command.assignments.push(assignment.clone());
+            }
+            _ => command.has_unread_source |= key == "COMPOSE_FILE",
+        }
+    }
+}
+
+/// The path that `written` leads to. An unknown start is usually the folder of the script or of the repository.
+pub(crate) fn path_in(folder: &str, written: &str) -> String {
+    match written.strip_prefix(HOLE) {
+        Some(rest) if rest.is_empty() || rest.starts_with('/') => {
+            path::join(folder, rest.trim_start_matches('/'))
+        }
+        _ => path::join(folder, written),
+    }
+}

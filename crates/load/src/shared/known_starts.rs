@@ -1,0 +1,103 @@
+//! The calls of Compose that certainly start one known project, as the rules about starts get them.
+
+use super::compose_calls::{ComposeCall, path_in};
+use super::pipelines;
+use super::prelude::*;
+use super::resolved::is_on_host;
+use model::commands::Origin;
+use model::{DeploymentRef, Platform, Start};
+
+/// The Compose projects by their folder, and by their file if they have only one. `None` if several have that path.
+type Projects<'m> = HashMap<&'m str, Option<DeploymentRef>>;
+
+/// Each start with its call, and the file of its routine.
+pub(crate) fn find<'r>(reader: &'r Reader<'_>, model: &Model) -> Vec<(FileId, &'r ComposeCall, Start)> {
+    if reader.calls.is_empty() {
+        return Vec::new();
+    }
+    let (projects, mut found) = (projects(model, &reader.sources), Vec::new());
+    for one in reader.calls.iter() {
+        for call in one.compose_calls().filter(|call| call.is_start() && !call.is_in_variable) {
+            found.extend(start(reader, model, &projects, call).map(|start| (one.routine.file, call, start)));
+        }
+    }
+    found
+}
+
+fn projects<'m>(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
+    let mut found = Projects::default();
+    for (at, deployment) in
+        model.deployments.entries().filter(|(_, one)| matches!(one.platform, Platform::Compose))
+    {
+        let file = match deployment.files.as_slice() {
+            [only] => Some(sources.name(*only)),
+            _ => None,
+        };
+        for name in file.into_iter().chain([deployment.folder.as_str()]) {
+            found.entry(name).and_modify(|known| *known = None).or_insert(Some(at));
+        }
+    }
+    found
+}
+
+fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &ComposeCall) -> Option<Start> {
+    let deployment = project_of(call, projects)?;
+    let project = model.deployments.get(deployment)?;
+    let is_guess = may_be_other_folder(call, project);
+    if is_guess && call.is_stack() {
+        return None;
+    }
+
+    let mut files = project.env_files.iter().chain([&call.span.file]);
+    Some(Start {
+        deployment,
+        span: call.span,
+        verb: call.verb.clone(),
+        is_stack: call.is_stack(),
+        scaled: scaled(&call.arguments),
+        may_have_profiles: is_guess
+            || !call.command.profiles.is_empty()
+            || call.variables.unread.is_some()
+            || call.arguments.iter().any(|word| may_be_service(project, &word.text))
+            || files.any(|file| reader.says(*file, &["--profile", "COMPOSE_PROFILES"])),
+    })
+}
+
+fn project_of(call: &ComposeCall, projects: &Projects<'_>) -> Option<DeploymentRef> {
+    let (folder, command) = (&call.folder, &call.command);
+    let has_other_values = call.options.iter().any(|(option, _)| *option != "-f");
+    let has_unknown_files = command.files.is_empty() && call.variables.by_name.contains_key("COMPOSE_FILE");
+    if has_other_values || has_unknown_files || folder.is_conditional && !folder.way.is_empty() {
+        return None;
+    }
+    let written = match command.files.as_slice() {
+        [] => "",
+        [file] => file,
+        _ => return None,
+    };
+
+    // An unknown folder is only taken for that of the script, and not for any above it.
+    let own = [path::join(pipelines::start_folder(&command.file), &folder.way)];
+    let folders = if folder.is_guessed && !is_on_host(&folder.way) { &own[..] } else { &command.folders };
+    *folders.iter().find_map(|folder| projects.get(path_in(folder, written).as_str()))?
+}
+
+/// Does it run in a folder of a host that has another name than that of the project? A unit runs in a checkout of any name.
+fn may_be_other_folder(call: &ComposeCall, project: &Deployment) -> bool {
+    let path = &call.folder.path;
+    let name = project.name.as_deref().unwrap_or(path::file_name(&project.folder));
+    is_on_host(path) && call.origin != Origin::Unit && path::file_name(path) != name
+}
+
+/// The value of each `--scale`.
+fn scaled(arguments: &[script::Word]) -> Vec<Text> {
+    let values = arguments.iter().enumerate().filter_map(|(at, word)| match word.text.as_str() {
+        "--scale" => arguments.get(at + 1),
+        option => option.starts_with("--scale=").then_some(word),
+    });
+    values.map(|word| word.text.clone()).collect()
+}
+
+fn may_be_service(deployment: &Deployment, word: &Text) -> bool {
+    word.known().is_none_or(|word| deployment.processes.iter().any(|process| process.name.as_str() == word))
+}
