@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::difference::{Difference, Place};
+use super::difference::Place;
 use super::document::Document;
 use super::meaning::is_start_script;
 use super::pair::Pair;
@@ -126,22 +126,6 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
         lines.push(format!("{start}{}: {}{end}", what.file, what.message));
     }
     lines.extend(Applied::of(after.model).doubts.iter().cloned());
-    lines
-}
-
-/// A line for each file in which something that deploys Kafka has changed, by its path.
-pub(super) fn about_deployers<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMap<String, String> {
-    if before.model.nodes.is_empty() && before.model.unread.is_empty() {
-        return BTreeMap::new();
-    }
-    let (old, new) = (&Applied::of(before.model).deployers, &Applied::of(after.model).deployers);
-
-    let mut lines = BTreeMap::new();
-    for changed in Comparison::new(before, after).changes(old, new) {
-        let Difference { key, place: Some(place), .. } = &changed.difference else { continue };
-        let line = format!("{place}: no rule checks what this change to {key} does, so review it yourself");
-        lines.entry(place.file.clone()).or_insert(line);
-    }
     lines
 }
 

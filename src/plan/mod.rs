@@ -8,6 +8,7 @@
 //! 3. `rollout` has the steps tried in the model, and gives the verdict with its `notes`.
 
 mod container;
+mod deployers;
 mod difference;
 mod document;
 mod doubts;
@@ -22,6 +23,7 @@ mod notes;
 mod pair;
 mod parts;
 mod project;
+mod reviews;
 mod rollout;
 mod settings;
 mod side;
@@ -58,6 +60,8 @@ pub(crate) struct Plan<'r> {
     pub(crate) findings: Vec<&'r Diagnostic>,
     /// The files that were not read, and have changed.
     pub(crate) unknown: Vec<String>,
+    /// The comment that accepts an edited command among those.
+    pub(crate) review_comment: Option<String>,
     /// Why the two revisions may not be those that the user means.
     pub(crate) notes: Vec<String>,
     /// The findings that a check reports too are only to be named.
@@ -90,9 +94,14 @@ impl<'r> Plan<'r> {
 
         let clusters = changes.iter().filter_map(|change| Cluster::new(change, &old, &new, &findings));
         let clusters = Vec::from_iter(clusters);
+        let mut review_comment = None;
         if !clusters.iter().any(|cluster| cluster.rollout.is_refused()) {
-            let mut by_file = unfollowed::doubts(&old, &new, &changes);
-            by_file.extend(doubts::about_deployers(&old, &new));
+            let (mut by_file, of_deployers) =
+                (unfollowed::doubts(&old, &new, &changes), deployers::doubts(&old, &new));
+            let with_commands = of_deployers.keys().filter(|file| deployers::has_commands(&new, file));
+            review_comment =
+                with_commands.chain(by_file.keys()).find_map(|file| reviews::comment_for(&new, file));
+            by_file.extend(of_deployers);
             unknown.extend(by_file.into_values());
         }
         unknown.extend(left_out.iter().map(|file| format!("{file} {NOT_COMPARED}")));
@@ -103,6 +112,7 @@ impl<'r> Plan<'r> {
             clusters,
             findings: findings.outside,
             unknown,
+            review_comment,
             notes: Vec::new(),
             is_brief: false,
             earlier: &before.report,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::reviews::Reviews;
 use super::side::Snapshot;
 use engine::change::ClusterChange;
 use engine::cluster::NodeRef;
@@ -19,9 +20,9 @@ struct Found<'r> {
 }
 
 /// A doubt for each file with such lines, by its path.
-pub(super) fn doubts(
-    before: &Snapshot<'_>,
-    after: &Snapshot<'_>,
+pub(super) fn doubts<'r>(
+    before: &Snapshot<'r>,
+    after: &Snapshot<'r>,
     changes: &[ClusterChange<'_>],
 ) -> BTreeMap<String, String> {
     let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
@@ -29,13 +30,19 @@ pub(super) fn doubts(
     let old = Found { files: &Applied::of(before.model).searched, kept: old_nodes };
     let new = Found { files: &Applied::of(after.model).searched, kept: new_nodes };
 
-    let mut doubts = BTreeMap::new();
+    let (mut doubts, changed) = (BTreeMap::new(), BTreeMap::from_iter(new.changed(&old)));
     for (file, mut lines) in old.changed(&new) {
         lines.retain(|line| line.reason != Reason::CallsRemoval);
-        doubts.extend(sentence(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
+        let numbers = Vec::from_iter(changed.get(file).into_iter().flatten().map(|line| line.number));
+        if !Reviews::new(before, after, file).cover_removal(lines.len(), &numbers) {
+            doubts.extend(sentence(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
+        }
     }
     // A line that is there now is easier to look at.
-    for (file, lines) in new.changed(&old) {
+    for (file, mut lines) in changed {
+        lines.extend(without_their_options(new.lines(file), &old.lines(file)));
+        let reviews = Reviews::new(before, after, file);
+        lines.retain(|line| !reviews.cover(line.number));
         doubts.extend(sentence(file, &lines, "changed").map(|doubt| (file.to_owned(), doubt)));
     }
     doubts
@@ -84,6 +91,19 @@ fn only_in<'r>(own: Vec<&'r Line>, other: &[&Line]) -> Vec<&'r Line> {
         return found;
     }
     own.into_iter().zip(other).filter(|(a, b)| a.digest != b.digest).map(|(line, _)| line).collect()
+}
+
+/// The `new` lines that only differ from an old one in that they lack an option such as `--wait`.
+fn without_their_options<'r>(new: Vec<&'r Line>, old: &[&Line]) -> Vec<&'r Line> {
+    let mut by_digest: HashMap<u64, Vec<&Line>> = HashMap::default();
+    old.iter().rev().for_each(|line| by_digest.entry(line.digest).or_default().push(line));
+    let lacks_option = |line: &&Line| {
+        let was = by_digest.get_mut(&line.digest).and_then(Vec::pop);
+        was.is_some_and(|was| {
+            was.harmless_options.iter().any(|option| !line.harmless_options.contains(option))
+        })
+    };
+    new.into_iter().filter(lacks_option).collect()
 }
 
 fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {

@@ -58,7 +58,7 @@ const CLUSTERS: [(&str, &str); 14] = [
     ("jvm=heap disk=moved", "oak1"),
     ("web=web db=db", "oak1"),
     ("web=web db=db; up:; a: web; b: db", "oak1"),
-    ("prod=web qa=db; a: prod; b: qa", "oak1"),
+    ("prod=web qa=db; a: prod; b: qa", "prod/oak1 qa/oak1"),
     ("prod=heap qa=heap web=web; a: prod; b: qa", "prod/oak1 qa/oak1"),
     ("prod=image qa=image", "prod/oak1 qa/oak1"),
 ];

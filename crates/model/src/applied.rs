@@ -140,3 +140,6 @@ pub struct SecretUse {
     /// The name of the Secret.
     pub secret: String,
 }
+
+/// The title of the words of a script, a makefile or a pipeline among the [deployers](Applied::deployers).
+pub const DEPLOYING_COMMANDS: &str = "the commands that deploy Kafka";

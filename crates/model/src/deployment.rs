@@ -164,9 +164,6 @@ pub struct Process {
     pub is_job: bool,
     /// It only holds what several nodes have in common, but it is started like any other.
     pub is_stray_template: bool,
-    /// The profiles that are switched on together with one of its own; `*` for all.
-    #[doc(hidden)]
-    pub active_profiles: Vec<String>,
     /// The users for SCRAM that its command creates.
     pub scram_users: Vec<ScramUser>,
     /// Other options.
@@ -330,7 +327,6 @@ impl Process {
             built: None,
             is_job: false,
             is_stray_template: false,
-            active_profiles: Vec::new(),
             scram_users: Vec::new(),
             switches: Switches::default(),
             other_options: Vec::new(),

@@ -1,5 +1,6 @@
 //! Compose projects that share the lines of their nodes, such as a base with the overlay for prod or with that for staging.
 
+use crate::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};
 use reading::compose::{Basis, Starts};
 use reading::hash::{HashMap, HashSet};
@@ -27,12 +28,36 @@ pub struct Recorded {
     pub basis: Basis,
     /// The file with its command, and the target or job in there.
     pub routine: Option<(String, String)>,
+    /// Its project directory.
+    pub folder: String,
     /// Its compose files.
     pub files: Vec<String>,
     /// Its env files.
     pub env_files: Vec<String>,
     /// Each as `NAME=value`.
     pub variables: Vec<String>,
+}
+
+/// What is switched on at the same time, beside the services without a profile.
+#[derive(Debug, Default)]
+pub struct Selection {
+    /// `*` stands for all.
+    pub profiles: HashSet<String>,
+    /// The services that a command names.
+    pub services: HashSet<String>,
+}
+
+impl Selection {
+    /// The services of these profiles.
+    pub fn of_profiles(profiles: Vec<String>) -> Selection {
+        Selection { profiles: profiles.into_iter().collect(), ..Selection::default() }
+    }
+
+    fn has(&self, service: &Workload) -> bool {
+        self.services.contains(service.name.as_str())
+            || self.profiles.contains("*")
+            || service.profiles.iter().any(|own| self.profiles.contains(own.as_str()))
+    }
 }
 
 /// How the Compose projects of a run are started.
@@ -42,7 +67,9 @@ pub struct Stages {
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, Starts>,
-    /// The same for the projects with nodes. Only collected when two revisions are compared.
+    /// For a project with profiles, each way to switch some of them on.
+    pub selections: HashMap<DeploymentRef, Vec<Selection>>,
+    /// The starts of the projects with nodes. Only collected when two revisions are compared.
     pub recorded: Vec<(DeploymentRef, Recorded)>,
     /// What each of those was in the earlier revision. Several may come from one.
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
@@ -70,6 +97,15 @@ impl Stages {
     pub fn followed_variables(&self) -> HashSet<Span> {
         let starts = self.starts.values().flat_map(|starts| &starts.all);
         starts.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect()
+    }
+
+    /// Does one start of `project` switch on both of these services?
+    pub fn are_switched_on_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
+        self.selections
+            .get(&project)
+            .into_iter()
+            .flatten()
+            .any(|selection| selection.has(a) && selection.has(b))
     }
 
     /// The cluster that stands for all stages of this one.

@@ -1,6 +1,7 @@
 //! The lines that may do something to a cluster, in files that no reader follows.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::table::NodeRef;
@@ -15,6 +16,17 @@ pub struct SearchedFile {
     pub digest: u64,
     /// The lines that concern a node, in their order.
     pub lines: Vec<Line>,
+    /// Its comments that accept an edit.
+    pub reviews: Vec<Review>,
+}
+
+/// A comment `kraftlint: ignore[KL903] REASON`, which says that somebody has reviewed the edit of a command.
+#[derive(Debug)]
+pub struct Review {
+    /// Stands for its text.
+    pub digest: u64,
+    /// The lines of that command, from 1.
+    pub lines: RangeInclusive<usize>,
 }
 
 /// A line that concerns a node.
@@ -24,6 +36,8 @@ pub struct Line {
     pub number: usize,
     /// Stands for its words, which may have a secret.
     pub digest: u64,
+    /// Stands for each option such as `--wait`, which `digest` leaves out. It is harmless to add one, but not to remove it.
+    pub harmless_options: Vec<u64>,
     /// Why it counts.
     pub reason: Reason,
     /// The nodes that it may be for.

@@ -26,11 +26,11 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
         &mut text,
     );
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
-    for line in quiet(plan).into_iter().chain(how_to_accept(
-        plan.all_findings(),
-        &plan.report.sources,
-        &plan.invocation,
-    )) {
+    for line in quiet(plan)
+        .into_iter()
+        .chain(how_to_accept(plan.all_findings(), &plan.report.sources, &plan.invocation))
+        .chain(super::how_to_record_review(plan))
+    {
         text.push_str(&format!("\n{}\n", inline(&line)));
     }
     let mut text = tame(&text, Audience::People).into_owned();

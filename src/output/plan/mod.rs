@@ -137,6 +137,15 @@ fn shortened<'r>(
     (printed, Some(format!("{number}: {}. For the details, run {check}.", rules.join(", "))))
 }
 
+/// Says how to accept an edited command that no rule can judge.
+fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
+    Some(format!(
+        "With `strict`, an edit that is not compared fails the run. Once you have reviewed an edited command, write `{}` \
+         above it, or where it was.",
+        plan.review_comment.as_ref()?
+    ))
+}
+
 /// What is said in place of the clusters that stay as they are.
 fn quiet(plan: &Plan<'_>) -> Option<String> {
     match plan.clusters.iter().filter(|cluster| cluster.is_quiet()).count() {

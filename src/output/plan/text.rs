@@ -70,7 +70,8 @@ impl<'r> Screen<'_, 'r> {
             self.gap()?;
             self.lines(0, &format!("note: {note}"))?;
         }
-        if let Some(how) = how_to_accept(plan.all_findings(), &plan.report.sources, &plan.invocation) {
+        let how_to_accept = how_to_accept(plan.all_findings(), &plan.report.sources, &plan.invocation);
+        for how in how_to_accept.into_iter().chain(super::how_to_record_review(plan)) {
             self.gap()?;
             self.advice(&how)?;
         }

@@ -47,8 +47,9 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
         let is_idle = |i: usize| {
             suppression.rules.get(i).is_some_and(|n| {
                 let codes = n.rules.codes();
-                // Some gaps are only reported with `--strict`.
-                if codes == [Code::KL903] && !settings.strict {
+                // Some gaps are only reported with `--strict`. In a script, it may record the review of an edit.
+                let may_be_review = reading::by_name::has_commands(sources.name(suppression.comment.file));
+                if codes == [Code::KL903] && (!settings.strict || may_be_review) {
                     return false;
                 }
                 let ran = settings.policies.iter().any(|p| p.is_enabled && n.rules.names(&p.name));

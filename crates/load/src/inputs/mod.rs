@@ -8,6 +8,7 @@ mod deployers;
 mod fields;
 mod files;
 mod harmless;
+mod harmless_options;
 mod host;
 mod index;
 mod kubernetes;

@@ -95,7 +95,6 @@ fn process(service: Service) -> Process {
         preparations: Vec::new(),
         shared_volumes: Vec::new(),
         is_stray_template: false,
-        active_profiles: service.active_profiles,
         scram_users: Vec::new(),
         switches: service.switches,
         other_options: service.other_options,

@@ -11,10 +11,14 @@ use model::Document;
 use model::firewall::{Firewall, former};
 use model::handlers::Outcome;
 use model::inferred::Inferred;
+use model::stage::Selection;
+use reading::compose::Project;
 
 #[derive(Default)]
 pub(crate) struct Machines {
     pub(crate) deployments: Vec<Deployment>,
+    /// The profiles that are switched on in each of those, by its compose files and env files.
+    profiles: HashMap<Vec<FileId>, Vec<String>>,
     /// The nodes outside containers, each with its property file if that is the user's own.
     pub(crate) nodes: Vec<(Node, Option<Arc<Properties>>)>,
     /// The rendered units that start them.
@@ -38,6 +42,7 @@ pub(crate) struct Machines {
 impl Machines {
     pub(crate) fn append(&mut self, mut other: Machines) {
         self.deployments.append(&mut other.deployments);
+        self.profiles.extend(other.profiles);
         self.nodes.append(&mut other.nodes);
         self.units.append(&mut other.units);
         self.clients.append(&mut other.clients);
@@ -49,6 +54,13 @@ impl Machines {
         self.tool_folders.extend(other.tool_folders);
         self.deliveries.append(&mut other.deliveries);
         self.outcomes.append(&mut other.outcomes);
+    }
+
+    /// Records the profiles that the variables of a project switch on.
+    pub(crate) fn select_profiles(&mut self, project: &Project, profiles: Vec<String>) {
+        if !profiles.is_empty() {
+            self.profiles.insert([&project.files[..], &project.env_files].concat(), profiles);
+        }
     }
 
     /// About the memory that they take until the end of the checks.
@@ -116,7 +128,12 @@ impl Machines {
             reader.deliveries.entry(host).or_default().extend(deliveries);
         }
 
-        self.deployments.into_iter().for_each(|deployment| _ = model.deployments.push(deployment));
+        for deployment in self.deployments {
+            let profiles = self.profiles.get(&[&deployment.files[..], &deployment.env_files].concat());
+            let at = model.deployments.push(deployment);
+            let selection = profiles.map(|profiles| (at, vec![Selection::of_profiles(profiles.clone())]));
+            Inferred::of_mut(model).stages.selections.extend(selection);
+        }
         for (node, properties) in self.nodes {
             let (file, node) = (node.anchor.file, model.add(node));
             model.documents.extend(properties.map(|properties| Document::of_node(file, properties, node)));

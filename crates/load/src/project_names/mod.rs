@@ -8,6 +8,7 @@ mod sites;
 
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
+use crate::shared::transfers::Transfer;
 use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site};
@@ -15,7 +16,7 @@ use model::stage::Stages;
 use model::{Clusters, DeploymentRef};
 use reading::compose::{Start, is_default_file, name_from_folder};
 use reading::text::{HOLE, fits};
-use scripts::{CallOnHost, Scripts, Transfer};
+use scripts::{CallOnHost, Scripts};
 
 /// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
 const SEALS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAULT"];

@@ -2,9 +2,10 @@
 //!
 //! Without a copy, the path on the host must end in the same folder as in git, unless a unit or a `git pull` shows a checkout.
 
-use super::scripts::{CallOnHost, Scripts, Transfer};
+use super::scripts::{CallOnHost, Scripts};
 use crate::shared::prelude::*;
 use crate::shared::resolved::path_on_host;
+use crate::shared::transfers::Transfer;
 use model::project_name::Site;
 use model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use reading::budget::Budget;

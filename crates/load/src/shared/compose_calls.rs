@@ -9,12 +9,14 @@ use super::resolved::inherited::Surroundings;
 use super::resolved::variables::{Loader, Value, Variables};
 use super::resolved::{self, Folder, ResolvedCommand};
 use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
+use super::transfers::{self, Transfer};
 use knowledge::script::{self, Word};
 use model::commands::Origin;
 use reading::by_name;
 use reading::compose::{self, Basis, CommandLine};
+use reading::hash::HashMap;
 use reading::source::{Sources, Span, path};
-use reading::text::{HOLE, Text};
+use reading::text::{HOLE, Holes as _, Text};
 
 /// A routine, and what it does.
 pub(crate) struct RoutineCalls {
@@ -67,10 +69,6 @@ pub(crate) struct ComposeCall {
     pub(crate) command: compose::Command,
     pub(crate) variables: Variables,
     pub(crate) folder: Rc<Folder>,
-    /// The machines that `ssh`, `--context` and `-H` name.
-    pub(crate) hosts: Vec<String>,
-    /// It runs in a shell on another host.
-    pub(crate) is_remote: bool,
     /// It is written as `$(COMPOSE) up`, and that variable may have options, too.
     pub(crate) is_in_variable: bool,
 }
@@ -93,10 +91,16 @@ impl ComposeCall {
 
 impl RoutineCalls {
     pub(crate) fn read(routine: &Routine, around: &Surroundings, loader: &mut Loader<'_>) -> RoutineCalls {
-        let mut search = Search { sources: loader.sources, routine, around, loader, actions: Vec::new() };
+        let (actions, series, originals) = Default::default();
+        let mut search =
+            Search { sources: loader.sources, routine, around, loader, actions, series, originals };
         search.add_prerequisites();
         for shell in &routine.shells {
             resolved::commands_of(shell).for_each(|command| search.add(shell, &command));
+            // The next step may be for another host.
+            if shell.is_remote {
+                search.series.clear();
+            }
         }
         RoutineCalls { routine: routine.clone(), actions: search.actions }
     }
@@ -120,7 +124,14 @@ struct Search<'s, 'l> {
     around: &'s Surroundings,
     loader: &'s mut Loader<'l>,
     actions: Vec<Action>,
+    /// The first `up` for each project whose containers still run.
+    series: HashMap<ProjectKey, Span>,
+    /// For each folder on a host, the local one that is copied there.
+    originals: HashMap<String, String>,
 }
+
+/// The name, the files, the folder and the hosts of a project, as a command has them.
+type ProjectKey = (Option<String>, Vec<String>, String, Vec<String>);
 
 impl Search<'_, '_> {
     /// make passes the variables of a target on to its prerequisites.
@@ -136,18 +147,60 @@ impl Search<'_, '_> {
         if resolved.command.delegates {
             return;
         }
-        if let Some(call) = self.compose_call(shell, resolved) {
+        transfers::made_by(self.routine.file, resolved).into_iter().for_each(|copy| self.note_copy(copy));
+        if stops_containers(resolved) {
+            self.series.clear();
+        }
+        if let Some(mut call) = self.compose_call(shell, resolved) {
+            call.command.series = self.series_of(&call, resolved);
             return self.actions.push(Action::Compose(Box::new(call)));
         }
 
         let callees = self.callees(resolved);
         let Some(last) = resolved.command.words.last().filter(|_| !callees.is_empty()) else { return };
+        // The other routine may stop containers.
+        self.series.clear();
         let mut exports = resolved.exports();
         if matches!(callees.first(), Some(Callee::Target(_))) {
             Rc::make_mut(&mut exports).add_arguments(resolved.command);
         }
         let handover = self.handover(last.span, exports, resolved.is_conditional);
         self.actions.extend(callees.into_iter().map(|callee| Action::Run(callee, handover.clone())));
+    }
+
+    fn note_copy(&mut self, Transfer { from, to, .. }: Transfer) {
+        let name = path::file_name(&from);
+        if compose::is_default_file(name) {
+            let folder = if compose::is_default_file(path::file_name(&to)) { path::parent(&to) } else { &to };
+            self.originals.insert(folder.to_owned(), path::parent(&from).to_owned());
+        } else if !name.contains('.') {
+            // A folder arrives by its name, or only with its content.
+            self.originals.insert(path::child(&to, name), from.clone());
+            self.originals.entry(to).or_insert(from);
+        }
+    }
+
+    /// The folders of the repository that a command may run in, the likeliest first.
+    fn folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
+        let file = self.sources.name(self.routine.file);
+        let original = self.originals.get(&resolved.folder.path).filter(|from| !from.has_hole());
+        let copied = original.map(|from| Folder::default().enter(from).candidates(file)).unwrap_or_default();
+        [copied, resolved.folder.candidates(file)].concat()
+    }
+
+    /// The first of the `up`s whose containers run together with those of this call.
+    fn series_of(&mut self, call: &ComposeCall, resolved: &ResolvedCommand<'_>) -> Option<Span> {
+        let hosts = resolved.hosts();
+        if !call.is_start() || resolved.is_conditional || hosts.iter().any(|host| host.has_hole()) {
+            return None;
+        }
+        let key = (call.project_name.clone(), call.command.files.clone(), call.folder.path.clone(), hosts);
+        let first = self.series.remove(&key).unwrap_or(call.handover.place);
+        // In the foreground, the script only goes on once the containers have ended.
+        if call.arguments.iter().any(|word| matches!(word.text.as_str(), "-d" | "--detach" | "--wait")) {
+            self.series.insert(key, first);
+        }
+        Some(first)
     }
 
     fn handover(&self, place: Span, exports: Rc<Exports>, is_conditional: bool) -> Handover {
@@ -170,12 +223,11 @@ impl Search<'_, '_> {
         let file = self.sources.name(self.routine.file);
         let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
         (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
-        (command.place, command.folders) = (Some(verb.span), resolved.folder.candidates(file));
+        (command.place, command.folders) = (Some(verb.span), self.folders(resolved));
         add_variables(&mut command, &variables, resolved.command.span);
         // A function of this name may add files.
         command.has_unread_source |= shell.defines(resolved.bare.name());
 
-        let over_ssh = resolved.command.hosts.iter().map(Text::as_str);
         Some(ComposeCall {
             span: resolved.command.span,
             origin: shell.origin,
@@ -184,8 +236,6 @@ impl Search<'_, '_> {
             options: options_of(&line),
             project_name: project_name(&line, &handover, is_in_variable),
             folder: Rc::clone(&resolved.folder),
-            hosts: over_ssh.chain(resolved.bare.engine).map(str::to_owned).collect(),
-            is_remote: resolved.is_remote,
             handover,
             command,
             variables,
@@ -234,6 +284,10 @@ impl Search<'_, '_> {
     }
 }
 
+fn stops_containers(resolved: &ResolvedCommand<'_>) -> bool {
+    resolved.bare.arguments.iter().any(|word| matches!(word.text.as_str(), "down" | "kill" | "rm" | "stop"))
+}
+
 fn options_of(line: &CommandLine<'_>) -> Vec<(&'static str, String)> {
     let mut options = Vec::from_iter(line.files().map(|file| ("-f", file.to_owned())));
     for option in ["--project-directory", "--env-file"] {
@@ -256,6 +310,8 @@ fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: boo
 /// Gives `command`, which is written at `span`, the values that are known.
 fn add_variables(command: &mut compose::Command, variables: &Variables, span: Span) {
     command.has_unread_source = variables.unread.is_some();
+    command.has_open_variables = variables.unread.is_some()
+        || variables.by_name.values().any(|value| matches!(value, Value::MayBeLoaded(_)));
     for (key, value) in &variables.by_name {
         match value {
             Value::Written { name, value } if value.known().is_some() => {

@@ -65,13 +65,13 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &Com
 
 fn project_of(call: &ComposeCall, projects: &Projects<'_>) -> Option<DeploymentRef> {
     let (folder, command) = (&call.folder, &call.command);
-    let has_other_values = call.options.iter().any(|(option, _)| *option != "-f");
+    let has_other_values = call.values("--env-file").next().is_some();
     let has_unknown_files = command.files.is_empty() && call.variables.by_name.contains_key("COMPOSE_FILE");
     if has_other_values || has_unknown_files || folder.is_conditional && !folder.way.is_empty() {
         return None;
     }
     let written = match command.files.as_slice() {
-        [] => "",
+        [] => call.values("--project-directory").last().unwrap_or_default(),
         [file] => file,
         _ => return None,
     };
@@ -79,14 +79,20 @@ fn project_of(call: &ComposeCall, projects: &Projects<'_>) -> Option<DeploymentR
     // An unknown folder is only taken for that of the script, and not for any above it.
     let own = [path::join(pipelines::start_folder(&command.file), &folder.way)];
     let folders = if folder.is_guessed && !is_on_host(&folder.way) { &own[..] } else { &command.folders };
-    *folders.iter().find_map(|folder| projects.get(path_in(folder, written).as_str()))?
+    let find = |written| folders.iter().find_map(|folder| projects.get(path_in(folder, written).as_str()));
+    if !is_on_host(written) {
+        return *find(written)?;
+    }
+    // A file on a server is a copy of the one whose path ends in the same way.
+    *written.match_indices('/').find_map(|(at, _)| find(written.get(at + 1..)?))?
 }
 
 /// Does it run in a folder of a host that has another name than that of the project? A unit runs in a checkout of any name.
 fn may_be_other_folder(call: &ComposeCall, project: &Deployment) -> bool {
     let path = &call.folder.path;
     let name = project.name.as_deref().unwrap_or(path::file_name(&project.folder));
-    is_on_host(path) && call.origin != Origin::Unit && path::file_name(path) != name
+    let is_elsewhere = is_on_host(path) && call.origin != Origin::Unit && path::file_name(path) != name;
+    is_elsewhere || call.options.iter().any(|(_, written)| is_on_host(written))
 }
 
 /// The value of each `--scale`.

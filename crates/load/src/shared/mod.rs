@@ -41,6 +41,7 @@ pub(crate) mod starts;
 pub(crate) mod template;
 pub(crate) mod tool_settings;
 pub(crate) mod toolbox;
+pub(crate) mod transfers;
 pub(crate) mod value;
 pub(crate) mod walk;
 pub(crate) mod yaml_fields;

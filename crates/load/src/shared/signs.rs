@@ -53,8 +53,12 @@ impl<'t> Line<'t> {
         let is_for_server = self.text.contains('$')
             && (["CLUSTER_ID", "BROKER_ID", "broker.id"].iter().any(|name| self.text.contains(name))
                 || self.server_keys().next().is_some());
-        let uses = self.text.split('$').skip(1).filter(move |_| is_for_server);
-        uses.filter_map(|rest| {
+        self.variables().filter(move |_| is_for_server)
+    }
+
+    /// The names of the variables that it uses.
+    pub(crate) fn variables(self) -> impl Iterator<Item = &'t str> {
+        self.text.split('$').skip(1).filter_map(|rest| {
             rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
         })
     }

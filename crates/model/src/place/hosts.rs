@@ -7,6 +7,7 @@ use crate::node::Node;
 use crate::quorum;
 use crate::siblings::is_parked;
 use crate::stack::Stack;
+use crate::stage::Stages;
 use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
@@ -113,10 +114,11 @@ impl Model {
         }
 
         let (Some(x), Some(y)) = (a.process, b.process) else { return true };
-        let is_one_deployment = x.deployment == y.deployment;
+        let (project, is_one_deployment) = (x.deployment, x.deployment == y.deployment);
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
         if is_one_deployment {
-            return x.workload().runs_with(y.workload()) || are_switched_on_together(x, y);
+            let (x, y) = (x.workload(), y.workload());
+            return x.runs_with(y) || Stages::of(self).are_switched_on_together(project, x, y);
         }
 
         // Two files in one folder with the same service and the same settings. In KRaft mode, the voters show how many of them run.
@@ -155,12 +157,6 @@ impl Node {
     pub fn machine(&self) -> Option<&str> {
         self.known.machine.get_or_init(|| machine(self)).as_deref()
     }
-}
-
-fn are_switched_on_together(a: &Process, b: &Process) -> bool {
-    let has_profile =
-        |name: &String| name == "*" || b.workload().profiles.iter().any(|own| own.as_str() == name);
-    a.active_profiles.iter().any(has_profile)
 }
 
 /// Otherwise, files next to each other are examples of which only one runs at a time.

@@ -4,11 +4,13 @@
 use std::ops::Range;
 
 use super::command_line::{CommandLine, is_program, stack_deploy_line};
-use super::start::Basis;
+use super::recognise::OVERRIDE;
+use super::start::{Basis, Creates};
 use crate::by_name;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, Span, path};
 use crate::text::{HOLE, Holes as _, Text};
+use crate::words::is_listed;
 
 /// A call of Compose, as it is written. Its paths may have holes.
 #[derive(Debug, Clone, Default)]
@@ -33,10 +35,17 @@ pub struct Command {
     pub services: Vec<String>,
     /// The values that are in a text which was not parsed, or in a file that its shell loads.
     pub assignments: Vec<Assignment>,
-    /// It may get files or variables from something that was not read.
+    /// It may get a `COMPOSE_FILE` or further options from something that was not read.
     pub has_unread_source: bool,
+    /// It may get variables that are not among its values.
+    pub has_open_variables: bool,
+    /// See [`Start::series`](super::Start::series).
+    pub series: Option<Span>,
     pub(super) env_files: Vec<String>,
-    has_project_directory: bool,
+    pub(super) project_directory: Option<String>,
+    pub(super) creates: Creates,
+    /// Its `files` are from `COMPOSE_FILE`.
+    has_file_list: bool,
 }
 
 /// A variable with a plain value, in a file that is only opened if a project uses it.
@@ -56,22 +65,16 @@ impl Command {
     /// The one with these `words`, of which `line` has the options.
     pub fn new(line: &CommandLine<'_>, words: &[&str], basis: Basis) -> Command {
         let owned = |option| line.values(option).map(str::to_owned).collect();
+        let (verb, arguments) = words.get(line.verb..).and_then(<[_]>::split_first).unwrap_or((&"", &[]));
+        let arguments = arguments.get(..MAX_SERVICES).unwrap_or(arguments);
         Command {
-            basis: if matches!(words.get(line.verb), Some(&("up" | "deploy"))) {
-                basis
-            } else {
-                Basis::Mentioned
-            },
+            basis: if matches!(*verb, "up" | "create" | "deploy") { basis } else { Basis::Mentioned },
             files: line.files().map(str::to_owned).collect(),
             env_files: owned("--env-file"),
             profiles: owned("--profile"),
-            services: words
-                .iter()
-                .skip(line.verb + 1)
-                .take(MAX_SERVICES)
-                .map(|word| (*word).to_owned())
-                .collect(),
-            has_project_directory: line.values("--project-directory").next().is_some(),
+            services: services(verb, arguments),
+            project_directory: line.values("--project-directory").last().map(str::to_owned),
+            creates: creates(verb, arguments),
             ..Command::default()
         }
     }
@@ -82,7 +85,9 @@ impl Command {
             value.split(separators).filter(|one| !one.is_empty()).map(str::to_owned).collect()
         };
         match name {
-            "COMPOSE_FILE" if self.files.is_empty() => self.files = list(&[':', ';']),
+            "COMPOSE_FILE" if self.files.is_empty() => {
+                (self.files, self.has_file_list) = (list(&[':', ';']), true)
+            }
             "COMPOSE_ENV_FILES" if self.env_files.is_empty() => self.env_files = list(&[',']),
             "COMPOSE_PROFILES" if self.profiles.is_empty() => self.profiles = list(&[',']),
             _ => {}
@@ -93,12 +98,45 @@ impl Command {
 /// In a guide, the rest of a paragraph may follow a command.
 const MAX_SERVICES: usize = 64;
 
+/// The options of `up`, `create` and `run` that take a value.
+const WITH_VALUE: &str = "\
+    --attach --entrypoint --env --exit-code-from --label --name --no-attach --publish --pull --scale --timeout \
+    --user --volume --wait-timeout --workdir -e -l -p -t -u -v -w";
+
+/// The verbs that create no container.
+const WITHOUT_CONTAINERS: &str = "\
+    attach build config cp down events exec images kill logs pause port ps pull push restart rm start stats \
+    stop top unpause wait";
+
+fn services(verb: &str, arguments: &[&str]) -> Vec<String> {
+    let (mut services, mut words) = (Vec::new(), arguments.iter());
+    while let Some(word) = words.next() {
+        if is_listed(word, WITH_VALUE) {
+            words.next();
+        } else if !word.starts_with('-') {
+            services.push((*word).to_owned());
+        }
+    }
+    // The other words are the command for that service.
+    services.truncate(if verb == "run" { 1 } else { MAX_SERVICES });
+    services
+}
+
+fn creates(verb: &str, arguments: &[&str]) -> Creates {
+    if !verb.is_empty() && is_listed(verb, WITHOUT_CONTAINERS) || arguments.contains(&"--dry-run") {
+        return Creates::Nothing;
+    }
+    if arguments.contains(&"--no-deps") { Creates::OnlyNamed } else { Creates::WithDependencies }
+}
+
 /// How the projects of a repository are started.
 #[derive(Debug, Default)]
 pub(super) struct Habits {
     pub(super) commands: Vec<Command>,
     /// Variables that are set in a script, a sample env file or a README.
     pub(super) given: HashSet<String>,
+    /// The files that set `COMPOSE_FILE` or make an override file, for commands that do not show it.
+    pub(super) choosers: Vec<String>,
 }
 
 /// Adds to the `parsed` commands, and finds the variables of `unset` that are set somewhere. Files that run `inside` containers do
@@ -111,16 +149,23 @@ pub(super) fn find(
     inside: &HashSet<FileId>,
 ) -> Habits {
     let understood: HashSet<&str> = parsed.iter().map(|command| command.file.as_str()).collect();
+    let with_list = parsed.iter().filter(|command| command.has_file_list);
+    let followed: HashSet<&str> = with_list.map(|command| command.file.as_str()).collect();
     let mut found = Habits { commands: parsed.to_vec(), ..Habits::default() };
     let mut add = |name: &str, bytes: &[u8]| {
         if !unset.is_empty() && (may_hold_commands(path::file_name(name)) || name.contains(".github/")) {
             found.given.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
         }
         let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
-        if !has(b"compose") && !has(b"COMPOSE_FILE=") && !has(b"stack deploy") {
+        if !has(b"compose") && !has(b"COMPOSE_FILE") && !has(b"stack deploy") {
             return;
         }
-        for mut command in commands(name, &String::from_utf8_lossy(bytes)) {
+        let text = String::from_utf8_lossy(bytes);
+        let sets_list = has(b"COMPOSE_FILE") && !followed.contains(name) && text.lines().any(sets_file_list);
+        if sets_list || has(b".override.") && text.lines().any(makes_override_file) {
+            found.choosers.push(name.to_owned());
+        }
+        for mut command in commands(name, &text) {
             if understood.contains(name) {
                 command.basis = Basis::Mentioned;
             }
@@ -136,6 +181,26 @@ pub(super) fn find(
         }
     }
     found
+}
+
+/// Does this line, in any language, give `COMPOSE_FILE` a value for later commands?
+fn sets_file_list(line: &str) -> bool {
+    let Some((_, rest)) = line.split_once("COMPOSE_FILE") else { return false };
+    let Some(value) = rest.trim_start_matches([' ', '"', '\'', ']', '?', '+']).strip_prefix([':', '='])
+    else {
+        return false;
+    };
+    let mut words = value.trim_start_matches('=').split_whitespace();
+    words.next().is_some_and(|list| list.contains(".y") || list.contains(['$', '{']))
+        && !words.any(is_program)
+}
+
+/// Does this line copy, link or write a file to the name that Compose reads on top of the main file?
+fn makes_override_file(line: &str) -> bool {
+    let mut words = line.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@', '`', ';']));
+    let writes =
+        words.any(|word| matches!(word, "cp" | "ln" | "mv" | "scp" | "tee" | "copy" | "Copy-Item" | ">"));
+    writes && words.take(4).any(|word| OVERRIDE.contains(&path::file_name(word)))
 }
 
 /// The names before a `=` that is followed by a value.
@@ -161,16 +226,17 @@ fn may_hold_commands(name: &str) -> bool {
 /// The commands in the text of a file.
 fn commands(file: &str, text: &str) -> Vec<Command> {
     let text = text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ");
-    let (mut found, mut entered) = (Vec::new(), String::new());
+    let (mut found, mut entered, mut exported) = (Vec::new(), String::new(), Vec::new());
     for line in text.lines() {
         if line.starts_with("```") {
             entered.clear();
+            exported.clear();
         }
         if !["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "].iter().any(|word| line.contains(word))
         {
             continue;
         }
-        let line = with_holes(line).replace('\\', "/");
+        let line = with_holes(line).replace('\\', "/").replace("FILE=\"", "FILE=").replace("FILE='", "FILE=");
         let words = line
             .split([' ', '\t', '"', '\'', '`', '[', ']', '(', ')'])
             .map(|word| word.trim_matches([',', ';']));
@@ -185,6 +251,11 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
                 at += 1;
                 continue;
             };
+            if command.has_file_list && at > 0 && words.get(at - 1) == Some(&"export") {
+                exported.clone_from(&command.files);
+            } else if command.files.is_empty() {
+                command.files.clone_from(&exported);
+            }
             command.folders.extend(path::folders_above(file).map(|above| path::join(above, &entered)));
             command
                 .folders
@@ -233,7 +304,7 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
 }
 
 /// The line with a hole for each `$NAME`, `${NAME}`, `$(NAME)`, `{{ name }}` and `<name>`.
-fn with_holes(line: &str) -> String {
+pub(super) fn with_holes(line: &str) -> String {
     const BRACKETS: [(&str, &str); 5] = [("${{", "}}"), ("{{", "}}"), ("${", "}"), ("$(", ")"), ("<", ">")];
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
 
@@ -256,7 +327,7 @@ fn with_holes(line: &str) -> String {
 
 /// Does a command in a script or guide start compose files with `--project-directory`?
 pub fn sets_project_directory(text: &str) -> bool {
-    commands("", text).iter().any(|command| command.has_project_directory)
+    commands("", text).iter().any(|command| command.project_directory.is_some())
 }
 
 #[cfg(test)]

@@ -43,6 +43,13 @@ impl Loaded {
         self.starts.all.iter().any(|start| start.basis == basis)
     }
 
+    /// The files that its `include`s name.
+    pub(super) fn included(&self) -> impl Iterator<Item = FileId> {
+        let others =
+            self.referred.iter().filter(|(file, is_whole)| *is_whole && !self.project.files.contains(file));
+        others.map(|(file, _)| *file)
+    }
+
     /// Has the user or a `.env` named its files?
     pub(super) fn is_chosen(&self) -> bool {
         self.has_basis(Basis::User) || self.has_basis(Basis::Dotenv)
@@ -102,8 +109,8 @@ pub(super) fn load(
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
-    switch_on(&selected_profiles(&state), &mut services);
-    templates(&state, &mut services);
+    let selected_profiles = selected_profiles(&state);
+    templates(&state, &selected_profiles, &mut services);
     let project = Project {
         name,
         folder: spec.folder.clone(),
@@ -119,7 +126,7 @@ pub(super) fn load(
     let declared = consistency::declared(&model);
     Loaded {
         project,
-        starts: Starts::default(),
+        starts: Starts { selected_profiles, ..Starts::default() },
         lacks,
         partly_seen,
         declared,
@@ -139,14 +146,6 @@ fn may_hide_declarations(problem: &Problem) -> bool {
     }
 }
 
-/// Records that one start switches on all of these profiles, so that their services run at the same time.
-pub(super) fn switch_on(profiles: &[String], services: &mut [Service]) {
-    let is_on = |own: &Text| profiles.iter().any(|on| on == "*" || on == own.as_str());
-    for service in services.iter_mut().filter(|service| service.profiles.iter().any(is_on)) {
-        service.active_profiles.extend_from_slice(profiles);
-    }
-}
-
 /// Those that the user has chosen, or else those of `COMPOSE_PROFILES`.
 fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
     if let Some(active) = &state.active {
@@ -159,16 +158,16 @@ fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
-fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
+fn templates(state: &Loading<'_, '_>, selected: &[String], services: &mut [Service]) {
     if state.bases.is_empty() {
         return;
     }
     let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
     let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
+    let is_on = |own: &str| of_others.contains(own) || selected.iter().any(|on| on == "*" || on == own);
     for service in services {
-        let is_used = !service.active_profiles.is_empty()
-            || service.profiles.iter().any(|p| of_others.contains(p.as_str()));
+        let is_used = service.profiles.iter().any(|own| is_on(own.as_str()));
         let is_off = state.active.is_none() && !service.profiles.is_empty() && !is_used;
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);

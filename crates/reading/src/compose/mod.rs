@@ -80,9 +80,11 @@ pub use options::{Options, ProjectFiles};
 pub use port_syntax::ports;
 pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
-pub use projects::{Projects, Resolved, project, projects, projects_with_starts, resolve};
+pub use projects::{
+    Projects, Resolved, project, project_with_profiles, projects, projects_with_starts, resolve,
+};
 pub use recognise::is_default_file;
-pub use start::{Basis, Start, Starts, stage_in};
+pub use start::{Basis, Creates, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
 pub use unseen::Unseen;
 pub use windows_paths::WindowsPath;

@@ -141,9 +141,6 @@ pub struct Service {
     pub needs: Vec<Text>,
     /// Other services extend it, and it is never started itself.
     pub template: bool,
-    /// The profiles that are switched on together with one of its own; `*` for all.
-    #[doc(hidden)]
-    pub active_profiles: Vec<String>,
 }
 
 /// A service that another one waits for.
@@ -224,7 +221,6 @@ impl Service {
             swarm: None,
             needs: Vec::new(),
             template: false,
-            active_profiles: Vec::new(),
         }
     }
 }

@@ -111,13 +111,25 @@ pub fn project(
     parts: &[FileId],
     env_files: &[String],
 ) -> Project {
+    project_with_profiles(files, sources, options, folder, parts, env_files).0
+}
+
+/// Like [`project`]. Also gives the profiles that the user or `COMPOSE_PROFILES` switches on.
+pub fn project_with_profiles(
+    files: &dyn Files,
+    sources: &mut Sources,
+    options: &Options,
+    folder: &str,
+    parts: &[FileId],
+    env_files: &[String],
+) -> (Project, Vec<String>) {
     let (folder, env_files) = (folder.to_owned(), env_files.to_vec());
     let spec = Spec { folder, files: parts.to_vec(), env_files, is_for_host: true, ..Spec::default() };
-    let Loaded { mut project, lacks, partly_seen, .. } =
+    let Loaded { mut project, starts, lacks, partly_seen, .. } =
         Finder::new(files, sources, options, View::Rules).load(&spec);
     // Another file on the host may have what it lacks.
     project.fragment = !partly_seen && !lacks.is_empty();
-    project
+    (project, starts.selected_profiles)
 }
 
 /// One project as Compose sees it, with the reason if Compose rejects it.

@@ -128,7 +128,6 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
         swarm: swarm(state, raw),
         needs: needs(state, raw),
         template: false,
-        active_profiles: Vec::new(),
         name: name_text,
     };
     // The schema would report the same place again in other words.

@@ -3,7 +3,7 @@
 use super::options::Spec;
 use super::project::Project;
 use crate::by_name;
-use crate::source::{FileId, Span};
+use crate::source::{FileId, Sources, Span};
 use crate::text::Text;
 
 /// What one `docker compose up` gets.
@@ -29,6 +29,28 @@ pub struct Start {
     pub routine: Option<(String, String)>,
     /// The word `up`, if the command was parsed.
     pub place: Option<Span>,
+    /// The services that its command names. Compose starts them whatever their profiles.
+    pub services: Vec<String>,
+    /// The first `up` among those of its script whose containers run at the same time.
+    pub series: Option<Span>,
+    /// Its shell may get further variables, from something that was not read.
+    pub has_open_variables: bool,
+    /// Its command names no files, and may get a `COMPOSE_FILE` or an override file that was not read.
+    pub may_lack_files: bool,
+    /// Which containers its command creates.
+    pub creates: Creates,
+}
+
+/// Which containers a command creates.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Creates {
+    /// Those of the services that it names, and of all that these depend on. Without names, those of all services.
+    #[default]
+    WithDependencies,
+    /// `--no-deps`
+    OnlyNamed,
+    /// None, as with `logs`, or none of a node.
+    Nothing,
 }
 
 /// How a start is known, the surest first.
@@ -51,11 +73,16 @@ pub enum Basis {
     StageName,
     /// Its overlay contradicts another one.
     Rival,
-    /// No command is in sight, and the base works without its overlays.
+    /// No command shows all of its files, and the base works without its overlays.
     BaseAlone,
 }
 
 impl Basis {
+    /// Does the user, a `.env` or a command that creates containers say that it is started this way?
+    pub fn is_proved(self) -> bool {
+        self < Basis::Mentioned
+    }
+
     /// Does no file say that it is started this way?
     pub fn is_guess(self) -> bool {
         self >= Basis::Stacked
@@ -72,6 +99,12 @@ impl Start {
     /// Does it bring env files or variables?
     pub fn has_values(&self) -> bool {
         !self.env_files.is_empty() || !self.variables.is_empty()
+    }
+
+    /// Does it get values from the file at `path`, by `--env-file` or through its shell?
+    pub fn reads(&self, path: &str, sources: &Sources) -> bool {
+        self.env_files.iter().any(|own| own == path)
+            || self.variables.iter().any(|(name, _)| sources.name(name.file()) == path)
     }
 
     pub(super) fn spec(&self) -> Spec {
@@ -91,6 +124,8 @@ pub struct Starts {
     pub independent: Vec<FileId>,
     /// It is the only project of its files, and they do not work without its env files.
     pub needs_env_files: bool,
+    /// The profiles that the user or `COMPOSE_PROFILES` had switched on when the project was read.
+    pub selected_profiles: Vec<String>,
 }
 
 impl Starts {

@@ -8,8 +8,8 @@ use model::deployer;
 use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::ProjectName;
-use model::stage::Stage;
-use reading::compose;
+use model::stage::{Stage, Stages};
+use reading::compose::{self, Basis};
 use reading::source::Sources;
 
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
@@ -64,20 +64,28 @@ pub(super) fn compose_options(
     node: &Node,
     folder: Option<&str>,
 ) -> Vec<(&'static str, String)> {
-    let name = |file: &FileId| match folder {
-        Some(folder) => seen_from(folder, sources.name(*file)),
-        None => sources.name(*file).to_owned(),
-    };
-    let files = Vec::from_iter(project.files.iter().map(name));
+    let start = start_of(model, node);
+    let own_files = start.map_or(&project.files, |start| &start.files);
+    let beside_files = own_files.first().map(|file| path::parent(sources.name(*file)));
+    let directory = start.map(|start| start.folder.as_str()).filter(|own| Some(*own) != beside_files);
+    let folder = if directory.is_some() { folder.and(beside_files) } else { folder };
+
+    let seen = |target: &str| folder.map_or_else(|| target.to_owned(), |folder| seen_from(folder, target));
+    let name = |file: &FileId| seen(sources.name(*file));
+    let files = Vec::from_iter(own_files.iter().map(name));
     let env_files = Vec::from_iter(project.env_files.iter().map(name));
 
     let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
     let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));
     // Without `-f`, the override file or `COMPOSE_FILE` may start another stage.
-    let has_choice =
-        Stage::of(model, node).is_some() || NodeStarts::new(model, sources, &[node]).name_files();
+    let has_choice = Stage::of(model, node).is_some()
+        || directory.is_some()
+        || NodeStarts::new(model, sources, &[node]).name_files();
     if has_choice || !files.iter().all(|name| compose::is_default_file(name)) {
         options.extend(files.into_iter().map(|name| ("-f", name)));
+    }
+    if let Some(directory) = directory.map(seen) {
+        options.push(("--project-directory", if directory.is_empty() { ".".to_owned() } else { directory }));
     }
     // Compose only finds the `.env` of a home when it starts there.
     let is_away = folder.is_none() && project.home.is_some();
@@ -88,6 +96,17 @@ pub(super) fn compose_options(
         options.extend(env_files.into_iter().map(|name| ("--env-file", name)));
     }
     options
+}
+
+/// The start whose files a command gets. A project may stand for several, and nobody runs all of their files at once.
+fn start_of<'m>(model: &'m Model, node: &Node) -> Option<&'m compose::Start> {
+    let (project, service) = (model.deployment_of(node.process)?, model.process_of(node)?);
+    let starts = Stages::of(model).starts.get(&node.process?.deployment)?;
+    let is_included = !project.files.contains(&service.file);
+    let with_node = starts.all.iter().filter(|start| is_included || start.files.contains(&service.file));
+    with_node
+        .rev()
+        .max_by_key(|start| (start.basis.is_proved(), start.basis != Basis::BaseAlone, start.files.len()))
 }
 
 /// The path that leads from `folder` to `target`, also if they have no folder in common.

@@ -8,7 +8,6 @@ use crate::shared::search::Search;
 use model::DeploymentRef;
 use model::doubts::{About, Doubt, Doubts, Target};
 use model::stage::Stages;
-use reading::compose::Basis;
 
 /// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
 pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
@@ -47,7 +46,7 @@ fn calls_by_project<'r>(reader: &'r Reader<'_>, model: &Model) -> Groups<Deploym
         by_project.add(start.deployment, call);
     }
     for (at, starts) in &Stages::of(model).starts {
-        let own = starts.all.iter().filter(|start| start.basis < Basis::Mentioned);
+        let own = starts.all.iter().filter(|start| start.basis.is_proved());
         own.filter_map(|start| by_place.get(&start.place?)).for_each(|call| by_project.add(*at, *call));
     }
     by_project

@@ -13,13 +13,12 @@ use crate::shared::resolved::{self, BareCommand};
 use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
+use model::applied::DEPLOYING_COMMANDS;
 use model::inferred::Inferred;
 use model::inputs::{self, Content, Parts, Takes};
 use reading::compose::CommandLine;
 use reading::source::Kind;
 use reading::text::{HOLE, Holes as _};
-
-const TITLE: &str = "the commands that deploy Kafka";
 
 /// The programs that deploy what they are given, with the words that make them do so.
 const DEPLOYING: [(&str, &[&str]); 11] = [
@@ -79,7 +78,10 @@ pub(super) fn add(
     of_projects.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
     let mut add = |file: FileId, words: Vec<Text>| {
         let part = inputs::part(Content::Values(words), Takes::NoRestart);
-        found.entry(reader.sources.name(file).to_owned()).or_default().insert(TITLE.to_owned(), part);
+        found
+            .entry(reader.sources.name(file).to_owned())
+            .or_default()
+            .insert(DEPLOYING_COMMANDS.to_owned(), part);
     };
 
     let mut all = Vec::new();

@@ -1,5 +1,6 @@
 //! The words of a script, a makefile or a pipeline that may decide what it does.
 
+use crate::inputs::harmless_options::{self, GAP};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use reading::comments;
@@ -12,10 +13,11 @@ const PUNCTUATION: [&str; 8] = ["&&", "-", ";", "@", "\\", "run:", ">", "|"];
 const HARMLESS_LINES: [&str; 6] =
     [".PHONY", "Description=", "Documentation=", "desc:", "timeout-minutes:", "uses: actions/"];
 
-/// All of them, without comments and the places that are `left_out`.
+/// All of them, without comments, harmless options and the places that are `left_out`.
 pub(super) fn of(reader: &Reader<'_>, file: FileId, left_out: &[Span]) -> Vec<Text> {
     let name = reader.sources.name(file);
     let code = without(reader, file, left_out);
+    let code = harmless_options::without(&code, &harmless_options::find(name, &code));
 
     let mut uses: HashMap<&str, usize> = HashMap::default();
     for name in code.split(|c: char| !is_in_name(c)) {
@@ -32,9 +34,9 @@ pub(super) fn of(reader: &Reader<'_>, file: FileId, left_out: &[Span]) -> Vec<Te
     for line in code.split_inclusive('\n') {
         let counts = !is_harmless(name, line) && !is_for_other_targets(line);
         for piece in line.split_inclusive(char::is_whitespace) {
-            let word = piece.trim_end();
-            if counts && !word.is_empty() && !PUNCTUATION.contains(&word) {
-                words.push(Text::decoded(word, Span::new(file, start..start + word.len())));
+            let (word, end) = (piece.trim_end().replace(GAP, ""), start + piece.trim_end().len());
+            if counts && !word.is_empty() && !PUNCTUATION.contains(&word.as_str()) {
+                words.push(Text::decoded(word, Span::new(file, start..end)));
             }
             start += piece.len();
         }

@@ -5,10 +5,12 @@
 mod compose;
 mod data;
 mod followed;
+mod reviews;
 mod statements;
 mod tasks;
 mod variables;
 
+use super::harmless_options::{self, GAP};
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::code_search;
 use crate::shared::delivery::digest;
@@ -77,7 +79,8 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
         // The disk and git keep a record of what cannot be read, and the comparison is then refused.
         let Ok(content) = reader.content(&name) else { continue };
         let lines = search.lines_in(&name, content.bytes(), &tasks);
-        found.insert(name, SearchedFile { digest: digest(content.bytes()), lines });
+        let reviews = reviews::find(content.bytes());
+        found.insert(name, SearchedFile { digest: digest(content.bytes()), lines, reviews });
     }
     (found, limit.map(|limit| format!("the search for tasks that delete data was not finished: {limit}")))
 }
@@ -210,14 +213,29 @@ impl Search<'_> {
                 if reason != Reason::CallsRemoval {
                     taken = statement.length_with_block();
                 }
-                for line in rest.iter().take(taken) {
-                    let digest = digest(Vec::from_iter(line.text.split_whitespace()));
-                    found.push(Line { number: line.number, digest, reason, nodes: nodes.clone() });
-                }
+                found.extend(compared(name, rest.get(..taken).unwrap_or(rest), reason, nodes));
                 break;
             }
             rest = rest.get(taken..).unwrap_or_default();
         }
         found
     }
+}
+
+/// The `lines` of a statement, as two revisions compare them.
+fn compared(file: &str, lines: &[statements::Line], reason: Reason, nodes: &Nodes) -> Vec<Line> {
+    let text = Vec::from_iter(lines.iter().map(|line| line.text.as_str())).join("\n");
+    let places = harmless_options::find(file, &text);
+    let options = places.iter().filter_map(|place| text.get(place.clone()));
+    let mut options = Vec::from_iter(options.map(|option| digest(Vec::from_iter(statements::words(option)))));
+
+    let mut found = Vec::new();
+    for (line, text) in lines.iter().zip(harmless_options::without(&text, &places).replace(GAP, "").lines()) {
+        let words = Vec::from_iter(text.split_whitespace().filter(|word| *word != "\\"));
+        if !words.is_empty() {
+            let (digest, harmless_options) = (digest(words), std::mem::take(&mut options));
+            found.push(Line { number: line.number, digest, harmless_options, reason, nodes: nodes.clone() });
+        }
+    }
+    found
 }

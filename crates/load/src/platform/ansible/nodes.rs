@@ -40,16 +40,17 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             .filter_map(|file| Some((file, file.contents.as_ref()?)))
     };
     let (mut servers, mut scripts, mut projects) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut units, mut logins) = (Vec::new(), Vec::new());
+    let (mut units, mut logins, mut found) = (Vec::new(), Vec::new(), Machines::default());
     for (file, filled) in files().filter(|(file, _)| by_name::is_env_file(&file.path)) {
         let rendered = filled.text.to_file(&mut reader.sources);
         reader.sources.add_name(&on_host(host, &file.path), rendered);
     }
     for (file, filled) in files().filter(|(file, _)| !by_name::is_env_file(&file.path)) {
         if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
-            projects.extend(
-                of_compose(reader, host, file, &filled.text).map(|project| (Platform::Compose, project)),
-            );
+            if let Some((project, profiles)) = of_compose(reader, host, file, &filled.text) {
+                found.select_profiles(&project, profiles);
+                projects.push((Platform::Compose, project));
+            }
         } else if file.path.ends_with(".service") {
             let unit = units::add(reader, setup, file, &filled.text);
             scripts.push((Script::clone(&reader.script(unit)), file.chance));
@@ -90,7 +91,6 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
 
     let mut edits = Vec::from_iter(tasks.iter().flat_map(|file| containers::edits(reader, *file)));
     edits.extend(scripts.iter().flat_map(|(script, ..)| script.edits()));
-    let mut found = Machines::default();
     for (platform, mut project) in projects {
         mount(&mut project, host, &mut servers, &logins, &edits);
         found.deployments.push(Deployment {
@@ -199,8 +199,13 @@ fn names(path: Option<&Text>, server: &Finished<'_>) -> bool {
     path.is_some_and(|path| path.as_str() == server.file.path)
 }
 
-/// The project of a compose file. What it lacks may be on the host.
-fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Traced) -> Option<Project> {
+/// The project of a compose file, and the profiles that are switched on. What it lacks may be on the host.
+fn of_compose(
+    reader: &mut Reader<'_>,
+    host: &Host,
+    file: &Written,
+    text: &Traced,
+) -> Option<(Project, Vec<String>)> {
     let (mut start, mut unknown) = (0, Vec::<Range<usize>>::new());
     for line in text.as_str().split_inclusive('\n') {
         unknown.extend(line.trim_start().starts_with(HOLE).then_some(start..start + line.trim_end().len()));
@@ -212,7 +217,7 @@ fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Trace
         .map(|place| gap(place, UNKNOWN_LINES));
     let rendered = text.replace(&unknown, "").to_file(&mut reader.sources);
     let folder = path::parent(&on_host(host, &file.path)).to_owned();
-    let mut project = compose::project(
+    let (mut project, profiles) = compose::project_with_profiles(
         reader.files,
         &mut reader.sources,
         reader.options.compose,
@@ -233,16 +238,30 @@ fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Trace
         Problem::Undeclared { .. } | Problem::Invalid { .. } => gap.is_none(),
         _ => true,
     });
+    let may_hide_ports = gap.as_ref().is_some_and(|gap| {
+        !has_holes_only_in_variables(text.as_str()) || reader.mentions(gap.span.file, &["network_mode"])
+    });
     for service in &mut project.services {
         if let Some(own) = service.environment_incomplete.as_mut().filter(|own| missing.contains(&own.span)) {
             "no task that was followed writes this env file".clone_into(&mut own.why);
         }
         service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
-        service.ports_incomplete |= gap.is_some();
+        service.ports_incomplete |= may_hide_ports || gap.is_some() && service.ports.is_empty();
         service.build.iter_mut().for_each(|build| build.folder = None);
     }
     project.problems.extend(gap.map(Problem::NotSeen));
-    Some(project)
+    Some((project, profiles))
+}
+
+/// Does each unknown line continue the variables of a service? It then adds nothing to a list of ports.
+fn has_holes_only_in_variables(text: &str) -> bool {
+    let mut section = "";
+    text.lines().map(str::trim).all(|line| {
+        if line.ends_with(':') || line.starts_with("ports:") {
+            section = line;
+        }
+        !line.starts_with(HOLE) || section == "environment:"
+    })
 }
 
 /// Gives containers the JAAS files and property files that they mount. The latter then are not nodes of their

@@ -43,6 +43,7 @@ fn recorded(sources: &Sources, start: &Start) -> Recorded {
     Recorded {
         basis: start.basis,
         routine: start.routine.clone().or(start.home.clone().map(|home| (home, String::new()))),
+        folder: start.folder.clone(),
         files: start.files.iter().map(|file| sources.name(*file).to_owned()).collect(),
         env_files: start.env_files.clone(),
         variables: start.variables.iter().map(|(name, value)| format!("{name}={value}")).collect(),
@@ -125,7 +126,7 @@ fn match_starts(news: &mut [New<'_>]) {
 }
 
 fn are_commands(old: &Recorded, new: &Recorded) -> bool {
-    old.basis.max(new.basis) < Basis::Mentioned
+    old.basis.is_proved() && new.basis.is_proved()
 }
 
 fn most_like<'m>(olds: impl DoubleEndedIterator<Item = &'m Old>, new: &Recorded) -> Option<&'m Old> {
@@ -182,7 +183,7 @@ fn as_it_was(reader: &Reader<'_>, old: &Recorded, like: &Start) -> Option<Start>
     let files = old.files.iter().map(|file| reader.sources.find(file)).collect::<Option<_>>()?;
     let has_values =
         old.variables.is_empty() && old.env_files.iter().all(|file| reader.files.kind(file) == Kind::File);
-    let (folder, env_files) = (path::parent(old.files.first()?).to_owned(), old.env_files.clone());
+    let (folder, env_files) = (old.folder.clone(), old.env_files.clone());
     has_values.then(|| Start {
         basis: old.basis,
         folder,

@@ -4,6 +4,7 @@ mod earlier;
 mod extended;
 mod hosts;
 mod nodes;
+mod selections;
 mod stages;
 
 pub(super) use stages::word_for;
@@ -89,6 +90,8 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
             .all
             .extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
         stages.earlier.extend(earlier.map(|earlier| (at, earlier)));
+        let selections = selections::selections(&project, &starts);
+        stages.selections.extend((!selections.is_empty()).then_some((at, selections)));
         stages.starts.extend((!starts.all.is_empty()).then_some((at, starts)));
 
         project.home = host.as_ref().map(|host| host.folder.clone()).or(project.home);
@@ -115,7 +118,7 @@ impl Started {
 
     /// The project of a `start` that is much like its own.
     pub(super) fn again(&self, reader: &mut Reader<'_>, start: Start) -> Started {
-        let mut project = read(reader, &start, None);
+        let (mut project, selected_profiles) = read(reader, &start, None);
         let templates = self.project.services.iter().filter(|service| service.template);
         keep_context(
             &mut project,
@@ -123,21 +126,21 @@ impl Started {
             &templates.map(|service| service.name.as_str()).collect(),
         );
         project.fragment = self.project.fragment;
-        Started::new(project, Starts { all: vec![start], ..self.starts.clone() })
+        Started::new(project, Starts { all: vec![start], selected_profiles, ..self.starts.clone() })
     }
 }
 
-/// The project of one start, with `-p name`.
-pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -> Project {
+/// The project of one start, with `-p name`, and the profiles that its variables select.
+pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -> (Project, Vec<String>) {
     let last_known = reader.sources.ids().last();
-    let mut found = start.read(name, reader.files, &mut reader.sources, reader.options.compose);
+    let (mut found, profiles) = start.read(name, reader.files, &mut reader.sources, reader.options.compose);
 
     let is_new = |file: FileId| Some(file) > last_known;
     for (file, what) in found.used.into_iter().filter(|(file, _)| is_new(*file)) {
         reader.log.note(reader.sources.name(file), true, what);
     }
     reader.log.comments.extend(found.comments.into_iter().filter(|comment| is_new(comment.file)));
-    found.projects.pop().unwrap_or_default()
+    (found.projects.pop().unwrap_or_default(), profiles)
 }
 
 /// Gives a project that was read again what only the other files of the repository have shown about it.

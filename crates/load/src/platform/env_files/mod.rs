@@ -135,7 +135,7 @@ impl Source<'_> {
     fn read(&self, reader: &mut Reader<'_>, target: Target) -> Machines {
         let mut found = Machines::default();
         match self {
-            Source::Project(project, set) => found.deployments.push(deployment(reader, project, target, set)),
+            Source::Project(project, set) => add_host(&mut found, reader, project, target, set),
             Source::Properties(file, scripts) => {
                 let node = envsubst::node(reader, *file, target, scripts);
                 found.nodes.extend(node.map(|(node, parsed)| (node, Some(parsed))));
@@ -167,10 +167,16 @@ fn note(reader: &mut Reader<'_>, name: &str) {
     }
 }
 
-/// The `project` on one host. `set` has the variables of all of them.
-fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &HashSet<&str>) -> Deployment {
+/// Adds the `project` on one host. `set` has the variables of all of them.
+fn add_host(
+    found: &mut Machines,
+    reader: &mut Reader<'_>,
+    project: &Project,
+    target: Target,
+    set: &HashSet<&str>,
+) {
     let options = reader.options.compose;
-    let mut own = compose::project(
+    let (mut own, profiles) = compose::project_with_profiles(
         reader.files,
         &mut reader.sources,
         options,
@@ -184,7 +190,9 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &
         _ => true,
     });
     (own.home, own.fragment) = (Some(target.host.folder.clone()), project.fragment);
-    Deployment { host: Some(Arc::new(target.host)), ..docker::deployment(Platform::Compose, own) }
+    found.select_profiles(&own, profiles);
+    let host = Some(Arc::new(target.host));
+    found.deployments.push(Deployment { host, ..docker::deployment(Platform::Compose, own) });
 }
 
 /// The env files that no service reads. Empty if all of them are in use already.
@@ -198,8 +206,10 @@ fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
         return Vec::new();
     }
 
-    let of_projects: HashSet<FileId> =
+    let mut of_projects: HashSet<FileId> =
         projects.iter().flat_map(|one| one.project.env_files.iter().copied()).collect();
+    let variables = projects.iter().flat_map(|one| &one.starts.all).flat_map(|start| &start.variables);
+    of_projects.extend(variables.map(|(name, _)| name.file()));
     let read = |path: String| {
         let is_wanted = match reader.sources.find(&path) {
             Some(file) => of_projects.contains(&file),

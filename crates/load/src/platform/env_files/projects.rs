@@ -67,7 +67,7 @@ pub(super) fn share_out(
 fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Target) -> Vec<usize> {
     let own = target.env_files.last();
     let tests: [&dyn Fn(&Started) -> bool; 4] = [
-        &|one| one.starts.all.iter().any(|start| start.env_files.last() == own),
+        &|one| one.starts.all.iter().any(|start| own.is_some_and(|own| is_started_with(sources, start, own))),
         &|one| has_overlay_for(sources, &one.project, target),
         &|one| one.starts.basis() != Basis::BaseAlone && stages_of(sources, &one.project).next().is_none(),
         &|one| one.starts.basis() != Basis::BaseAlone || base.len() == 1,
@@ -84,6 +84,11 @@ fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Targe
         }
     }
     Vec::new()
+}
+
+/// Is this the env file that decides the values of a start? Of several in its options, the last one does.
+fn is_started_with(sources: &Sources, start: &Start, file: &str) -> bool {
+    start.reads(file, sources) && start.env_files.iter().rev().skip(1).all(|shared| shared != file)
 }
 
 fn stages_of(sources: &Sources, project: &Project) -> impl Iterator<Item = String> {
@@ -104,12 +109,17 @@ fn has_overlay_for(sources: &Sources, project: &Project, target: &Target) -> boo
 fn stage(reader: &mut Reader<'_>, one: &mut Started, target: &Target, is_first: bool) -> Option<Started> {
     let name = is_first.then(|| name_of(target, &one.project).to_owned());
     let own = target.env_files.last()?;
-    if one.whole().env_files.contains(own) {
+    if one.whole().reads(own, &reader.sources) {
         one.name = name;
         return None;
     }
 
-    let start = Start { env_files: target.env_files.clone(), ..Start::of(&one.project, Basis::StageName) };
+    let mut start =
+        Start { env_files: target.env_files.clone(), ..Start::of(&one.project, Basis::StageName) };
+    // Such a command probably loads this file, so its options count for the stage.
+    if let Some(command) = one.starts.all.iter().find(|start| start.has_open_variables) {
+        (start.routine, start.place) = (command.routine.clone(), command.place);
+    }
     let mut stage = one.again(reader, Start { is_copied: true, ..start });
     // What the file lacks may come from the shell.
     stage
@@ -130,7 +140,10 @@ fn stage(reader: &mut Reader<'_>, one: &mut Started, target: &Target, is_first: 
 fn runs_without(reader: &Reader<'_>, one: &Started, target: &Target) -> bool {
     let is_same_stage =
         one.starts.basis().is_guess() && has_overlay_for(&reader.sources, &one.project, target);
-    !one.whole().env_files.is_empty() || !is_same_stage && has_own_values(reader, &one.project)
+    let start = one.whole();
+    let loads_file =
+        start.variables.iter().any(|(name, _)| by_name::is_env_file(reader.sources.name(name.file())));
+    !start.env_files.is_empty() || loads_file || !is_same_stage && has_own_values(reader, &one.project)
 }
 
 /// Does the project also work without the env file of a stage?

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use knowledge::image::variable::has_prefix;
+use knowledge::neighbour::variables::is_message_size_limit;
 use model::Host;
 
 /// A compose project or a property file, with the variables that it uses for a server.
@@ -52,6 +53,9 @@ impl Template {
                     .of_id
                     .extend(line.pair().is_some_and(|(key, _)| is_id(key)).then(|| name.to_owned()));
                 template.of_server.insert(name.to_owned());
+            }
+            if line.text.contains('$') && line.pair().is_some_and(|(key, _)| is_message_size_limit(key)) {
+                template.of_server.extend(line.variables().map(str::to_owned));
             }
         }
         (lacks_env_file || !template.of_server.is_empty() || !template.of_id.is_empty()).then_some(template)

@@ -42,15 +42,17 @@ fn may_lead_to_compose(reader: &Reader<'_>, candidate: &Candidate, file: FileId)
     match candidate.role {
         Role::Script => {}
         // The trees of compose files are not kept.
-        Role::Yaml if by_name::has_commands(&candidate.path) || !has_services(reader, file) => {}
+        Role::Yaml if by_name::has_commands(&candidate.path) || !is_compose_file(reader, file) => {}
         _ => return false,
     }
     reader.mentions(file, &OF_COMPOSE) || reader.options.is_compared && reader.mentions(file, &OF_CALLERS)
 }
 
-fn has_services(reader: &Reader<'_>, file: FileId) -> bool {
-    let text = reader.sources.file(file).bytes();
-    text.starts_with(b"services:") || memchr::memmem::find(text, b"\nservices:").is_some()
+/// Some pipelines have `services` at their top, too.
+fn is_compose_file(reader: &Reader<'_>, file: FileId) -> bool {
+    let has_services = reader.sources.file(file).bytes().starts_with(b"services:")
+        || reader.mentions(file, &["\nservices:"]);
+    has_services && !reader.mentions(file, &["\npipeline:", "script:", "steps:"])
 }
 
 fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool {

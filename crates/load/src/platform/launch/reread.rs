@@ -22,7 +22,7 @@ pub(super) fn rename(reader: &mut Reader<'_>, project: &mut Deployment, first: O
     if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]))
         && !is_settled(reader, project)
     {
-        let mut again = compose::read(reader, &start_of(project, first), Some(name));
+        let (mut again, _) = compose::read(reader, &start_of(project, first), Some(name));
         let templates = project.processes.iter().filter(|process| process.workload().is_template);
         compose::keep_context(
             &mut again,
@@ -56,7 +56,7 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
 
     let mut disks = Disks::default();
     for again in
-        start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).projects
+        start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).0.projects
     {
         let again = docker::deployment(Platform::Compose, again);
         for process in &again.processes {

@@ -9,15 +9,13 @@ use super::folder::{Folder, is_on_host};
 use crate::shared::routines::Shell;
 use knowledge::script::{self, Command, Script};
 use reading::source::Span;
-use reading::text::HOLE;
+use reading::text::{HOLE, Text};
 
 /// A command of a script, as its shell runs it.
 pub(crate) struct ResolvedCommand<'c> {
     pub(crate) command: &'c Command,
     pub(crate) bare: BareCommand<'c>,
     pub(crate) folder: Rc<Folder>,
-    /// It runs on another host, or in a container.
-    pub(crate) is_remote: bool,
     /// It may not run, or the `ssh` around it may not.
     pub(crate) is_conditional: bool,
     of_shell: Rc<Exports>,
@@ -27,6 +25,15 @@ impl ResolvedCommand<'_> {
     /// The variables that reach its program, behind `A=b`, `env` and `sudo`.
     pub(crate) fn exports(&self) -> Rc<Exports> {
         self.of_shell.passed_through(self.command, self.bare.wrappers, &self.folder)
+    }
+
+    /// The machines that `ssh`, `--context`, `-H` and Docker's variables name, from the outside in. They may have holes.
+    pub(crate) fn hosts(&self) -> Vec<String> {
+        let exports = self.exports();
+        let variables =
+            ["DOCKER_CONTEXT", "DOCKER_HOST"].iter().filter_map(|name| exports.variables.get(*name));
+        let texts = self.command.hosts.iter().chain(variables.flatten().map(|export| &export.value));
+        texts.map(Text::as_str).chain(self.bare.engine).map(str::to_owned).collect()
     }
 }
 
@@ -68,7 +75,6 @@ struct Session {
     number: u32,
     /// How many hosts deep it is.
     hosts: usize,
-    is_remote: bool,
     is_conditional: bool,
     environment: Environment,
     folder: Rc<Folder>,
@@ -120,7 +126,6 @@ impl Shells {
             bare,
             folder: folder_of_wrapper(bare)
                 .map_or_else(|| Rc::clone(folder), |way| Rc::new(folder.enter(way))),
-            is_remote: session.is_remote,
             is_conditional: session.is_conditional || command.is_conditional,
             of_shell: Rc::clone(of_shell),
         };
@@ -157,8 +162,7 @@ impl Shells {
             Some(launcher) => (Environment::new(Rc::clone(&launcher.exports)), Rc::clone(&launcher.folder)),
             None => (outer.environment.clone(), Rc::clone(&outer.folder)),
         };
-        let Session { is_remote, is_conditional, .. } = *outer;
-        Session { hosts, is_remote, is_conditional, environment, folder, ..Session::default() }
+        Session { hosts, is_conditional: outer.is_conditional, environment, folder, ..Session::default() }
     }
 }
 
@@ -170,7 +174,7 @@ impl Session {
     /// A shell on another host. It gets neither the folder nor the variables.
     fn login() -> Session {
         let environment = Environment::new(Rc::new(Exports::cut_off()));
-        Session { is_remote: true, environment, folder: Rc::new(Folder::home()), ..Session::default() }
+        Session { environment, folder: Rc::new(Folder::home()), ..Session::default() }
     }
 
     fn follow(&mut self, command: &Command) {

@@ -13,9 +13,9 @@ use super::search::{self, Family};
 use super::{Basis, Known, Purpose, Start, Starts};
 use crate::budget::{Budget, beyond};
 use crate::by_name;
-use crate::compose::commands::{self, Command, Habits};
+use crate::compose::commands::{self, Habits};
 use crate::compose::finder::Finder;
-use crate::compose::load::{Loaded, switch_on};
+use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::problem::Problem;
 use crate::compose::project::Service;
@@ -24,6 +24,7 @@ use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{Union, distinct};
 use crate::source::{FileId, Span, path};
+use crate::text::{Holes as _, fits};
 
 /// What a gap says, before the limit, if the budget ends the search.
 pub(in crate::compose) const TOO_MANY_WAYS: &str = "this file is started in too many ways";
@@ -31,24 +32,21 @@ pub(in crate::compose) const TOO_MANY_WAYS: &str = "this file is started in too 
 impl Finder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.
     pub(in crate::compose) fn start_all(&mut self, stacks: Vec<Loaded>, known: &Known) -> Vec<Loaded> {
-        let Habits { commands, given } = self.habits(&stacks, known);
+        let habits = self.habits(&stacks, known);
         let has_overlays = stacks.iter().any(|stack| self.may_have_overlay(stack));
         let mut all = stacks;
 
-        if has_overlays || !commands.is_empty() {
+        if has_overlays || !habits.commands.is_empty() {
             let budget = Budget::default();
-            for family in self.families(std::mem::take(&mut all), &commands, known) {
+            for family in self.families(std::mem::take(&mut all), &habits, known) {
                 all.extend(self.start_family(family, known, &budget));
             }
         }
         for one in &mut all {
-            for start in one.starts.all.iter().filter(|start| start.basis != Basis::Mentioned) {
-                switch_on(&start.profiles, &mut one.project.services);
-            }
             // Whoever starts the project sets these variables.
             one.project
                 .problems
-                .retain(|p| !matches!(p, Problem::Unset { name, .. } if given.contains(name)));
+                .retain(|p| !matches!(p, Problem::Unset { name, .. } if habits.given.contains(name)));
         }
         all
     }
@@ -60,7 +58,10 @@ impl Finder<'_> {
             |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
         let has_choice = open().flat_map(|stack| &stack.project.files).nth(1).is_some()
             || open().any(|stack| unset(&stack.project).next().is_some() || has_profiles(stack, known))
-            || known.commands.iter().any(|command| !command.variables.is_empty())
+            || known
+                .commands
+                .iter()
+                .any(|command| !command.variables.is_empty() || !command.assignments.is_empty())
             || open().next().is_some()
                 && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
         if !has_choice {
@@ -81,28 +82,37 @@ impl Finder<'_> {
         !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
     }
 
-    fn families(&mut self, stacks: Vec<Loaded>, commands: &[Command], known: &Known) -> Vec<Family> {
-        let mut stack_of: HashMap<FileId, usize> = HashMap::default();
+    fn families(&mut self, stacks: Vec<Loaded>, habits: &Habits, known: &Known) -> Vec<Family> {
+        let (mut stack_of, mut includers): (HashMap<FileId, usize>, HashMap<FileId, usize>) =
+            Default::default();
         for (number, stack) in stacks.iter().enumerate().rev() {
             stack_of.extend(stack.project.files.iter().map(|file| (*file, number)));
+            includers.extend(stack.included().map(|file| (file, number)));
         }
         let mut related = Union::new(stacks.len());
 
-        let mut resolver = Resolver::new(self, &stacks);
-        let mut starts = Vec::new();
-        for command in commands {
-            for start in resolver.starts(command) {
-                let own = match &start.home {
+        let mut resolver = Resolver::new(self, &stacks, habits);
+        let (mut starts, mut any_folders) = (Vec::new(), Vec::new());
+        for command in &habits.commands {
+            let resolved = resolver.starts(command);
+            if resolved.is_empty() && command.files.is_empty() && command.basis.is_proved() {
+                any_folders.extend(command.folders.first().filter(|folder| folder.has_hole()));
+            }
+            for start in resolved {
+                let mut own = match &start.home {
                     Some(_) => {
                         Vec::from_iter(stacks.iter().position(|stack| stack.project.home == start.home))
                     }
                     None => start.files.iter().filter_map(|file| stack_of.get(file).copied()).collect(),
                 };
+                if own.is_empty() && start.basis.is_proved() {
+                    own.extend(start.files.first().and_then(|file| includers.get(file)));
+                }
                 let is_chosen =
                     own.iter().filter_map(|at| stacks.get(*at)).any(|stack| stack.has_basis(Basis::User));
                 if let Some(first) = own.first().filter(|_| !is_chosen) {
                     own.iter().for_each(|other| related.join(*first, *other));
-                    starts.push((*first, start, command.services.clone()));
+                    starts.push((*first, start));
                 }
             }
         }
@@ -117,12 +127,15 @@ impl Finder<'_> {
         }
 
         let mut families: BTreeMap<usize, Family> = BTreeMap::new();
+        let any_folders = distinct(any_folders);
         for (number, stack) in stacks.into_iter().enumerate() {
             let overlays = loose.remove(&number).unwrap_or_default();
-            families.entry(related.find(number)).or_default().stacks.push((stack, overlays));
+            let family = families.entry(related.find(number)).or_default();
+            family.may_run_alone |= any_folders.iter().any(|folder| fits(folder, &stack.project.folder));
+            family.stacks.push((stack, overlays));
         }
-        for (number, start, services) in starts {
-            families.entry(related.find(number)).or_default().commands.push((start, services));
+        for (number, start) in starts {
+            families.entry(related.find(number)).or_default().commands.push(start);
         }
         families.into_values().collect()
     }
@@ -180,11 +193,15 @@ impl Finder<'_> {
 
     fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
         if let [(only, _)] = family.stacks.as_mut_slice() {
-            let is_plain = |(start, _): &(Start, _)| start.files == only.project.files && !start.has_values();
+            let is_plain = |start: &Start| {
+                start.files == only.project.files
+                    && start.folder == only.project.folder
+                    && !start.has_values()
+            };
             let has_choice =
                 only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
             if !has_choice && family.commands.iter().all(is_plain) {
-                only.starts.all.extend(family.commands.into_iter().map(|(start, _)| start));
+                only.starts.all.extend(family.commands);
                 return family.stacks.into_iter().map(|(stack, _)| stack).collect();
             }
         }
@@ -208,8 +225,7 @@ impl Finder<'_> {
 
     fn parts(&mut self, family: &Family, known: &Known) -> Parts {
         let of_stacks = family.stacks.iter().flat_map(|(stack, _)| &stack.project.files);
-        let files =
-            distinct(of_stacks.chain(family.commands.iter().flat_map(|(start, _)| &start.files)).copied());
+        let files = distinct(of_stacks.chain(family.commands.iter().flat_map(|start| &start.files)).copied());
         let folders = files.iter().map(|file| path::parent(self.store.sources.name(*file)));
         let top = folders.reduce(path::common).unwrap_or_default().to_owned();
 
@@ -250,6 +266,7 @@ impl Finder<'_> {
                 independent: whole.files.iter().copied().filter(|file| independent.contains(file)).collect(),
                 all: starts,
                 needs_env_files,
+                ..project.starts
             };
             projects.push(project);
         }

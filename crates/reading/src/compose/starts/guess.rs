@@ -23,6 +23,8 @@ pub(super) struct Part {
     pub(super) stage: Option<String>,
     pub(super) services: HashSet<String>,
     pub(super) nodes: Vec<String>,
+    /// The services with which Compose starts others.
+    pub(super) dependents: Vec<String>,
     /// What only one file of a project can have.
     pub(super) claims: HashSet<String>,
     /// It has a service without an image.
@@ -57,6 +59,11 @@ impl Part {
                 .iter()
                 .filter(|service| (known.is_node)(service))
                 .map(|node| node.name.to_string())
+                .collect(),
+            dependents: services
+                .iter()
+                .filter(|service| !service.depends_on.is_empty() || !service.needs.is_empty())
+                .map(|service| service.name.to_string())
                 .collect(),
             claims: claims(alone),
             amends: amends(alone),

@@ -1,4 +1,5 @@
-//! Starts that give the nodes the same files and values are one project, with the other services of all.
+//! Starts that give the nodes the same files and values are one project, with the other services of all. Overlays that commands
+//! start apart only join if they merely add services.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -28,6 +29,10 @@ impl Way {
         self.starts.iter().all(|start| bases.contains(&start.basis))
     }
 
+    fn is_proved(&self) -> bool {
+        self.starts.iter().any(|start| start.basis.is_proved())
+    }
+
     /// Is it just the base of `other`, without something that its nodes need?
     fn is_unfinished(&self, other: &Way) -> bool {
         let (own, theirs) = (&self.outline.required, &other.outline.required);
@@ -53,6 +58,13 @@ impl Way {
         }
 
         let (only_own, only_theirs) = (only_in(own, theirs, parts), only_in(theirs, own, parts));
+        if self.is_proved()
+            && other.is_proved()
+            && (are_alternatives(&only_own, &only_theirs)
+                || !agree(&self.outline.clients, &other.outline.clients))
+        {
+            return false;
+        }
         let is_stage_for = |part: &&Part, way: &Way| {
             part.stage.is_some() && way.outline.nodes.keys().any(|node| part.services.contains(node))
         };
@@ -73,7 +85,17 @@ impl Way {
         self.starts.append(&mut other.starts);
         self.outline.nodes.append(&mut other.outline.nodes);
         self.outline.limits.append(&mut other.outline.limits);
+        self.outline.clients.append(&mut other.outline.clients);
     }
+}
+
+/// Are these overlays for different stages, or for the same service?
+fn are_alternatives(own: &[&Part], theirs: &[&Part]) -> bool {
+    let differ = |one: &Part, other: &Part| {
+        one.stage.is_some() && other.stage.is_some() && one.stage != other.stage
+            || !one.services.is_disjoint(&other.services)
+    };
+    own.iter().any(|one| theirs.iter().any(|other| differ(one, other)))
 }
 
 fn agree<K: Ord>(one: &BTreeMap<K, String>, other: &BTreeMap<K, String>) -> bool {

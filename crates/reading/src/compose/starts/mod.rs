@@ -5,6 +5,7 @@ mod families;
 mod guess;
 mod merge;
 mod outline;
+mod proof;
 mod resolve;
 mod search;
 
@@ -12,7 +13,7 @@ pub(super) use families::TOO_MANY_WAYS;
 
 use super::commands::Command;
 use super::project::Service;
-use super::start::{Basis, Start, Starts};
+use super::start::{Basis, Creates, Start, Starts};
 
 /// What the caller knows about Kafka and about scripts.
 pub struct Known {

@@ -8,6 +8,7 @@ use crate::compose::project::{Project, Service};
 use crate::container::{Mount, MountSource, Variable};
 use crate::source::FileId;
 use crate::text::Text;
+use crate::words::contains_any;
 
 /// A service, and one of its variables.
 pub(super) type Key = (String, String);
@@ -22,6 +23,8 @@ pub(super) struct Outline {
     pub(super) required: BTreeMap<Key, FileId>,
     /// The size limits of all services.
     pub(super) limits: BTreeMap<Key, String>,
+    /// The variables of the other services that are about Kafka.
+    pub(super) clients: BTreeMap<Key, String>,
     /// The variables of Compose that have no value.
     pub(super) unset: BTreeSet<String>,
 }
@@ -38,6 +41,9 @@ impl Outline {
             if (known.is_node)(service) {
                 outline.nodes.insert(service.name.to_string(), definition(project, service));
                 outline.add_founding(service, known);
+            } else {
+                let about_kafka = service.environment.iter().filter(|one| is_about_kafka(one.name.as_str()));
+                outline.clients.extend(about_kafka.map(|one| (key(service, one), value(one).to_owned())));
             }
         }
         outline
@@ -64,6 +70,10 @@ impl Outline {
         let files = node.mounts.iter().filter(|mount| mount.target.as_str().ends_with(".properties"));
         founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
     }
+}
+
+fn is_about_kafka(variable: &str) -> bool {
+    contains_any(&variable.to_ascii_lowercase(), &["bootstrap", "broker", "kafka"])
 }
 
 pub(in crate::compose) fn unset(project: &Project) -> impl Iterator<Item = &String> {

@@ -5,13 +5,13 @@ use std::cell::OnceCell;
 use super::{Basis, Start};
 use crate::budget::Budget;
 use crate::by_name;
-use crate::compose::commands::{Assignment, Command};
+use crate::compose::commands::{Assignment, Command, Habits, with_holes};
 use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::recognise::{MAIN, OVERRIDE};
 use crate::compose::start::stage_in;
-use crate::hash::HashMap;
+use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
 use crate::text::{HOLE, Holes as _, Text, fits};
@@ -24,11 +24,15 @@ pub(super) struct Resolver<'r, 'f> {
     by_name: HashMap<String, Vec<FileId>>,
     paths: Vec<String>,
     env_files: OnceCell<Vec<String>>,
+    /// Each variable that a command sets, with its value.
+    given: HashSet<(String, String)>,
+    /// The folders below which something chooses the files for commands that name none.
+    chosen: HashSet<String>,
     budget: Budget,
 }
 
 impl<'r, 'f> Resolver<'r, 'f> {
-    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded]) -> Resolver<'r, 'f> {
+    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded], habits: &Habits) -> Resolver<'r, 'f> {
         let sources = &*finder.store.sources;
         let mut by_name: HashMap<String, Vec<FileId>> = HashMap::default();
         let mut paths = Vec::new();
@@ -42,6 +46,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
             defaults.extend(start.home.clone().map(|home| (home, start.clone())));
         }
         Resolver {
+            given: given_values(&habits.commands),
+            chosen: chosen_folders(&habits.choosers, &paths),
             finder,
             defaults,
             by_name,
@@ -53,14 +59,19 @@ impl<'r, 'f> Resolver<'r, 'f> {
 
     pub(super) fn starts(&mut self, command: &Command) -> Vec<Start> {
         let mut command = command.clone();
-        for written in command.files.iter_mut().chain(&mut command.env_files) {
+        for written in
+            command.files.iter_mut().chain(&mut command.env_files).chain(&mut command.project_directory)
+        {
             // A variable at the start of a path usually holds a folder.
             if let Some(rest) = written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')) {
                 *written = rest.to_owned();
             }
         }
+        command.project_directory.take_if(|written| written.has_hole() || written.starts_with(['/', '~']));
         if !self.finder.options.env_files.is_empty() {
+            // The user's env files also stand for those that the shell loads.
             command.env_files.clear();
+            command.assignments.retain(|assignment| assignment.file == command.file);
         }
         self.filled_in(command).iter().filter_map(|command| self.start(command)).collect()
     }
@@ -146,6 +157,14 @@ impl<'r, 'f> Resolver<'r, 'f> {
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
+        start.services.clone_from(&command.services);
+        (start.series, start.creates) = (command.series, command.creates);
+        start.has_open_variables = command.has_open_variables;
+        let is_chosen_elsewhere =
+            path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder));
+        start.may_lack_files = command.files.is_empty()
+            && start.home.is_none()
+            && (command.has_unread_source || is_chosen_elsewhere);
         Some(start)
     }
 
@@ -162,13 +181,15 @@ impl<'r, 'f> Resolver<'r, 'f> {
             files.push(find(&from, written).or_else(|| Some(self.locate(command, written)?.0))?);
         }
         files.dedup();
-        let folder = path::parent(self.sources().name(base)).to_owned();
+        let directory = command.project_directory.as_ref().map(|written| path::join(&from, written));
+        let folder = directory.unwrap_or_else(|| path::parent(self.sources().name(base)).to_owned());
         Some(Start { folder, files, env_files: self.env_files_in(&from, command), ..Start::default() })
     }
 
-    /// What Compose finds by itself in `folder`.
-    fn without_files(&mut self, command: &Command, folder: &str) -> Option<Start> {
-        let env_files = self.env_files_in(folder, command);
+    /// What Compose finds by itself when it runs in `from`.
+    fn without_files(&mut self, command: &Command, from: &str) -> Option<Start> {
+        let env_files = self.env_files_in(from, command);
+        let folder = &path::join(from, command.project_directory.as_deref().unwrap_or_default());
         if env_files.is_empty()
             && let Some(start) = self.defaults.get(folder)
         {
@@ -238,7 +259,34 @@ impl<'r, 'f> Resolver<'r, 'f> {
                 used.extend(self.open(assignment));
             }
         }
+        // Each env file is then checked as a host or a stage. A script for one stage keeps its own value.
+        used.retain(|(name, value)| {
+            let is_for_stage = command.basis == Basis::Command && by_name::is_stage(value.as_str());
+            is_for_stage || !self.hides_env_files(name.as_str(), start)
+        });
         used
+    }
+
+    /// Does a service choose its env file with this variable, and does no command give the value for one of these files?
+    fn hides_env_files(&self, name: &str, start: &Start) -> bool {
+        let texts = start.files.iter().map(|file| self.sources().file(*file).bytes());
+        let texts =
+            Vec::from_iter(texts.filter(|text| has_word(text, "env_file")).map(String::from_utf8_lossy));
+        let words =
+            texts.iter().flat_map(|text| text.split(|c: char| c.is_whitespace() || "\"'[],".contains(c)));
+        let written = words.filter(|word| word.contains('$') && has_word(word.as_bytes(), name));
+        let patterns = distinct(written.map(|word| path::join(&start.folder, &with_holes(word))));
+        patterns.iter().any(|pattern| self.fits_without_command(pattern, name))
+    }
+
+    fn fits_without_command(&self, pattern: &str, name: &str) -> bool {
+        let Some((lead, end)) = pattern.split_once(HOLE).filter(|_| by_name::is_env_file(pattern)) else {
+            return false;
+        };
+        let files = self.env_files.get_or_init(|| self.list_env_files());
+        let mut values = files.iter().filter_map(|file| file.strip_prefix(lead)?.strip_suffix(end));
+        self.budget.spend(files.len())
+            && values.any(|value| !self.given.contains(&(name.to_owned(), value.to_owned())))
     }
 
     fn is_used(&self, name: &str, start: &Start) -> bool {
@@ -265,6 +313,26 @@ impl<'r, 'f> Resolver<'r, 'f> {
     fn sources(&self) -> &Sources {
         self.finder.store.sources
     }
+}
+
+fn given_values(commands: &[Command]) -> HashSet<(String, String)> {
+    let mut given = HashSet::default();
+    for command in commands {
+        given.extend(command.variables.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+        given.extend(command.assignments.iter().map(|one| (one.name.clone(), one.value.clone())));
+    }
+    given
+}
+
+/// For each of the `choosers`, the nearest folder above it that has compose files below it.
+fn chosen_folders(choosers: &[String], compose_files: &[String]) -> HashSet<String> {
+    if choosers.is_empty() {
+        return HashSet::default();
+    }
+    let with_files: HashSet<&str> = compose_files.iter().flat_map(|file| path::folders_above(file)).collect();
+    let nearest =
+        choosers.iter().filter_map(|file| path::folders_above(file).find(|one| with_files.contains(one)));
+    nearest.map(str::to_owned).collect()
 }
 
 /// Is it an env file of the start? Then loading it into the shell changes nothing.

@@ -3,6 +3,7 @@
 use super::guess::{Overlays, Part};
 use super::merge::{self, Parts, Way};
 use super::outline::{Outline, unset};
+use super::proof;
 use super::{Basis, Known, Start};
 use crate::budget::Budget;
 use crate::compose::finder::Finder;
@@ -18,8 +19,23 @@ const MEMORY_PER_BYTE: usize = 24;
 pub(super) struct Family {
     /// Each with the overlays that belong on top of it, but did not fit beside its others.
     pub(super) stacks: Vec<(Loaded, Vec<FileId>)>,
-    /// Each with the services that its command names.
-    pub(super) commands: Vec<(Start, Vec<String>)>,
+    pub(super) commands: Vec<Start>,
+    /// A command without files runs in a folder that may be its own, as after `cd <service>`.
+    pub(super) may_run_alone: bool,
+}
+
+impl Family {
+    /// For each file, the position of the stack that it is in, or goes on top of.
+    fn stacks_by_file(&self) -> HashMap<FileId, usize> {
+        let mut by_file = HashMap::default();
+        for (number, (stack, _)) in self.stacks.iter().enumerate() {
+            by_file.extend(stack.project.files.iter().map(|file| (*file, number)));
+        }
+        for (number, (_, overlays)) in self.stacks.iter().enumerate() {
+            by_file.extend(overlays.iter().map(|file| (*file, number)));
+        }
+        by_file
+    }
 }
 
 pub(super) fn ways(
@@ -39,20 +55,21 @@ struct Search<'s, 'f> {
     family: &'s Family,
     parts: &'s Parts,
     ways: Vec<Way>,
-    /// The position of the way with each home, files and values.
+    /// The position of the way with each home, folder, files and values.
     seen: HashMap<Inputs, usize>,
 }
 
-type Inputs = (String, Vec<FileId>, Vec<String>);
+type Inputs = ([String; 2], Vec<FileId>, Vec<String>);
 
 fn inputs(start: &Start) -> Inputs {
-    (merge::home(start).to_owned(), start.files.clone(), merge::values(start))
+    ([merge::home(start).to_owned(), start.folder.clone()], start.files.clone(), merge::values(start))
 }
 
 impl Search<'_, '_> {
     fn run(mut self) -> Vec<Way> {
         self.add_commands();
         self.drop_cut_short();
+        self.drop_included_as_they_are();
         merge::drop_unfinished(&mut self.ways);
         self.seen = self.ways.iter().enumerate().map(|(at, way)| (inputs(&way.whole), at)).collect();
 
@@ -94,8 +111,8 @@ impl Search<'_, '_> {
         let stacks = || self.family.stacks.iter().map(|(stack, _)| stack);
         let has_unset = stacks().any(|stack| unset(&stack.project).next().is_some());
         let mut starts = Vec::from_iter(stacks().flat_map(|stack| &stack.starts.all).cloned());
-        starts
-            .extend(self.family.commands.iter().map(|(start, services)| self.for_services(start, services)));
+        starts.extend(self.family.commands.iter().cloned());
+        let mut starts = proof::weigh(starts, self.parts, &self.family.stacks_by_file());
         starts.order_by_key(|start| (start.basis == Basis::Mentioned, usize::MAX - start.files.len()));
 
         let (mut named, mut with_values) = (HashSet::default(), HashSet::default());
@@ -134,18 +151,18 @@ impl Search<'_, '_> {
         self.ways.retain(|_| verdicts.next().unwrap_or(true));
     }
 
-    /// `up db` starts no node, and the variables of `up kafka1` are not for the other nodes.
-    fn for_services(&self, start: &Start, services: &[String]) -> Start {
-        let parts = || start.files.iter().filter_map(|file| self.parts.get(file));
-        let nodes = || parts().flat_map(|part| &part.nodes);
-        let mut start = start.clone();
-        if services.iter().any(|name| parts().any(|part| part.services.contains(name))) {
-            let leaves_out_nodes = !nodes().all(|node| services.contains(node));
-            if leaves_out_nodes && (start.has_values() || !nodes().any(|node| services.contains(node))) {
-                start.basis = Basis::Mentioned;
-            }
+    /// A command may start an included file by itself. That is only another cluster if its nodes then get other values.
+    fn drop_included_as_they_are(&mut self) {
+        for (stack, _) in self.family.stacks.iter().filter(|(stack, _)| stack.included().next().is_some()) {
+            let included: HashSet<FileId> = stack.included().collect();
+            let whole = Outline::of(&stack.project, self.known).founding;
+            self.ways.retain(|way| {
+                let is_whole = way.loaded.as_ref().is_some_and(|loaded| loaded.lacks.is_empty());
+                let differs =
+                    way.outline.founding.iter().any(|(node, values)| whole.get(node) != Some(values));
+                !way.whole.files.first().is_some_and(|file| included.contains(file)) || is_whole && differs
+            });
         }
-        start
     }
 
     fn add_guesses(&mut self, stack: &Loaded, loose: &[FileId], commands: &[Start], named: &HashSet<FileId>) {
@@ -155,6 +172,13 @@ impl Search<'_, '_> {
         let commands = Vec::from_iter(commands.iter().filter(|start| start.files.contains(&base.file)));
         let position: HashMap<FileId, usize> =
             parts.iter().zip(0..).map(|(part, at)| (part.file, at)).collect();
+        // Such a command is what starts the overlays, so its options count for them.
+        let open = self
+            .family
+            .commands
+            .iter()
+            .find(|start| start.may_lack_files && start.files.contains(&base.file));
+        let (routine, place) = open.map(|start| (start.routine.clone(), start.place)).unwrap_or_default();
         let start = |parts: Vec<&Part>, basis| {
             let mut files = Vec::from_iter(parts.iter().map(|part| part.file));
             files.order_by_key(|file| position.get(file).copied());
@@ -164,6 +188,8 @@ impl Search<'_, '_> {
                 files,
                 folder: project.folder.clone(),
                 home: project.home.clone(),
+                routine: routine.clone(),
+                place,
                 ..Start::default()
             }
         };
@@ -196,16 +222,19 @@ impl Search<'_, '_> {
                 continue;
             }
             let files = command.files.iter().copied().chain(extras.iter().map(|part| part.file)).collect();
-            self.add(Start { basis: Basis::Stacked, files, routine: None, place: None, ..command.clone() });
+            let (routine, place) =
+                if command.may_lack_files { (command.routine.clone(), command.place) } else { (None, None) };
+            self.add(Start { basis: Basis::Stacked, files, routine, place, ..command.clone() });
         }
 
         let has_no_command = commands
             .iter()
             .all(|start| start.basis == Basis::Mentioned && start.files.first() == Some(&base.file));
-        if has_no_command {
+        if has_no_command || self.family.may_run_alone {
             shared.retain(|part| !overlays.of_nodes.contains(&part.file));
             shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
-            self.add(start(shared, Basis::BaseAlone));
+            let basis = if self.family.may_run_alone { Basis::Described } else { Basis::BaseAlone };
+            self.add(start(shared, basis));
         }
     }
 

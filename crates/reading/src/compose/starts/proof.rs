@@ -1,0 +1,102 @@
+//! Decides how much each command proves. It shows that a start exists, but not that it is the only one, nor that all of it was seen.
+
+use super::guess::Part;
+use super::merge::Parts;
+use super::{Basis, Creates, Start};
+use crate::hash::{HashMap, HashSet};
+use crate::source::FileId;
+
+/// The commands for one family of files.
+struct Evidence<'e> {
+    parts: &'e Parts,
+    /// For each file, the stack that the rule would put it into.
+    stack_of: &'e HashMap<FileId, usize>,
+    /// By its first file, the first start that a command proves.
+    proved: HashMap<FileId, Start>,
+    /// The overlays of nodes that no such command has.
+    unused: Vec<&'e Part>,
+    /// Is there one without a stage that no command at all names? The rule puts it on top of every start.
+    has_unnamed: bool,
+}
+
+/// The starts of the `commands`, each with the basis that it deserves.
+pub(super) fn weigh(commands: Vec<Start>, parts: &Parts, stack_of: &HashMap<FileId, usize>) -> Vec<Start> {
+    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts)));
+    let evidence = Evidence::new(&commands, parts, stack_of);
+    commands.into_iter().filter_map(|start| evidence.weigh(start)).collect()
+}
+
+/// `up db` starts no node, and the variables of `up kafka1` are not for the other nodes.
+fn for_its_services(mut start: Start, parts: &Parts) -> Start {
+    let own = Vec::from_iter(start.files.iter().filter_map(|file| parts.get(file)));
+    let is_named = |name: &String| start.services.contains(name);
+    let nodes = || own.iter().flat_map(|part| &part.nodes);
+    let names_services =
+        start.services.iter().any(|name| own.iter().any(|part| part.services.contains(name)));
+    if !names_services || nodes().all(is_named) {
+        return start;
+    }
+
+    let names_node = nodes().any(is_named);
+    let may_need_node = start.creates == Creates::WithDependencies
+        && own.iter().flat_map(|part| &part.dependents).any(is_named);
+    if !names_node || start.has_values() {
+        start.basis = Basis::Mentioned;
+    }
+    if !names_node && !may_need_node {
+        start.creates = Creates::Nothing;
+    }
+    start
+}
+
+impl<'e> Evidence<'e> {
+    fn new(commands: &[Start], parts: &'e Parts, stack_of: &'e HashMap<FileId, usize>) -> Evidence<'e> {
+        let (mut proved, mut used) = (HashMap::default(), HashSet::<FileId>::default());
+        for start in
+            commands.iter().filter(|start| start.basis.is_proved() && start.creates != Creates::Nothing)
+        {
+            used.extend(&start.files);
+            if let Some(first) = start.files.first() {
+                proved.entry(*first).or_insert_with(|| start.clone());
+            }
+        }
+        let nodes: HashSet<&String> = parts.values().flat_map(|part| &part.nodes).collect();
+        let changes_node = |part: &&Part| part.services.iter().any(|name| nodes.contains(name));
+        let unused =
+            Vec::from_iter(parts.values().filter(|part| !used.contains(&part.file)).filter(changes_node));
+
+        let named: HashSet<&FileId> = commands.iter().flat_map(|start| &start.files).collect();
+        let has_unnamed =
+            unused.iter().any(|part| part.amends && part.stage.is_none() && !named.contains(&part.file));
+        Evidence { parts, stack_of, proved, unused, has_unnamed }
+    }
+
+    fn weigh(&self, mut start: Start) -> Option<Start> {
+        if start.creates == Creates::Nothing {
+            return self.files_that_belong_together(Start { basis: Basis::Mentioned, ..start });
+        }
+        if start.may_lack_files && start.basis.is_proved() {
+            start.basis = if self.unused.is_empty() { Basis::Described } else { Basis::BaseAlone };
+        }
+        Some(start)
+    }
+
+    /// What a command such as `logs` adds. People give it only the files that it needs, so these are rarely a whole start.
+    fn files_that_belong_together(&self, start: Start) -> Option<Start> {
+        let first = start.files.first()?;
+        let is_in_one_stack =
+            start.files.iter().all(|file| self.stack_of.get(file) == self.stack_of.get(first));
+        let Some(proved) = self.proved.get(first) else {
+            return (!is_in_one_stack || !self.has_unnamed).then_some(start);
+        };
+
+        let further = Vec::from_iter(start.files.iter().copied().filter(|file| !proved.files.contains(file)));
+        let has_nodes = |file: &FileId| self.parts.get(file).is_some_and(|part| !part.nodes.is_empty());
+        if further.is_empty() || !is_in_one_stack && further.iter().any(has_nodes) {
+            return Some(start);
+        }
+        // The rule places the files of one stack.
+        let (env_files, files) = (proved.env_files.clone(), [&proved.files[..], &further].concat());
+        (!is_in_one_stack).then_some(Start { files, env_files, ..start })
+    }
+}

@@ -1,0 +1,60 @@
+//! The comments with which a team accepts an edit of its commands that no rule can judge.
+//!
+//! As with a finding about a change, a comment only counts in the change that adds it.
+
+use std::ops::RangeInclusive;
+
+use super::side::Snapshot;
+use engine::cluster::applied::Applied;
+use engine::cluster::unfollowed::Review;
+use reading::comments::directive;
+use reading::hash::{HashMap, HashSet};
+use reading::source::Sources;
+
+/// The new comments in one file, each as the lines that it covers.
+pub(super) struct Reviews<'r>(Vec<&'r RangeInclusive<usize>>);
+
+impl<'r> Reviews<'r> {
+    pub(super) fn new(before: &Snapshot<'r>, after: &Snapshot<'r>, file: &str) -> Reviews<'r> {
+        let mut earlier: HashMap<u64, usize> = HashMap::default();
+        all_in(before, file).iter().for_each(|review| *earlier.entry(review.digest).or_default() += 1);
+
+        let mut added = Vec::new();
+        for review in all_in(after, file) {
+            match earlier.get_mut(&review.digest) {
+                Some(count @ 1..) => *count -= 1,
+                _ => added.push(&review.lines),
+            }
+        }
+        Reviews(added)
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn cover(&self, line: usize) -> bool {
+        self.0.iter().any(|lines| lines.contains(&line))
+    }
+
+    /// Are this many `removed` lines accepted? Each of the `changed` lines replaces one, and any further ones need a comment of their own.
+    pub(super) fn cover_removal(&self, removed: usize, changed: &[usize]) -> bool {
+        let in_use = self.0.iter().filter(|lines| changed.iter().any(|line| lines.contains(line)));
+        let needed = HashSet::from_iter(in_use).len() + usize::from(removed > changed.len());
+        !self.is_empty() && self.0.len() >= needed
+    }
+}
+
+fn all_in<'r>(revision: &Snapshot<'r>, file: &str) -> &'r [Review] {
+    Applied::of(revision.model).searched.get(file).map_or(&[], |found| &found.reviews)
+}
+
+/// The comment that accepts an edit of `file`. `None` if the file is gone, or its format has no comments.
+pub(super) fn comment_for(after: &Snapshot<'_>, file: &str) -> Option<String> {
+    Applied::of(after.model).searched.get(file)?;
+    let mut by_name = Sources::default();
+    let empty = by_name.add(file, Vec::new());
+    let source = after.sources().find(file).map_or(by_name.file(empty), |id| after.sources().file(id));
+    let signs = directive::signs_for(source).filter(|signs| signs.close.is_empty())?;
+    Some(format!("{} kraftlint: ignore[KL903] REASON", signs.open))
+}

@@ -1,0 +1,6 @@
+#!/bin/sh
+set -e
+set -a
+. ./site.vars
+set +a
+docker compose up -d

@@ -1,0 +1,4 @@
+services:
+  ash:
+    environment:
+      KAFKA_NODE_ID: 3

@@ -1,0 +1,4 @@
+#!/bin/sh
+set -e
+docker compose --profile east up -d
+docker compose --profile west up -d

@@ -1,0 +1,3 @@
+#!/bin/sh
+set -e
+docker compose up -d oak elm ash
