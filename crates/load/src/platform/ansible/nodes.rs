@@ -40,15 +40,17 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             .filter_map(|file| Some((file, file.contents.as_ref()?)))
     };
     let (mut servers, mut scripts, mut projects) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut units, mut logins) = (Vec::new(), Vec::new());
+    let (mut units, mut logins, mut found) = (Vec::new(), Vec::new(), Machines::default());
     for (file, filled) in files().filter(|(file, _)| by_name::is_env_file(&file.path)) {
         let rendered = filled.text.to_file(&mut reader.sources);
         reader.sources.add_name(&on_host(host, &file.path), rendered);
     }
     for (file, filled) in files().filter(|(file, _)| !by_name::is_env_file(&file.path)) {
         if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
-            projects
-                .extend(of_compose(reader, host, file, filled).map(|project| (Platform::Compose, project)));
+            if let Some((project, profiles)) = of_compose(reader, host, file, filled) {
+                found.select_profiles(&project, profiles);
+                projects.push((Platform::Compose, project));
+            }
         } else if file.path.ends_with(".service") {
             let unit = units::add(reader, setup, file, &filled.text);
             scripts.push((Script::clone(&reader.script(unit)), file.chance));
@@ -89,7 +91,6 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
 
     let mut edits = Vec::from_iter(tasks.iter().flat_map(|file| containers::edits(reader, *file)));
     edits.extend(scripts.iter().flat_map(|(script, ..)| script.edits()));
-    let mut found = Machines::default();
     for (platform, mut project) in projects {
         mount(&mut project, host, &mut servers, &logins, &edits);
         found.deployments.push(Deployment {
@@ -198,8 +199,13 @@ fn names(path: Option<&Text>, server: &Finished<'_>) -> bool {
     path.is_some_and(|path| path.as_str() == server.file.path)
 }
 
-/// The project of a compose file. What it lacks may be on the host.
-fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, filled: &Filled) -> Option<Project> {
+/// The project of a compose file, and the profiles that are switched on. What it lacks may be on the host.
+fn of_compose(
+    reader: &mut Reader<'_>,
+    host: &Host,
+    file: &Written,
+    filled: &Filled,
+) -> Option<(Project, Vec<String>)> {
     let text = &filled.text;
     let (mut start, mut unknown) = (0, Vec::<Range<usize>>::new());
     for line in text.as_str().split_inclusive('\n') {
@@ -212,7 +218,7 @@ fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, filled: &Fil
         .map(|place| gap(place, UNKNOWN_LINES));
     let rendered = text.replace(&unknown, "").to_file(&mut reader.sources);
     let folder = path::parent(&on_host(host, &file.path)).to_owned();
-    let mut project = compose::project(
+    let (mut project, profiles) = compose::project_with_profiles(
         reader.files,
         &mut reader.sources,
         reader.options.compose,
@@ -242,7 +248,7 @@ fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, filled: &Fil
         service.build.iter_mut().for_each(|build| build.folder = None);
     }
     project.problems.extend(gap.map(Problem::NotSeen));
-    Some(project)
+    Some((project, profiles))
 }
 
 /// Gives containers the JAAS files and property files that they mount. The latter then are not nodes of their

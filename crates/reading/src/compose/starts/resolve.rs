@@ -5,13 +5,13 @@ use std::cell::OnceCell;
 use super::{Basis, Start};
 use crate::budget::Budget;
 use crate::by_name;
-use crate::compose::commands::Command;
+use crate::compose::commands::{Assignment, Command, Habits, with_holes};
 use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::recognise::{MAIN, OVERRIDE};
 use crate::compose::start::stage_in;
-use crate::hash::HashMap;
+use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
 use crate::text::{HOLE, Holes as _, Text, fits};
@@ -24,11 +24,15 @@ pub(super) struct Resolver<'r, 'f> {
     by_name: HashMap<String, Vec<FileId>>,
     paths: Vec<String>,
     env_files: OnceCell<Vec<String>>,
+    /// Each variable that a command sets, with its value.
+    given: HashSet<(String, String)>,
+    /// The folders below which something chooses the files for commands that name none.
+    chosen: HashSet<String>,
     budget: Budget,
 }
 
 impl<'r, 'f> Resolver<'r, 'f> {
-    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded]) -> Resolver<'r, 'f> {
+    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded], habits: &Habits) -> Resolver<'r, 'f> {
         let sources = &*finder.store.sources;
         let mut by_name: HashMap<String, Vec<FileId>> = HashMap::default();
         let mut paths = Vec::new();
@@ -42,6 +46,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
             defaults.extend(start.home.clone().map(|home| (home, start.clone())));
         }
         Resolver {
+            given: given_values(&habits.commands),
+            chosen: chosen_folders(&habits.choosers, &paths),
             finder,
             defaults,
             by_name,
@@ -53,14 +59,19 @@ impl<'r, 'f> Resolver<'r, 'f> {
 
     pub(super) fn starts(&mut self, command: &Command) -> Vec<Start> {
         let mut command = command.clone();
-        for written in command.files.iter_mut().chain(&mut command.env_files) {
+        for written in
+            command.files.iter_mut().chain(&mut command.env_files).chain(&mut command.project_directory)
+        {
             // A variable at the start of a path usually holds a folder.
             if let Some(rest) = written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')) {
                 *written = rest.to_owned();
             }
         }
+        command.project_directory.take_if(|written| written.has_hole() || written.starts_with(['/', '~']));
         if !self.finder.options.env_files.is_empty() {
+            // The user's env files also stand for those that the shell loads.
             command.env_files.clear();
+            command.assignments.retain(|assignment| assignment.file == command.file);
         }
         self.filled_in(command).iter().filter_map(|command| self.start(command)).collect()
     }
@@ -146,6 +157,14 @@ impl<'r, 'f> Resolver<'r, 'f> {
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
+        start.services.clone_from(&command.services);
+        (start.series, start.creates) = (command.series, command.creates);
+        start.has_open_variables = command.has_open_variables;
+        let is_chosen_elsewhere =
+            path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder));
+        start.may_lack_files = command.files.is_empty()
+            && start.home.is_none()
+            && (command.has_unread_source || is_chosen_elsewhere);
         Some(start)
     }
 
@@ -162,13 +181,15 @@ impl<'r, 'f> Resolver<'r, 'f> {
             files.push(find(&from, written).or_else(|| Some(self.locate(command, written)?.0))?);
         }
         files.dedup();
-        let folder = path::parent(self.sources().name(base)).to_owned();
+        let directory = command.project_directory.as_ref().map(|written| path::join(&from, written));
+        let folder = directory.unwrap_or_else(|| path::parent(self.sources().name(base)).to_owned());
         Some(Start { folder, files, env_files: self.env_files_in(&from, command), ..Start::default() })
     }
 
-    /// What Compose finds by itself in `folder`.
-    fn without_files(&mut self, command: &Command, folder: &str) -> Option<Start> {
-        let env_files = self.env_files_in(folder, command);
+    /// What Compose finds by itself when it runs in `from`.
+    fn without_files(&mut self, command: &Command, from: &str) -> Option<Start> {
+        let env_files = self.env_files_in(from, command);
+        let folder = &path::join(from, command.project_directory.as_deref().unwrap_or_default());
         if env_files.is_empty()
             && let Some(start) = self.defaults.get(folder)
         {
@@ -229,32 +250,103 @@ impl<'r, 'f> Resolver<'r, 'f> {
         fitting.next().filter(|_| fitting.next().is_none())
     }
 
-    /// Those that the files use, unless the user gives them.
+    /// The variables of a command that its files use, unless the user gives them.
     fn variables(&mut self, command: &Command, start: &Start) -> Vec<(Text, Text)> {
-        let is_used = |name: &str| {
-            let has_it = |file: &FileId| {
-                memchr::memmem::find(self.sources().file(*file).bytes(), name.as_bytes()).is_some()
-            };
-            !name.starts_with("COMPOSE_")
-                && start.files.iter().any(has_it)
-                && self.finder.options.env.iter().all(|(given, _)| given != name)
-        };
-        let mut used =
-            Vec::from_iter(command.variables.iter().filter(|(name, _)| is_used(name.as_str())).cloned());
-        let in_text = Vec::from_iter(command.assignments.iter().filter(|(name, _)| is_used(name)));
-
-        for (name, value) in in_text {
-            let Ok(file) = self.finder.store.open(&command.file) else { break };
-            let written = format!("{name}={value}");
-            if let Some(at) = memchr::memmem::find(self.sources().file(file).bytes(), written.as_bytes()) {
-                let text = |text: &str, at: usize| Text::decoded(text, Span::new(file, at..at + text.len()));
-                used.push((text(name, at), text(value, at + name.len() + 1)));
+        let mut used = command.variables.clone();
+        used.retain(|(name, _)| self.is_used(name.as_str(), start));
+        for assignment in &command.assignments {
+            if self.is_used(&assignment.name, start) && !is_read_by_compose(&assignment.file, start) {
+                used.extend(self.open(assignment));
             }
         }
+        // Each env file is then checked as a host or a stage. A script for one stage keeps its own value.
+        used.retain(|(name, value)| {
+            let is_for_stage = command.basis == Basis::Command && by_name::is_stage(value.as_str());
+            is_for_stage || !self.hides_env_files(name.as_str(), start)
+        });
         used
+    }
+
+    /// Does a service choose its env file with this variable, and does no command give the value for one of these files?
+    fn hides_env_files(&self, name: &str, start: &Start) -> bool {
+        let texts = start.files.iter().map(|file| self.sources().file(*file).bytes());
+        let texts =
+            Vec::from_iter(texts.filter(|text| has_word(text, "env_file")).map(String::from_utf8_lossy));
+        let words =
+            texts.iter().flat_map(|text| text.split(|c: char| c.is_whitespace() || "\"'[],".contains(c)));
+        let written = words.filter(|word| word.contains('$') && has_word(word.as_bytes(), name));
+        let patterns = distinct(written.map(|word| path::join(&start.folder, &with_holes(word))));
+        patterns.iter().any(|pattern| self.fits_without_command(pattern, name))
+    }
+
+    fn fits_without_command(&self, pattern: &str, name: &str) -> bool {
+        let Some((lead, end)) = pattern.split_once(HOLE).filter(|_| by_name::is_env_file(pattern)) else {
+            return false;
+        };
+        let files = self.env_files.get_or_init(|| self.list_env_files());
+        let mut values = files.iter().filter_map(|file| file.strip_prefix(lead)?.strip_suffix(end));
+        self.budget.spend(files.len())
+            && values.any(|value| !self.given.contains(&(name.to_owned(), value.to_owned())))
+    }
+
+    fn is_used(&self, name: &str, start: &Start) -> bool {
+        !name.starts_with("COMPOSE_")
+            && start.files.iter().any(|file| has_word(self.sources().file(*file).bytes(), name))
+            && self.finder.options.env.iter().all(|(given, _)| given != name)
+    }
+
+    /// The name and the value of an assignment, at their places in its file.
+    fn open(&mut self, Assignment { file, name, value, places }: &Assignment) -> Option<(Text, Text)> {
+        let file = self.finder.store.open(file).ok()?;
+        let [of_name, of_value] = match places {
+            Some(places) => places.clone(),
+            None => {
+                let bytes = self.sources().file(file).bytes();
+                let start = memchr::memmem::find(bytes, format!("{name}={value}").as_bytes())?;
+                let sign = start + name.len();
+                [start..sign, sign + 1..sign + 1 + value.len()]
+            }
+        };
+        Some((Text::decoded(name, Span::new(file, of_name)), Text::decoded(value, Span::new(file, of_value))))
     }
 
     fn sources(&self) -> &Sources {
         self.finder.store.sources
     }
+}
+
+fn given_values(commands: &[Command]) -> HashSet<(String, String)> {
+    let mut given = HashSet::default();
+    for command in commands {
+        given.extend(command.variables.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+        given.extend(command.assignments.iter().map(|one| (one.name.clone(), one.value.clone())));
+    }
+    given
+}
+
+/// For each of the `choosers`, the nearest folder above it that has compose files below it.
+fn chosen_folders(choosers: &[String], compose_files: &[String]) -> HashSet<String> {
+    if choosers.is_empty() {
+        return HashSet::default();
+    }
+    let with_files: HashSet<&str> = compose_files.iter().flat_map(|file| path::folders_above(file)).collect();
+    let nearest =
+        choosers.iter().filter_map(|file| path::folders_above(file).find(|one| with_files.contains(one)));
+    nearest.map(str::to_owned).collect()
+}
+
+/// Is it an env file of the start? Then loading it into the shell changes nothing.
+fn is_read_by_compose(file: &str, start: &Start) -> bool {
+    if !start.env_files.is_empty() {
+        return start.env_files.iter().any(|own| own == file);
+    }
+    start.home.iter().chain([&start.folder]).any(|folder| path::child(folder, ".env") == file)
+}
+
+/// Is `name` in the text, and not only as a part of a longer name?
+fn has_word(text: &[u8], name: &str) -> bool {
+    let is_in_name =
+        |byte: Option<&u8>| byte.is_some_and(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+    memchr::memmem::find_iter(text, name)
+        .any(|at| !is_in_name(text.get(at.wrapping_sub(1))) && !is_in_name(text.get(at + name.len())))
 }
