@@ -3,4 +3,4 @@ set -e
 set -a
 . ./site.vars
 set +a
-docker compose up -d
+docker compose -f compose.yml up -d

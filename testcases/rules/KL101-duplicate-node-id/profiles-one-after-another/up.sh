@@ -1,4 +1,4 @@
 #!/bin/sh
 set -e
-docker compose --profile east up -d
-docker compose --profile west up -d
+docker compose -f compose.yml --profile east up -d
+docker compose -f compose.yml --profile west up -d

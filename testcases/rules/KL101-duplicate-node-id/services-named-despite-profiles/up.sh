@@ -1,3 +1,3 @@
 #!/bin/sh
 set -e
-docker compose up -d oak elm ash
+docker compose -f compose.yml up -d oak elm ash
