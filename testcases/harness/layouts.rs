@@ -51,6 +51,7 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL101-duplicate-node-id/cluster-written-twice", BY_CONTENT),
     ("KL101-duplicate-node-id/file-beside-containers", BY_CONTENT),
     ("KL116-voters-differ/started-sample-with-own-data", BY_CONTENT),
+    ("KL401-message-size-mismatch/profile-from-a-script", NO_ADDRESS),
     ("KL101-duplicate-node-id/content-broker-waits-with-a-tool", BY_CONTENT),
     ("KL101-duplicate-node-id/content-extends-a-running-broker", BY_CONTENT),
     ("KL101-duplicate-node-id/content-image-named-like-a-tool", BY_CONTENT),

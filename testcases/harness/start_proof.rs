@@ -31,6 +31,7 @@ const BASE: &str = "services:
 const OVERLAY: (&str, &str) = ("ids.yml", "services:\n  ash:\n    environment: {KAFKA_NODE_ID: 2}");
 const WEB: (&str, &str) = ("web.yml", "services:\n  web:\n    environment: {MODE: quiet}");
 const VALUES: (&str, &str) = ("site.vars", "ASH_ID=2");
+const WRONG_VALUES: (&str, &str) = ("site.vars", "ASH_ID=1");
 const UP: (&str, &str) = ("up.sh", "DC up -d");
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
@@ -39,6 +40,14 @@ type Files = &'static [(&'static str, &'static str)];
 
 /// With these files beside the base, that fault is not proved.
 const QUIET: &[Files] = &[
+    &[WRONG_VALUES, ("up.sh", "set -a; . ./site.vars; set +a\nASH_ID=2\nDC up -d")],
+    &[WRONG_VALUES, ("up.sh", "set -a; . ./site.vars; . /etc/host.vars\nDC up -d")],
+    &[(".env", "ASH_ID=2"), WRONG_VALUES, ("up.sh", "set -a; . ./site.vars\nunset ASH_ID\nDC up -d")],
+    &[(".env", "ASH_ID=2"), ("Makefile", "export ASH_ID := 1\nunexport ASH_ID\nup:\n\tDC up -d")],
+    &[(
+        WORKFLOW,
+        "on: push\nenv: {ASH_ID: 1}\njobs:\n  up:\n    steps:\n      - run: echo ASH_ID=2 >>$GITHUB_ENV\n      - run: DC up -d",
+    )],
     &[OVERLAY, ("Makefile", "export COMPOSE_FILE = compose.yml:ids.yml\nup:\n\tDC up -d")],
     &[OVERLAY, ("Makefile", "up:\n\tDC up -d\nlive: export COMPOSE_FILE = compose.yml:ids.yml\nlive: up")],
     &[OVERLAY, ("up.sh", "export COMPOSE_FILE=\"compose.yml:$1.yml\"\nDC up -d")],

@@ -6,7 +6,6 @@ use std::borrow::Cow;
 
 use super::references;
 use super::servers::Server;
-use super::unused::{Sign, Unused};
 use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
 use model::{DeploymentRef, quorum};
@@ -15,12 +14,12 @@ use reading::words::{contains_any, ends_with_any};
 /// A file is compared with this many containers that have its id, and as many that have its address.
 const MOST_COMPARED: usize = 16;
 
-/// The drafts among the `files`, which no container mounts.
+/// The drafts among the `files`, which no container mounts, each with the container that it repeats.
 pub(super) fn find_drafts<'s: 'm, 'm>(
     reader: &Reader<'_>,
     model: &'m Model,
     files: &[&'s Server],
-) -> Vec<Unused<'s, 'm>> {
+) -> Vec<(&'s Server, &'m Node)> {
     if files.is_empty() {
         return Vec::new();
     }
@@ -36,7 +35,7 @@ pub(super) fn find_drafts<'s: 'm, 'm>(
     let used = references::find(reader, model, drafts.iter().map(|(file, _)| *file));
     drafts.retain(|(file, _)| !used.contains(&file.file));
     keep_clusters_whole(&mut drafts, files);
-    drafts.into_iter().map(|(file, container)| Unused { file, sign: Sign::Draft(container) }).collect()
+    drafts
 }
 
 /// Does the user, a script or a mount say that it runs?

@@ -1,7 +1,6 @@
 //! Kafka's samples, which stay in `config/` beside the file that was edited.
 
 use super::servers::{Server, Servers, Verdict, is_declared, missing_voters};
-use super::unused::{Sign, Unused};
 use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
@@ -21,7 +20,7 @@ pub(super) fn decide(servers: &mut Servers) {
 }
 
 /// The whole sets of samples that are kept below the folder of a container, and that none of them reads.
-pub(super) fn sets_beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec<Unused<'s, 'static>> {
+pub(super) fn sets_beside_containers<'s>(model: &Model, unread: &[&'s Server]) -> Vec<&'s Server> {
     let containers = model.nodes.iter().filter(|node| node.process.is_some() && node.id().is_some());
     let with_container: HashSet<&str> = containers.map(|node| node.folder.as_str()).collect();
     let mut by_folder = Groups::default();
@@ -32,7 +31,7 @@ pub(super) fn sets_beside_containers<'s>(model: &Model, unread: &[&'s Server]) -
     for (folder, files) in by_folder {
         let is_near = path::upwards(folder).take(2).any(|above| with_container.contains(above));
         if is_near && files.len() > 2 && files.iter().all(is_unused) {
-            samples.extend(files.into_iter().map(|file| Unused { file, sign: Sign::Sample }));
+            samples.extend(files);
         }
     }
     samples

@@ -44,11 +44,13 @@ pub(super) fn find_unused<'s: 'm, 'm>(
     files: &'s [Server],
 ) -> Vec<Unused<'s, 'm>> {
     let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
-    let mut unused = samples::sets_beside_containers(model, &unread);
+    let samples = samples::sets_beside_containers(model, &unread).into_iter();
+    let mut unused = Vec::from_iter(samples.map(|file| Unused { file, sign: Sign::Sample }));
     remove_found(&mut unread, &unused);
     unused.extend(with_voters_of_project(projects, &unread));
     remove_found(&mut unread, &unused);
-    unused.extend(drafts::find_drafts(reader, model, &unread));
+    let drafts = drafts::find_drafts(reader, model, &unread).into_iter();
+    unused.extend(drafts.map(|(file, container)| Unused { file, sign: Sign::Draft(container) }));
     unused
 }
 

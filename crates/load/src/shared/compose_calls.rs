@@ -219,7 +219,13 @@ impl Search<'_, '_> {
         let (verb, arguments) = resolved.bare.arguments.get(line.verb - 1..)?.split_first()?;
 
         let handover = self.handover(verb.span, resolved.exports(), resolved.is_conditional);
-        let variables = self.loader.variables([&handover.inherited, &handover.exports]);
+        let mut variables = self.loader.variables([&handover.inherited, &handover.exports]);
+        if !handover.inherited.variables.is_empty() {
+            let job = self.sources.text(self.routine.place);
+            variables.doubt(|name, _| {
+                !handover.exports.variables.contains_key(name) && is_set_by_step(&job, name)
+            });
+        }
         let file = self.sources.name(self.routine.file);
         let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
         (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
@@ -286,6 +292,11 @@ impl Search<'_, '_> {
 
 fn stops_containers(resolved: &ResolvedCommand<'_>) -> bool {
     resolved.bare.arguments.iter().any(|word| matches!(word.text.as_str(), "down" | "kill" | "rm" | "stop"))
+}
+
+/// Whether a step of this job on GitHub may give the variable another value for the later steps.
+fn is_set_by_step(job: &str, name: &str) -> bool {
+    job.contains("GITHUB_ENV") && job.contains(&format!("{name}="))
 }
 
 fn options_of(line: &CommandLine<'_>) -> Vec<(&'static str, String)> {

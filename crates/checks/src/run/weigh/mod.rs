@@ -22,7 +22,8 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
     for (position, finding) in found.iter_mut().enumerate().filter(|(_, finding)| is_weighed(finding)) {
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
-        let beneath = beneath.chain(&unset).chain(of_stages.get(&position));
+        let beneath =
+            beneath.chain(about_ids(finding, cx.model)).chain(&unset).chain(of_stages.get(&position));
         let Some(doubt) = beneath.min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
         lower(finding, doubt, cx);
     }
@@ -85,6 +86,22 @@ fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Dou
     let subjects =
         finding.nodes.iter().copied().map(Target::Node).chain(finding.cluster.map(Target::Cluster));
     of_places.chain(subjects.flat_map(|subject| doubts.about(subject)))
+}
+
+/// A voter may have its node after all, if the id of a controller that is not in the list may be replaced.
+fn about_ids<'m>(finding: &Finding, model: &'m Model) -> Vec<&'m Doubt> {
+    if finding.code != Code::KL118 {
+        return Vec::new();
+    }
+    let mut doubts = Vec::new();
+    for node in finding.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| node.is_controller()) {
+        let is_unlisted = node.voter_ids().zip(node.id()).is_some_and(|(ids, id)| !ids.contains(&id));
+        if let Some(id) = node.id_setting().filter(|_| is_unlisted) {
+            doubts.extend(Inferred::of(model).doubts.at(id.place().span()));
+        }
+    }
+    doubts.retain(|doubt| doubt.about == About::AsWritten && doubt.subject.is_none());
+    doubts
 }
 
 fn rests_on(

@@ -1,6 +1,6 @@
 //! Follows what a shell exports, to tell which variables reach each of its commands.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::folder::Folder;
@@ -14,6 +14,8 @@ pub(crate) struct Exports {
     /// By name. There are several if branches set it.
     pub(crate) variables: BTreeMap<String, Vec<Export>>,
     pub(crate) loads: Vec<Load>,
+    /// The names that the shell has unset, or set without `export`. A loaded file or the caller may have exported them.
+    pub(super) changed: BTreeSet<String>,
     /// `ssh` or `sudo` has dropped the variables that the script itself was started with.
     pub(crate) is_cut_off: bool,
 }
@@ -74,7 +76,7 @@ impl Environment {
                 self.exports_all =
                     allexport(command).map_or(self.exports_all, |is_on| is_on.then_some(is_certain));
             }
-            "unset" => command.texts().for_each(|name| _ = self.exports_mut().variables.remove(name)),
+            "unset" => command.texts().skip(1).for_each(|name| self.exports_mut().unset(name)),
             "." | "source" => self.source(command, folder),
             "eval" if command.words.iter().any(|word| word.text.slice().is_all_hole()) => {
                 self.load_output(command, folder)
@@ -120,6 +122,8 @@ impl Environment {
                 || self.exports.variables.contains_key(name.as_str())
             {
                 self.exports_mut().set(name.clone(), value.clone(), is_certain);
+            } else {
+                self.exports_mut().changed.insert(name.to_string());
             }
         }
     }
@@ -161,6 +165,11 @@ impl Exports {
                 exports = Rc::new(Exports::cut_off());
             } else if is_behind_env && word.text.slice().is_all_hole() {
                 Rc::make_mut(&mut exports).loads.push(Load::of_lines(word.span, folder));
+            } else if is_behind_env && word.text.as_str() == "-u" {
+                wrappers
+                    .get(at + 1)
+                    .into_iter()
+                    .for_each(|name| Rc::make_mut(&mut exports).unset(name.text.as_str()));
             } else if let Some((name, value)) = assignment(word) {
                 Rc::make_mut(&mut exports).set(name, value, true);
             }
@@ -173,6 +182,11 @@ impl Exports {
         for (name, value) in make.words.iter().filter_map(assignment) {
             self.set(name, value, true);
         }
+    }
+
+    fn unset(&mut self, name: &str) {
+        self.variables.remove(name);
+        self.changed.insert(name.to_owned());
     }
 
     fn set(&mut self, name: Text, value: Text, is_certain: bool) {

@@ -6,7 +6,7 @@ use super::exports::{Export, Exports, Load, is_name};
 use crate::shared::routines::Routine;
 use crate::shared::yaml_fields::at;
 use crate::shared::yaml_parts::pairs;
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::{HOLE, Slice, Text};
 use reading::yaml::{NodeId, Tree};
@@ -119,6 +119,8 @@ fn add_section(tree: &Tree, node: NodeId, exports: &mut Exports) {
 
 fn exported_to_all(lines: &[Slice<'_>], exports_all: bool) -> Exports {
     let values = only_values(lines);
+    let withdrawn = lines.iter().filter_map(|line| line.as_str().trim().strip_prefix("unexport "));
+    let withdrawn = HashSet::from_iter(withdrawn.flat_map(str::split_whitespace));
     let mut exports = Exports::default();
     for line in lines.iter().map(|line| line.trim()) {
         let (text, place) = (line.as_str(), line.span());
@@ -130,7 +132,7 @@ fn exported_to_all(lines: &[Slice<'_>], exports_all: bool) -> Exports {
             continue;
         }
         for name in exported(text, exports_all) {
-            let known = values.get(name).cloned().flatten();
+            let known = values.get(name).cloned().flatten().filter(|_| !withdrawn.contains(name));
             let is_certain = known.is_some();
             let (name, value) = known.unwrap_or_else(|| (Text::decoded(name, place), Text::hole(place)));
             exports.add(Export { name, value, place, is_certain, earlier_loads: exports.loads.len() });

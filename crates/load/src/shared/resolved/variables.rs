@@ -39,7 +39,7 @@ pub(crate) enum Value {
     Written { name: Text, value: Text },
     /// A file that is always loaded has a plain value for it.
     Loaded(Assignment),
-    /// Only a branch sets it.
+    /// Only a branch sets it, or something may replace it.
     MayBeWritten,
     /// The file with this path sets it, but may not be loaded, or works out the value.
     MayBeLoaded(String),
@@ -71,6 +71,8 @@ impl<'l> Loader<'l> {
                 self.apply(load, &mut variables);
             }
             latest.for_each(|export| variables.set(export));
+            variables
+                .doubt(|name, _| exports.changed.contains(name) && !exports.variables.contains_key(name));
         }
         variables
     }
@@ -80,6 +82,7 @@ impl<'l> Loader<'l> {
         let is_open = file.as_ref().is_none_or(|file| file.loads_more);
         if is_open && !contains_any(&self.sources.text(load.place), &FOR_TOOLS) {
             variables.unread = Some(load.place);
+            variables.doubt(|_, value| matches!(value, Value::Loaded(_)));
         }
 
         let Some(file) = file else { return };
@@ -104,6 +107,15 @@ impl<'l> Loader<'l> {
 }
 
 impl Variables {
+    /// Forgets the values that `may_be_replaced`.
+    pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &Value) -> bool) {
+        for (name, value) in &mut self.by_name {
+            if may_be_replaced(name, value) {
+                *value = Value::MayBeWritten;
+            }
+        }
+    }
+
     fn set(&mut self, export: &Export) {
         let Export { name, value, is_certain, .. } = export.clone();
         let key = name.to_string();

@@ -4,7 +4,7 @@ use super::guess::Part;
 use super::merge::Parts;
 use super::{Basis, Creates, Start};
 use crate::hash::{HashMap, HashSet};
-use crate::source::FileId;
+use crate::source::{FileId, Span};
 
 /// The commands for one family of files.
 struct Evidence<'e> {
@@ -21,26 +21,35 @@ struct Evidence<'e> {
 
 /// The starts of the `commands`, each with the basis that it deserves.
 pub(super) fn weigh(commands: Vec<Start>, parts: &Parts, stack_of: &HashMap<FileId, usize>) -> Vec<Start> {
-    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts)));
+    let for_all_nodes = commands.iter().filter(|start| is_for_all_nodes(start, parts));
+    let shared: HashSet<Span> =
+        for_all_nodes.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect();
+    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
     let evidence = Evidence::new(&commands, parts, stack_of);
     commands.into_iter().filter_map(|start| evidence.weigh(start)).collect()
 }
 
-/// `up db` starts no node, and the variables of `up kafka1` are not for the other nodes.
-fn for_its_services(mut start: Start, parts: &Parts) -> Start {
-    let own = Vec::from_iter(start.files.iter().filter_map(|file| parts.get(file)));
-    let is_named = |name: &String| start.services.contains(name);
-    let nodes = || own.iter().flat_map(|part| &part.nodes);
-    let names_services =
-        start.services.iter().any(|name| own.iter().any(|part| part.services.contains(name)));
-    if !names_services || nodes().all(is_named) {
+/// Whether the command names no service of its files, or each of their nodes.
+fn is_for_all_nodes(start: &Start, parts: &Parts) -> bool {
+    let own = || start.files.iter().filter_map(|file| parts.get(file));
+    let names_services = start.services.iter().any(|name| own().any(|part| part.services.contains(name)));
+    !names_services || own().flat_map(|part| &part.nodes).all(|node| start.services.contains(node))
+}
+
+/// `up db` starts no node. The variables of `up kafka1` are not for the other nodes, unless they are `shared` with a start of all nodes.
+fn for_its_services(mut start: Start, parts: &Parts, shared: &HashSet<Span>) -> Start {
+    if is_for_all_nodes(&start, parts) {
         return start;
     }
+    let own = Vec::from_iter(start.files.iter().filter_map(|file| parts.get(file)));
+    let is_named = |name: &String| start.services.contains(name);
 
-    let names_node = nodes().any(is_named);
+    let names_node = own.iter().flat_map(|part| &part.nodes).any(is_named);
+    let has_own_values =
+        !start.env_files.is_empty() || start.variables.iter().any(|(name, _)| !shared.contains(&name.span()));
     let may_need_node = start.creates == Creates::WithDependencies
         && own.iter().flat_map(|part| &part.dependents).any(is_named);
-    if !names_node || start.has_values() {
+    if !names_node || has_own_values {
         start.basis = Basis::Mentioned;
     }
     if !names_node && !may_need_node {

@@ -1,0 +1,11 @@
+services:
+  oak:
+    image: apache/kafka:4.1.0
+    environment:
+      CLUSTER_ID: dGhyZWUtb2Frcy1pbi1vbg
+      KAFKA_NODE_ID: ${OAK_ID:-2}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://oak:9092,CONTROLLER://oak:9093
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1

@@ -1,0 +1,5 @@
+#!/bin/sh
+set -a
+# shellcheck disable=SC1091
+. /etc/oak.vars
+docker compose up -d

@@ -1,0 +1,12 @@
+services:
+  ash:
+    image: apache/kafka:${RELEASE:-4.0.0}
+    ports: ['8080:9092']
+    environment:
+      CLUSTER_ID: dGhyZWUtb2Frcy1pbi1vbg
+      KAFKA_NODE_ID: 2
+      KAFKA_PROCESS_ROLES: broker
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://ash:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1

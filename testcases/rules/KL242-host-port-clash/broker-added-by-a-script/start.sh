@@ -1,0 +1,4 @@
+#!/bin/sh
+# shellcheck disable=SC1091
+. ./values.sh
+docker compose up -d

@@ -1,0 +1,2 @@
+#!/bin/sh
+export RELEASE=4.1.0
