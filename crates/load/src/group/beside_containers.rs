@@ -39,24 +39,27 @@ pub(super) fn add_to_containers(
     left_over
 }
 
-/// Moves brokers that have found no controller to the nearest containers that they list. Returns the nodes that were moved.
+/// Moves brokers that have found no controller to the nearest containers that they list. Returns those for which that is a guess.
 pub(super) fn join_brokers(clusters: &mut Vec<Cluster>, model: &Model) -> Vec<NodeRef> {
     if !clusters.iter().any(|cluster| has_only_broker_files(model, cluster)) {
         return Vec::new();
     }
     let by_voter = index_controllers(clusters, model);
 
-    let mut moved = Vec::new();
+    let mut assumed = Vec::new();
     for position in 0..clusters.len() {
         let Some(home) = home_of_brokers(clusters, position, &by_voter, model) else { continue };
         let Ok([brokers, home]) = clusters.get_disjoint_mut([position, home]) else { continue };
         home.evidence.push("the brokers in property files list the names of these containers".to_owned());
-        moved.extend(&brokers.nodes);
+        // Controllers without a broker are of no use, so they leave no doubt.
+        if members(model, home).any(Node::is_broker) {
+            assumed.extend(&brokers.nodes);
+        }
         home.nodes.append(&mut brokers.nodes);
         home.nodes.order();
     }
     clusters.retain(|cluster| !cluster.nodes.is_empty());
-    moved
+    assumed
 }
 
 fn members<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
