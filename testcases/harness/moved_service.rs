@@ -17,9 +17,13 @@ use super::unrelated::{changed, invariant};
 const FAULTS: [&[&str]; 5] = [&["KL101", "KL114", "KL115"], &["KL116"], &["KL130"], &["KL216"], &["KL401"]];
 
 /// The cases in which the move takes the fault away, and why.
-const EXCEPTIONS: [(&str, &str); 2] = [
+const EXCEPTIONS: [(&str, &str); 3] = [
     ("KL101-duplicate-node-id/content-profile-of-the-voter", "only the voter's profile starts both twins"),
     ("KL101-duplicate-node-id/env-file-and-own-id", "each twin is then the only voter of its own cluster"),
+    (
+        "KL101-duplicate-node-id/services-named-despite-profiles",
+        "Compose refuses a command that names the moved service",
+    ),
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
@@ -36,7 +40,7 @@ fn keeps_faults(subject: &Subject, complaints: &mut Complaints) {
         return;
     }
 
-    for node in model.nodes.iter().filter(|node| has_own_address(node, &model)) {
+    for node in model.nodes.iter().filter(|node| node.metas.is_empty() && has_own_address(node, &model)) {
         let Some((service, properties)) = model.process_of(node).zip(as_properties(node)) else { continue };
         let service = service.name.as_str();
         let mut files = changed(subject, |name, bytes| {
