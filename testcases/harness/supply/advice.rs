@@ -208,6 +208,7 @@ fn of_values() -> Vec<Way> {
 /// All values are known, but something that was not used may change them.
 fn of_unused_things() -> Vec<Way> {
     vec![
+        way("If no node runs with this file", with_unused_broker, |_| &["--exclude", "b8.properties"]),
         way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
         way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
         way("Check with that value", with_exported_id, |_| &["--env", "ID=7"]),
@@ -434,6 +435,13 @@ fn with_spare() -> String {
     let spare = "  b8:\n    extends: b7\n    scale: 0\n    environment:\n      KAFKA_NODE_ID: ${SPARE:-7}\n      \
                  KAFKA_LISTENERS: DATA://b8:9092\n";
     form("compose").replace("  b7:\n", &format!("{spare}  b7:\n"))
+}
+
+fn with_unused_broker() -> String {
+    form("compose")
+        + "=== b8.properties\nprocess.roles=broker\nnode.id=8\ncontroller.quorum.voters=0@c0:9093,1@c1:9093,2@c2:9093\n\
+           controller.listener.names=QUORUM\nlistener.security.protocol.map=QUORUM:PLAINTEXT,DATA:PLAINTEXT\n\
+           listeners=DATA://b8:9092\ninter.broker.listener.name=DATA\nmessage.max.bytes=«limit»\n"
 }
 
 fn with_copies() -> String {
