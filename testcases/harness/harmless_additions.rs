@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use engine::diagnostic::{Code, Severity};
+use engine::diagnostic::{Code, RefusedBy, Severity};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::path;
@@ -26,12 +26,29 @@ enum Addition {
     CopiedJar,
     Keystore,
     ServicesApart,
+    FormattingInitContainer,
+    OtherPlatform,
+    OtherWorkload,
 }
 
 use Addition::*;
 
-const ADDITIONS: [Addition; 7] =
-    [PortVariable, MissingEnvFile, Ulimit, FormatStep, CopiedJar, Keystore, ServicesApart];
+const ADDITIONS: [Addition; 10] = [
+    PortVariable,
+    MissingEnvFile,
+    Ulimit,
+    FormatStep,
+    CopiedJar,
+    Keystore,
+    ServicesApart,
+    FormattingInitContainer,
+    OtherPlatform,
+    OtherWorkload,
+];
+
+/// A job of Kubernetes that gives every folder to the user of Kafka.
+const JOB: &str = "{apiVersion: batch/v1, kind: Job, metadata: {name: owners}, spec: {template: {spec: {containers: \
+    [{name: owners, image: busybox, command: [find, /, -exec, chown, '1000', '{}', +]}]}}}}";
 
 /// What an addition may supply, and the rules that miss it.
 const SUPPLIES: &[(Addition, &str, &[Code])] = {
@@ -78,6 +95,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     }
 
     let mut trials = invariant("additions", keeps_findings, examples.iter());
+    trials.extend(invariant("additions-without-settings", keeps_refusals, examples.iter()));
     trials.extend(sample::of(exceptions));
     trials
 }
@@ -85,6 +103,9 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 fn keeps_findings(subject: &Subject, complaints: &mut Complaints) {
     for addition in ADDITIONS {
         let Some((before, after)) = reports(subject, addition) else { continue };
+        if matches!(addition, OtherPlatform | OtherWorkload) {
+            same(&format!("{addition:?}"), &answers(&before), &answers(&after), complaints);
+        }
         let (mut before, mut after) = (findings(&before), findings(&after));
 
         // An exception may take a finding away, but brings none.
@@ -94,6 +115,27 @@ fn keeps_findings(subject: &Subject, complaints: &mut Complaints) {
         let listed = |all: BTreeSet<_>| Vec::from_iter(all.iter().map(|finding| format!("{finding:?}")));
         same(&format!("{addition:?}"), &listed(before), &listed(after), complaints);
     }
+}
+
+/// What Compose rejects stays as severe if the settings of the nodes are in an env file that is missing.
+fn keeps_refusals(subject: &Subject, complaints: &mut Complaints) {
+    let Some((before, after)) = reports_with(subject, Edited::move_settings_out_of_sight) else { return };
+    let refusals = |report: &Report| {
+        let of_compose =
+            report.diagnostics.iter().filter(|found| found.refused_by == Some(RefusedBy::Compose));
+        let about_file = of_compose.filter(|found| found.code != Code::KL009);
+        Vec::from_iter(BTreeSet::from_iter(
+            about_file.map(|found| format!("{:?}", (found.code, found.severity))),
+        ))
+    };
+    if !refusals(&before).is_empty() {
+        same("without the settings", &refusals(&before), &refusals(&after), complaints);
+    }
+}
+
+fn answers(report: &Report) -> Vec<String> {
+    let all = report.clusters.iter().flat_map(|cluster| &cluster.answers);
+    all.map(|answer| format!("{:?} {:?}", answer.check, answer.status)).collect()
 }
 
 /// Some example loses the finding of this rule, or keeps a milder one.
@@ -125,22 +167,26 @@ fn findings(report: &Report) -> BTreeSet<(Code, Severity)> {
 
 /// The results without and with the addition, if it fits somewhere. Both have their YAML written again.
 fn reports(subject: &Subject, addition: Addition) -> Option<(Report, Report)> {
+    reports_with(subject, |file| file.add(addition))
+}
+
+fn reports_with(subject: &Subject, edit: impl Fn(&mut Edited)) -> Option<(Report, Report)> {
     let mut fits = false;
-    let mut written = |addition: Option<Addition>| {
+    let mut written = |is_edited: bool| {
         changed(subject, |name, bytes| {
             let Some(mut file) = Edited::parse(name, bytes) else {
                 return vec![(name.to_owned(), bytes.to_vec())];
             };
             let before = file.documents.clone();
-            if let Some(addition) = addition {
-                file.add(addition);
+            if is_edited {
+                edit(&mut file);
             }
-            fits |= file.documents != before;
+            fits |= file.documents != before || !file.beside.is_empty();
             file.into_files()
         })
     };
 
-    let (before, after) = (written(None), written(Some(addition)));
+    let (before, after) = (written(false), written(true));
     fits.then(|| (subject.lint_files(&before), subject.lint_files(&after)))
 }
 
@@ -163,8 +209,11 @@ impl Edited {
     }
 
     fn add(&mut self, addition: Addition) {
-        if addition == ServicesApart {
-            return self.move_services();
+        match addition {
+            ServicesApart => return self.move_services(),
+            OtherPlatform => return self.add_manifests(),
+            OtherWorkload => return self.add_commands_for_deployments(),
+            _ => {}
         }
 
         for root in &mut self.documents {
@@ -182,6 +231,50 @@ impl Edited {
         let services = Vec::from_iter(self.documents.extract_if(.., |root| root["kind"] == "Service"));
         if !services.is_empty() {
             self.beside.push((format!("services/{}", path::file_name(&self.name)), joined(&services)));
+        }
+    }
+
+    /// The services of Kafka in a compose file.
+    fn nodes(&mut self) -> impl Iterator<Item = &mut Value> {
+        let services =
+            self.documents.iter_mut().filter_map(|root| root.get_mut("services")?.as_mapping_mut());
+        services.flat_map(|all| all.values_mut()).filter(|service| image_of_node(service).is_some())
+    }
+
+    /// Beside a compose file: a ConfigMap with the variables of a node, as if someone had begun to move to Kubernetes.
+    fn add_manifests(&mut self) {
+        let Some(variables) = self.nodes().map(|node| node["environment"].clone()).find(Value::is_mapping)
+        else {
+            return;
+        };
+        // Pods can reach controllers that are listed under the addresses of machines.
+        if variables["KAFKA_CONTROLLER_QUORUM_VOTERS"].as_str().is_none_or(|voters| voters.contains('.')) {
+            return;
+        }
+        let mut map: Value =
+            serde_yaml::from_str("{apiVersion: v1, kind: ConfigMap, metadata: {name: kafka}}").unwrap();
+        map["data"] = variables;
+        self.beside.push(("k8s/draft.yaml".to_owned(), joined(&[map, serde_yaml::from_str(JOB).unwrap()])));
+    }
+
+    /// Beside a StatefulSet: a script that changes Deployments of any name.
+    fn add_commands_for_deployments(&mut self) {
+        let has = |kind: &str| self.documents.iter().any(|root| root["kind"] == kind);
+        if has("StatefulSet") && !has("Deployment") {
+            let script = "#!/bin/sh\nkubectl scale deployment \"$1\" --replicas=4\nkubectl set env \"deploy/$1\" KAFKA_NODE_ID=9\n";
+            self.beside.push(("workers.sh".to_owned(), script.to_owned()));
+        }
+    }
+
+    fn move_settings_out_of_sight(&mut self) {
+        for node in self.nodes().filter(|node| node.get("env_file").is_none()) {
+            let Some(variables) = node["environment"].as_mapping_mut() else { continue };
+            variables.retain(|name, _| {
+                !name
+                    .as_str()
+                    .is_some_and(|name| name.ends_with("_PROCESS_ROLES") || name.ends_with("_VOTERS"))
+            });
+            node["env_file"] = "cluster.env".into();
         }
     }
 
@@ -231,6 +324,17 @@ fn add_to_pod(addition: Addition, pod: &mut Value) {
         Ulimit | FormatStep if container.get("command").or(container.get("args")).is_none() => {
             container["command"] = start_after(addition, &image, &container["env"], "$");
         }
+        FormattingInitContainer => {
+            let mut init = container.clone();
+            init["name"] = "format".into();
+            init["command"] = Value::from(vec!["bash", "-c", &format_command(&image, &init["env"], "$")]);
+            init.as_mapping_mut().unwrap().retain(|key, _| {
+                matches!(key.as_str(), Some("name" | "image" | "command" | "env" | "volumeMounts"))
+            });
+            if pod.get("initContainers").is_none() {
+                pod["initContainers"] = Value::Sequence(vec![init]);
+            }
+        }
         Keystore => {
             push(container, "volumeMounts", "{name: audit, mountPath: /etc/kafka/secrets}");
             push(pod, "volumes", "{name: audit, secret: {secretName: audit}}");
@@ -241,18 +345,21 @@ fn add_to_pod(addition: Addition, pod: &mut Value) {
 
 /// The command that takes a step, and then starts the image as usual.
 fn start_after(step: Addition, image: &Image, variables: &Value, dollar: &str) -> Value {
+    let step = match step {
+        FormatStep => format_command(image, variables, dollar),
+        _ => "ulimit -n 65536".to_owned(),
+    };
+    Value::from(vec!["bash", "-c", &format!("{step} && exec {}", image.start)])
+}
+
+fn format_command(image: &Image, variables: &Value, dollar: &str) -> String {
     let variables = serde_yaml::to_string(variables).unwrap();
     let words = Vec::from_iter(variables.split([' ', ':', '=', '\n']));
     let id = match ["CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"].iter().find(|name| words.contains(name)) {
         Some(name) => format!("{dollar}{name}"),
         None => CLUSTER_ID.to_owned(),
     };
-
-    let step = match step {
-        FormatStep => format!("{} format -g -t {id} -c /tmp/format.properties", image.storage_tool),
-        _ => "ulimit -n 65536".to_owned(),
-    };
-    Value::from(vec!["bash", "-c", &format!("{step} && exec {}", image.start)])
+    format!("{} format -g -t {id} -c /tmp/format.properties", image.storage_tool)
 }
 
 fn image_of_node(container: &Value) -> Option<Image> {

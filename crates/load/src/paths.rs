@@ -1,5 +1,6 @@
 //! What is at the paths that deployments refer to. If files are missing, is there a sign that they are missing on purpose?
 
+use crate::shared::examples::example_of;
 use crate::shared::prelude::*;
 use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
@@ -195,7 +196,8 @@ struct Looker<'f> {
 impl Looker<'_> {
     fn look(&mut self, file: &str) -> Absent {
         let (written, is_outside) = (self.created.has(file), self.is_outside(file));
-        let mut absent = Absent { sample: self.sample(file), written, is_outside, ..Absent::default() };
+        let mut absent =
+            Absent { sample: example_of(self.files, file), written, is_outside, ..Absent::default() };
 
         // The nearest pattern that matches decides.
         let mut is_ignored = None;
@@ -250,21 +252,5 @@ impl Looker<'_> {
             let top = matches!(files.kind(&path::join(folder, ".git")), Kind::Directory | Kind::File);
             (patterns.collect(), top)
         })
-    }
-
-    /// A file next to it with a similar name that is meant to be copied.
-    fn sample(&self, file: &str) -> Option<String> {
-        let (folder, name) = (path::parent(file), path::file_name(file));
-        let (stem, end) = name.rsplit_once('.').unwrap_or((name, ""));
-        let names = by_name::SAMPLE.iter().chain(&["default"]).flat_map(|word| {
-            [
-                format!("{name}.{word}"),
-                format!("{word}.{}", name.trim_start_matches('.')),
-                format!("{stem}.{word}.{end}"),
-                format!("{name}-{word}"),
-                format!("{stem}-{word}.{end}"),
-            ]
-        });
-        names.into_iter().map(|n| path::join(folder, &n)).find(|n| self.files.kind(n) == Kind::File)
     }
 }

@@ -138,6 +138,7 @@ impl<'r> Run<'r> {
         let mut of_change = search::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
         weigh::spares::lower_changes(&mut of_change, &loaded.model);
+        weigh::provisional::lower_provisional_changes(&mut of_change, &loaded.model);
         health.add_change(&of_change, &loaded.model);
         of_change
     }

@@ -3,6 +3,7 @@
 mod arguments;
 mod claims;
 mod client;
+mod config_folder;
 mod files;
 mod invisible;
 mod neighbour;

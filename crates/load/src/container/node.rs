@@ -1,5 +1,6 @@
 //! The node that a container runs, with the settings that its command or its image gives Kafka.
 
+use super::config_folder;
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use super::view::{Claim, Container};
@@ -231,7 +232,7 @@ fn by_entrypoint(
     }
     let mut mount = config_mount(container, facts, environment)
         .filter(|(mount, _)| !stays_empty(deployment, container, run, mount));
-    let place = mount.as_ref().map(|(mount, _)| mount.target.span());
+    let mut place = mount.as_ref().map(|(mount, _)| mount.target.span());
     let names = environment.iter().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
     if mount.is_none() && style::of_container(facts, names).is_none() {
         mount = server_mount(reader, container);
@@ -240,7 +241,14 @@ fn by_entrypoint(
         }
     }
     let doubt = mount.as_ref().map(|(_, path)| PossibleEdits::about_path(path, &run.script.edits));
-    let file = mount.map(|(mount, path)| config_file(reader, node, &mount, &path));
+    let mut file = mount.as_ref().map(|(mount, path)| config_file(reader, node, mount, path));
+    let unread_folder = mount.as_ref().filter(|(mount, path)| {
+        file.as_ref()
+            .is_some_and(|file| config_folder::may_lack_file(deployment, process, facts, (mount, path), file))
+    });
+    if unread_folder.is_some() {
+        (file, place) = (None, None);
+    }
     let own_sample = container
         .mounts()
         .find(|mount| {
@@ -262,6 +270,9 @@ fn by_entrypoint(
     }
     node.settings = started.settings;
     node.incomplete = started.incomplete;
+    if let Some((mount, _)) = unread_folder {
+        config_folder::assume_no_file(reader, node, mount);
+    }
     doubt.iter().for_each(|doubt| node.mark_edited_unknown(doubt));
     node.cluster_ids.extend(started.cluster_id.map(|id| match (&id.value, run.script.random_id) {
         (IdValue::Unknown, Some(span)) => ClusterId { value: IdValue::Random, span, ..id },

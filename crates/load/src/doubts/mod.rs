@@ -73,6 +73,6 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     }
 
     Inferred::of_mut(model).doubts = doubts;
-    reach::give(likely, model, &reader.sources);
+    reach::give(likely, model, &reader.sources, objects);
     model::list_doubts(model);
 }

@@ -5,10 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use model::doubts::{Doubt, Target};
+use model::doubts::{About, Doubt, Target};
 use model::inferred::Inferred;
-use model::{DeploymentRef, Platform, Resolved, Stack, quorum};
+use model::{Aspect, DeploymentRef, Platform, Resolved, Stack, quorum};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,18 +58,18 @@ fn leaves_machine(model: &Model, node: &Node) -> bool {
 }
 
 /// Adds the doubts to the deployments, and the deployments for what runs outside containers.
-pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sources) {
+pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sources, objects: &Objects) {
     if found.is_empty() {
         return;
     }
-    let users = users(model, sources);
+    let (users, compose_files) = (users(model, sources), compose_files(model));
     // Who is asked for, and the path at which to look for them.
     let mut groups: BTreeMap<(Whom, String), Vec<Doubt>> = BTreeMap::new();
     for (whom, doubt) in found {
         let file = doubt.place.map_or("", |place| sources.name(place.file));
         let key = match whom {
             Whom::Own if users.contains_key(file) => (Whom::Own, file),
-            Whom::Own => (Whom::All, model.setup(file)),
+            Whom::Own | Whom::All => (platform_of(&doubt, objects, &compose_files), model.setup(file)),
             Whom::Deployment(_) | Whom::Mounting(_) => (whom, ""),
             _ => (whom, model.setup(file)),
         };
@@ -92,6 +93,24 @@ pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sourc
         let mut own = candidates.cloned().unwrap_or_default();
         own.retain(|at| model.deployments.get(*at).is_some_and(|one| runs_on(one, &whom)));
         Inferred::of_mut(model).doubts.add_all(doubts, own.into_iter().map(Target::Deployment));
+    }
+}
+
+fn compose_files(model: &Model) -> HashSet<FileId> {
+    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
+    projects.flat_map(|project| project.files.iter().copied()).collect()
+}
+
+/// Whom a manifest or a compose file can reach. Topics, rights and ports are changed over the network, so these may concern all.
+fn platform_of(doubt: &Doubt, objects: &Objects, compose_files: &HashSet<FileId>) -> Whom {
+    let is_local = matches!(
+        doubt.about,
+        About::Aspect(Aspect::Settings | Aspect::Files | Aspect::Owners | Aspect::Modes)
+    );
+    match doubt.place.filter(|_| is_local) {
+        Some(place) if !objects.of(place.file).is_empty() => Whom::Pods,
+        Some(place) if compose_files.contains(&place.file) => Whom::Containers,
+        _ => Whom::All,
     }
 }
 

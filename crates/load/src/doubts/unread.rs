@@ -5,7 +5,7 @@
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use model::inferred::{Inferred, Overlooked};
-use model::{Form, Unread, quorum};
+use model::{Form, Resolved, Unread, quorum};
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     for unread in &notes.model.unread {
@@ -13,7 +13,9 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         match unread.form {
             Form::Overlay => notes.add(Whom::Pods, doubt()),
             Form::Inventory => notes.add(Whom::PlainHosts, doubt()),
-            Form::Template | Form::Settings => notes.add(Whom::Hosts, doubt()),
+            Form::Template | Form::Settings if !is_for_kubernetes(notes, unread) => {
+                notes.add(Whom::Hosts, doubt())
+            }
             Form::EnvFile | Form::ManySources(_) | Form::LargeSource(_) | Form::ManyPods(_) => continue,
             _ => {}
         }
@@ -51,6 +53,11 @@ fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
 
 fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
     let (model, file) = (notes.model, unread.span.file);
+    if is_for_kubernetes(notes, unread) && !model.is_pod(node) {
+        // It cannot change the node, but its pods may join the cluster.
+        return !has_controllers_in_containers(model, node) && names_controller(notes.reader, file, node);
+    }
+
     let is_beside = path::parent(notes.path(unread.span)) == path::parent(notes.path(node.anchor));
     let is_of_kind = match unread.form {
         Form::Pod | Form::BrokenManifest(..) if model.is_pod(node) => is_beside && node.member.is_none(),
@@ -62,6 +69,23 @@ fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
         _ => false,
     };
     is_of_kind || names_controller(notes.reader, file, node)
+}
+
+fn is_for_kubernetes(notes: &Notes<'_>, unread: &Unread) -> bool {
+    match unread.form {
+        Form::Inventory | Form::EnvFile | Form::ManySources(_) | Form::LargeSource(_) => false,
+        Form::Template | Form::Settings | Form::Pod => !notes.objects.of(unread.span.file).is_empty(),
+        _ => true,
+    }
+}
+
+/// Whether it lists its controllers by names that only the containers of its own project know.
+fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
+    let is_container = |host: &str| {
+        !host.contains('.') || matches!(model.resolve(node, host), Resolved::Own | Resolved::Node(_))
+    };
+    node.process.is_some()
+        && quorum::addresses(node).unwrap_or_default().iter().all(|one| is_container(&one.host))
 }
 
 fn names_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {

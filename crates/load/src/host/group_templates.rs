@@ -25,6 +25,7 @@ pub(super) fn quorum_of_group(reader: &mut Reader<'_>, node: &Node, template: &s
     };
     let mut loops = template.split_inclusive("endfor");
     let is_of_group = lists_hosts(line)
+        || loops_over_voters(line)
         || loops.any(|body| lists_hosts(body) && fills_list(body))
         || has_variable_of_group(reader, path::parent(&node.folder), &names);
     is_of_group.then_some(place)
@@ -68,6 +69,12 @@ fn has_variable_of_group(reader: &mut Reader<'_>, home: &str, names: &HashSet<&s
         }
     }
     false
+}
+
+/// Whether a loop writes an entry such as `1@host:9093` for each item of a list.
+fn loops_over_voters(line: &str) -> bool {
+    let body = line.split_once(" for ").and_then(|(_, rest)| rest.split_once("endfor"));
+    body.is_some_and(|(body, _)| body.contains("@{{"))
 }
 
 /// `groups.kafka[0]` is only one host.

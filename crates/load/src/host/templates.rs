@@ -61,7 +61,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         }
         let is_for_one_host =
             by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());
-        if node.id().is_some() && !is_for_one_host && !is_shadowed && !renumbered.covers(&candidate.path) {
+        let keeps_id = node.id().is_none() || !renumbered.covers(&candidate.path);
+        if keeps_id && !is_for_one_host && !is_shadowed {
             node.quorum_of_group = group_templates::quorum_of_group(reader, &node, text.as_str());
         }
         group_templates::keep_port_of_loop(&mut node, &text);

@@ -2,7 +2,7 @@
 
 use model::ProcessRef;
 use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use reading::source::{FileId, Span};
 
 #[derive(Default)]
 pub(crate) struct Assumed {
@@ -16,4 +16,16 @@ pub(crate) struct Assumed {
     pub(crate) left_empty: HashSet<Span>,
     /// The files that such a path may mean, although it was not followed.
     pub(crate) perhaps_mounted: HashSet<String>,
+    /// The containers with settings that only stand in for a file which was not read.
+    pub(crate) provisional: HashMap<ProcessRef, Vec<Provisional>>,
+}
+
+/// Settings that a node is checked with, although a file that was not read may have others.
+pub(crate) struct Provisional {
+    /// The example that has them. Without one, they are all variables of the container.
+    pub(crate) file: Option<FileId>,
+    /// The `env_file` or the mount that leads to the unread file.
+    pub(crate) place: Span,
+    /// `This assumes that …`
+    pub(crate) assumption: String,
 }

@@ -5,4 +5,5 @@ pub mod disks;
 pub mod keeper;
 pub mod mounts;
 pub(crate) mod nesting;
+pub mod rights;
 pub mod volumes;

@@ -19,7 +19,9 @@ pub struct Start {
     pub files: Vec<FileId>,
     /// `--env-file`.
     pub env_files: Vec<String>,
-    /// The last of these may also be what a service reads as `.env`, or under a name with a variable.
+    /// Another `--env-file` of its command, which is not among the files.
+    pub missing_env_file: Option<MissingEnvFile>,
+    /// The last of `env_files` may also be what a service reads as `.env`, or under a name with a variable.
     pub is_copied: bool,
     /// Those of the shell's variables that the files use.
     pub variables: Vec<(Text, Text)>,
@@ -39,6 +41,15 @@ pub struct Start {
     pub may_lack_files: bool,
     /// Which containers its command creates.
     pub creates: Creates,
+}
+
+/// An `--env-file` that does not exist, beside others that do.
+#[derive(Debug, Clone)]
+pub struct MissingEnvFile {
+    /// Its path in the command, with `*` for what is unknown.
+    pub name: String,
+    /// The number of existing env files before it, whose values it may replace.
+    pub position: usize,
 }
 
 /// Which containers a command creates.
@@ -129,6 +140,13 @@ pub struct Starts {
 }
 
 impl Starts {
+    /// The start with whose values the project was read, if each start lacks an env file.
+    pub fn missing_env_file(&self) -> Option<(&Start, &MissingEnvFile)> {
+        let first =
+            self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file.is_some()))?;
+        Some((first, first.missing_env_file.as_ref()?))
+    }
+
     /// That of the surest one.
     pub fn basis(&self) -> Basis {
         self.all.iter().map(|start| start.basis).min().unwrap_or_default()

@@ -23,6 +23,7 @@ pub(crate) mod links;
 pub(crate) mod minor_release;
 pub(crate) mod numbers;
 pub(crate) mod object_storage;
+pub(crate) mod one_start;
 pub(crate) mod outliers;
 pub(crate) mod program_replicas;
 pub(crate) mod program_values;

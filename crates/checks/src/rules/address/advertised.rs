@@ -2,6 +2,7 @@
 //!
 //! Each advertised broker listener is checked once and gets at most one of these findings, or one for each program that it misleads.
 
+use super::loopback_in_template::on_each_machine;
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, only_inner_published, publish_fix};
 use crate::base::english::own_address;
@@ -68,7 +69,11 @@ impl<'m> Look<'_, 'm> {
         let (Some(host), Some(port), Some(own)) =
             (advertised.listener.host(), advertised.listener.port(), advertised.opened.port())
         else {
-            return Vec::new();
+            // In a template, the port may be a variable.
+            let is_loopback = between && advertised.listener.host().is_some_and(address::is_loopback);
+            return Vec::from_iter(
+                on_each_machine(self.cx, node, advertised.listener).filter(|_| is_loopback),
+            );
         };
         if host.is_empty() {
             return Vec::from_iter(self.no_host(node, advertised, between, own));
@@ -245,22 +250,7 @@ impl<'m> Look<'_, 'm> {
             return Some(finding);
         }
 
-        let (voters, _) = node.voters()?;
-        if !between || !node.is_for_each_voter() {
-            return None;
-        }
-
-        Some(
-            Finding::at(
-                Code::KL221,
-                entry,
-                format!("each machine of {node} advertises {host} to the other brokers"),
-            )
-            .label("sends each broker back to itself")
-            .related_value(voters.place(), "several machines")
-            .help("Each follower fetches from itself, so nothing is replicated.")
-            .advise("Advertise the name of each machine, as in the voter list."),
-        )
+        if between { on_each_machine(self.cx, node, advertised.listener) } else { None }
     }
 
     /// The name under which `peer` reaches `node`: that of its container, or for a machine its host in the voter list.

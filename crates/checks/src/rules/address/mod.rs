@@ -11,6 +11,7 @@ mod host_port_clash;
 mod jmx_port_taken;
 mod listener_bound_to_loopback;
 mod loopback_advertised_controller;
+mod loopback_in_template;
 mod missing_client_listener;
 mod mixed_up;
 mod moved_port;

@@ -5,6 +5,7 @@
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
+pub(super) mod provisional;
 pub(super) mod spares;
 mod stages;
 mod unset;
@@ -120,9 +121,12 @@ fn rests_on(
             false
         }
         About::AsWritten => true,
-        About::Placed => finding.refused_by != Some(RefusedBy::Compose),
+        // The platform never looks at the settings.
+        About::Placed | About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Compose) => false,
+        About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
+        About::Placed => true,
         About::InUse => spares::needs_spare(finding, cx.model),
-        About::OneCluster => finding.nodes.len() > 1,
+        About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
         About::Together => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))
@@ -132,6 +136,12 @@ fn rests_on(
         About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
         About::AllNodes { .. } => finding.counts_brokers,
     }
+}
+
+/// Whether it keeps containers of one deployment from starting. They run together, whichever clusters they belong to.
+fn stops_in_any_cluster(finding: &Finding, model: &Model) -> bool {
+    let deployments = finding.nodes.iter().map(|at| Some(model.node(*at)?.process?.deployment));
+    finding.effect == Effect::RefusesStart && matches!(distinct(deployments)[..], [Some(_)])
 }
 
 /// Does it name the key, or show the value that one of its nodes has for it?

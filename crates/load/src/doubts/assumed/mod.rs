@@ -5,6 +5,7 @@ mod brokers;
 mod commands;
 mod placement;
 mod projects;
+mod provisional;
 mod settings;
 mod start_variables;
 mod values;
@@ -14,7 +15,9 @@ use super::notes::Notes;
 pub(super) fn find(notes: &mut Notes<'_>) {
     values::find(notes);
     commands::find(notes.search, notes.budget, &mut notes.doubts);
-    for find in [projects::find, addresses::find, settings::find, brokers::find, placement::find] {
+    for find in
+        [projects::find, addresses::find, settings::find, brokers::find, placement::find, provisional::find]
+    {
         find(notes.search, notes.clusters, &mut notes.doubts);
     }
 }

@@ -36,6 +36,28 @@ pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
     }
 }
 
+/// An `--env-file` wins over those before it, and over the default in `${NAME:-default}`.
+pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts) {
+    let Search { reader, model, .. } = search;
+    for (at, project) in model.deployments.entries() {
+        let starts = Stages::of(model).starts.get(&at);
+        let Some((start, missing)) = starts.and_then(|starts| starts.missing_env_file()) else { continue };
+        let earlier = start.env_files.iter().take(missing.position);
+        let mut targets =
+            Vec::from_iter(earlier.filter_map(|name| reader.sources.find(name)).map(Target::File));
+
+        for (name, place) in project.files.iter().flat_map(|file| variables_in(reader, *file)) {
+            let is_given = start.variables.iter().any(|(own, _)| own.as_str() == name);
+            if !is_given && !(Usage { reader, project, name: &name, place }).is_in_env_file() {
+                targets.push(Target::Text(with_quotes(&reader.sources, place)));
+            }
+        }
+        let text =
+            format!("This assumes that {}, which is missing, does not set another value.", missing.name);
+        doubts.add(Doubt::assumed(About::Placed, text), targets);
+    }
+}
+
 /// The calls that start each project.
 fn calls_by_project<'r>(reader: &'r Reader<'_>, model: &Model) -> Groups<DeploymentRef, &'r ComposeCall> {
     let calls = reader.calls.iter().flat_map(|one| one.compose_calls());

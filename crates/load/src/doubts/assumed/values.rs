@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use super::settings::no_others;
-use super::start_variables::set_by_start_scripts;
+use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::doubts::notes::{Notes, Whom};
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Doubts, Program, Target};
@@ -15,6 +15,7 @@ const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
 pub(super) fn find(notes: &mut Notes<'_>) {
     replaced_by_overlays(notes.model, &mut notes.doubts);
     set_by_start_scripts(notes.search, &mut notes.doubts);
+    set_by_missing_env_files(notes.search, &mut notes.doubts);
     edited_by_unread_files(notes);
 }
 

@@ -8,7 +8,7 @@ use reading::text::HOLE;
 
 pub(super) fn docker(notes: &mut Notes<'_>, command: &Command) {
     if command.has_word("cp") {
-        copy(notes, command);
+        copy(notes, command, Whom::Containers);
     }
     if command.has_word("service") && command.has_word("update") {
         edits::set_keys(notes, &Whom::Containers, command, None);
@@ -32,14 +32,14 @@ pub(super) fn docker(notes: &mut Notes<'_>, command: &Command) {
 }
 
 /// `cp FILE CONTAINER:PATH`, which kubectl has, too.
-pub(super) fn copy(notes: &mut Notes<'_>, command: &Command) {
+pub(super) fn copy(notes: &mut Notes<'_>, command: &Command, whom: Whom) {
     let Some((_, target)) = command.texts().next_back().and_then(|last| last.split_once(':')) else { return };
     let doubt = Cause::Command.may_change(Aspect::Files, command.span);
-    notes.add(Whom::All, doubt.subject(Some(&target.replace(HOLE, "*"))));
+    notes.add(whom.clone(), doubt.subject(Some(&target.replace(HOLE, "*"))));
 
     if matches!(path::file_name(target), "server.properties" | "broker.properties" | "controller.properties")
     {
-        notes.add(Whom::All, Cause::Edit.may_change(Aspect::Settings, command.span));
+        notes.add(whom, Cause::Edit.may_change(Aspect::Settings, command.span));
     }
 }
 

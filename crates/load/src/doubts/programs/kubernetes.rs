@@ -1,5 +1,6 @@
 //! What kubectl, Helm and Kustomize do behind the manifests.
 
+use super::workloads::{NamedObject, named_objects};
 use super::{docker, edits};
 use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
@@ -14,14 +15,15 @@ pub(super) fn kubectl(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>)
     match call.verb {
         "apply" | "create" | "replace" => edits::set_keys(notes, &Whom::Pods, command, None),
         "autoscale" | "scale" => {
-            for (_, name) in objects(call) {
-                notes.add(Whom::Pods, doubt(Aspect::Count).workload(name));
+            let count = command.value("--replicas").and_then(|count| count.known()?.parse().ok());
+            for object in named_objects(call) {
+                scale(notes, command, object, count);
             }
         }
-        "cp" => docker::copy(notes, command),
+        "cp" => docker::copy(notes, command, Whom::Pods),
         "edit" | "patch" | "set" => {
-            for (kind, name) in objects(call) {
-                change(notes, command, kind, name);
+            for object in named_objects(call) {
+                change(notes, command, object);
             }
         }
         "expose" => {
@@ -40,31 +42,52 @@ pub(super) fn kubectl(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>)
     }
 }
 
-/// The kinds and the known names in `sts a b` or `sts/a deploy/b`. A file or a selector may stand for any.
-fn objects<'c>(call: &Call<'c>) -> Vec<(&'c str, Option<&'c str>)> {
-    let (mut kind, mut found) = ("", Vec::new());
-    for word in call.arguments.iter().copied().skip(usize::from(call.verb == "set")) {
-        match word.split_once(b'/') {
-            _ if word.as_str().contains('=') => {}
-            Some((own, name)) => found.push((own.as_str(), name.known())),
-            None if kind.is_empty() => kind = word.as_str(),
-            None => found.push((kind, word.known())),
+/// Scaling to 0 only stops the nodes, and scaling to the number in the manifest brings them back.
+fn scale(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
+    if count == Some(0) {
+        return;
+    }
+    let model = notes.model;
+    for node in notes.near(&Whom::Pods, command.span) {
+        let own = model.process_of(node).map(|process| process.workload().name.as_str());
+        let is_other = object.name.zip(own).is_some_and(|(named, own)| named != own);
+        let keeps_count = count.is_some() && model.pod(node).is_some() && count == model.replicas(node);
+        if !is_other && !keeps_count && object.may_be_like(model, node) {
+            let doubt = Cause::Command.may_change(Aspect::Count, command.span);
+            notes.add(Whom::Pods, doubt.workload(object.name.or(own)));
         }
     }
-    if found.is_empty() { vec![(kind, None)] } else { found }
 }
 
-fn change(notes: &mut Notes<'_>, command: &Command, kind: &str, name: Option<&str>) {
+/// The number in `{"spec":{"replicas":0}}`, or in a JSON patch.
+fn patched_count(command: &Command) -> Option<u32> {
+    const PUNCTUATION: [char; 5] = ['"', '\\', ':', ',', ' '];
+    let (_, rest) = command.texts().find_map(|word| word.rsplit_once("replicas"))?;
+    let rest = rest.trim_start_matches(PUNCTUATION).trim_start_matches("value");
+    rest.trim_start_matches(PUNCTUATION).split(['}', ',', ' ', '\n']).next()?.parse().ok()
+}
+
+fn change(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>) {
+    let NamedObject { kind, name, .. } = object;
+    if !notes.near(&Whom::Pods, command.span).iter().any(|node| object.may_be_like(notes.model, node)) {
+        return;
+    }
     let has_any = |signs: &[&str]| signs.iter().any(|sign| command.mentions(sign));
     // Any pod may read a ConfigMap.
-    let is_workload = ["sts", "statefulset", "deploy"].iter().any(|start| kind.starts_with(start));
-    edits::set_keys(notes, &Whom::Pods, command, if is_workload { name } else { None });
+    edits::set_keys(notes, &Whom::Pods, command, object.workload_kind().and(name));
 
     let file = command.value("-f").map(|file| path::file_name(file.as_str()));
     let Some(name) = name.or(file) else { return };
     if has_any(&["\"replicas", "/replicas", " replicas:", "{replicas:"]) {
-        let cause = if file.is_some() { Cause::Edit } else { Cause::Command };
-        notes.add(Whom::Pods, cause.may_change(Aspect::Count, command.span).workload(Some(name)));
+        match file {
+            Some(_) => {
+                notes.add(
+                    Whom::Pods,
+                    Cause::Edit.may_change(Aspect::Count, command.span).workload(Some(name)),
+                );
+            }
+            None => scale(notes, command, object, patched_count(command)),
+        }
     }
     if command.has_word("edit") || has_any(&OPAQUE) {
         notes.add(Whom::Pods, Cause::Edit.may_change(Aspect::Settings, command.span).workload(Some(name)));

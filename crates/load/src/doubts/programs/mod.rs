@@ -5,6 +5,7 @@ mod edits;
 mod kubernetes;
 mod network;
 mod owners;
+mod workloads;
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;

@@ -1,6 +1,7 @@
 //! A deployment for each way in which compose files are started. `reading::compose` lists those ways; here they become stages and hosts.
 
 mod earlier;
+mod env_examples;
 mod extended;
 mod hosts;
 mod nodes;
@@ -17,6 +18,8 @@ use model::inferred::Inferred;
 use model::stage::Stage;
 use model::{DeploymentRef, Host, Platform};
 use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
+use reading::container::ENV_FILE;
+use reading::source::ReadError;
 
 /// A project, and how it is started.
 #[derive(Default)]
@@ -86,6 +89,8 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
         }
 
         let Started { mut project, starts, stage, family, host, earlier, .. } = one;
+        env_examples::add_env_examples(reader, &mut project, at);
+        note_missing_env_file(&mut project, &starts);
         stages
             .all
             .extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
@@ -99,6 +104,14 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
             .deployments
             .push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
     }
+}
+
+/// A variable without a value may be in an `--env-file` that is missing.
+fn note_missing_env_file(project: &mut Project, starts: &Starts) {
+    let Some((start, missing)) = starts.missing_env_file() else { return };
+    project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
+    let why = format!("{ENV_FILE} {} could not be read: {}", missing.name, ReadError::Missing);
+    project.problems.extend(start.place.map(|place| Problem::NotSeen(gap(place, why))));
 }
 
 impl Started {

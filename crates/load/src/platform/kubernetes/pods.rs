@@ -7,7 +7,9 @@ use super::workload::{self, Workload};
 use super::{fixed, ordinals, service_links, substitution, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
+use model::Phase;
 use model::storage::mounts::provider;
+use model::storage::rights::init_may_change_rights;
 use model::{Action, Pod, PodCommand, Probe, StatefulSet};
 
 /// Reads the pod of a workload. `main` is the index of its main process in the deployment.
@@ -33,6 +35,9 @@ pub(super) fn read<'m>(
         shell_variables.retain(|(_, written)| written.starts_with("$(") || !group.all.is_substituted(object));
         name_variables = variables::with_pod_name(container);
     }
+
+    let main_process = processes.iter().find(|process| process.phase == Phase::Main);
+    let is_prepared_by_init = main_process.is_some_and(init_may_change_rights);
 
     let mut hostname = spec.text("hostname");
     if hostname.is_none() && object.is("Pod") {
@@ -66,7 +71,7 @@ pub(super) fn read<'m>(
         fixed: fixed::of_stateful_set(workload),
         shell_variables,
         name_variables,
-        is_prepared: sets_owner(spec) || sets_owner(container) || spec.has("initContainers"),
+        is_prepared: sets_owner(spec) || sets_owner(container) || is_prepared_by_init,
         has_fs_group: spec.has("securityContext.fsGroup"),
         removes_lost_found: removes_lost_found(workload),
         plain_file: plain_file(workload),

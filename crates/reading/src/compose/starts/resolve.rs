@@ -10,7 +10,7 @@ use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::recognise::{MAIN, OVERRIDE};
-use crate::compose::start::stage_in;
+use crate::compose::start::{MissingEnvFile, stage_in};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
@@ -151,9 +151,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
             None => command.folders.iter().find_map(|folder| self.without_files(command, folder))?,
         };
         // The missing file may choose other compose files, or complete these.
-        let is_partly_seen = start.env_files.len() < command.env_files.len();
-        start.basis =
-            if is_partly_seen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
+        let is_unseen = start.env_files.is_empty() && !command.env_files.is_empty();
+        start.basis = if is_unseen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
@@ -164,7 +163,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
             path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder));
         start.may_lack_files = command.files.is_empty()
             && start.home.is_none()
-            && (command.has_unread_source || is_chosen_elsewhere);
+            && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file.is_some());
         Some(start)
     }
 
@@ -183,12 +182,13 @@ impl<'r, 'f> Resolver<'r, 'f> {
         files.dedup();
         let directory = command.project_directory.as_ref().map(|written| path::join(&from, written));
         let folder = directory.unwrap_or_else(|| path::parent(self.sources().name(base)).to_owned());
-        Some(Start { folder, files, env_files: self.env_files_in(&from, command), ..Start::default() })
+        Some(Start { folder, files, ..self.with_env_files(&from, command) })
     }
 
     /// What Compose finds by itself when it runs in `from`.
     fn without_files(&mut self, command: &Command, from: &str) -> Option<Start> {
-        let env_files = self.env_files_in(from, command);
+        let start = self.with_env_files(from, command);
+        let env_files = &start.env_files;
         let folder = &path::join(from, command.project_directory.as_deref().unwrap_or_default());
         if env_files.is_empty()
             && let Some(start) = self.defaults.get(folder)
@@ -213,13 +213,22 @@ impl<'r, 'f> Resolver<'r, 'f> {
             None => [find(MAIN)?].into_iter().chain(find(OVERRIDE)).collect(),
         };
         let folder = path::parent(sources.name(*files.first()?)).to_owned();
-        Some(Start { folder, files, env_files, ..Start::default() })
+        Some(Start { folder, files, ..start })
     }
 
-    /// None, unless all of them are there.
-    fn env_files_in(&self, folder: &str, command: &Command) -> Vec<String> {
-        let files = Vec::from_iter(command.env_files.iter().map(|file| path::join(folder, file)));
-        if files.iter().all(|file| self.finder.files.kind(file) == Kind::File) { files } else { Vec::new() }
+    /// A start that only has the env files of a command which runs in `folder`.
+    fn with_env_files(&self, folder: &str, command: &Command) -> Start {
+        let mut start = Start::default();
+        for written in &command.env_files {
+            let file = path::join(folder, written);
+            if self.finder.files.kind(&file) == Kind::File {
+                start.env_files.push(file);
+            } else {
+                let (name, position) = (written.replace(HOLE, "*"), start.env_files.len());
+                start.missing_env_file = Some(MissingEnvFile { name, position });
+            }
+        }
+        if start.env_files.is_empty() { Start::default() } else { start }
     }
 
     /// The file, and the folder from which its path starts.

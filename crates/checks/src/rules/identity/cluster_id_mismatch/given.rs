@@ -1,5 +1,8 @@
 //! The cluster ids of one cluster, in the form in which they are compared.
 
+use std::cell::LazyCell;
+
+use crate::base::lookups::one_start::{UnknownVariable, is_one_start, variable_at};
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
@@ -24,6 +27,8 @@ pub(super) enum Identity {
     Value(String),
     /// The value is unknown, but this place gives only one.
     Source(Span, Option<DeploymentRef>),
+    /// The value is unknown, but one start of Compose gives this variable only one.
+    Variable(UnknownVariable),
     /// A playbook draws it, derives it, or reads it from a vault.
     Made(StandIn),
 }
@@ -43,9 +48,15 @@ pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId
     let of_nodes = cx.members().filter_map(|node| Some((Some(node), id_of(node)?)));
     let of_commands = cx.cluster.ids.iter().map(|id| (None, id));
 
+    let has_one_start = LazyCell::new(|| is_one_start(cx));
+    let without_value = |node: &Node, id: &ClusterId| match variable_of(cx, node, id) {
+        Some(variable) => has_one_start.then_some(Identity::Variable(variable)),
+        None => by_origin(node, id),
+    };
+
     let mut all = Vec::new();
     for (node, id) in of_nodes.chain(of_commands) {
-        let identity = comparable(id, versions).map(Identity::Value).or_else(|| by_origin(node?, id));
+        let identity = comparable(id, versions).map(Identity::Value).or_else(|| without_value(node?, id));
         let mut given = Given { node, id, identity, secret: None };
 
         if matches!(id.value, IdValue::Unknown)
@@ -57,6 +68,11 @@ pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId
         all.push(given);
     }
     all
+}
+
+fn variable_of(cx: &Context<'_>, node: &Node, id: &ClusterId) -> Option<UnknownVariable> {
+    let is_open = matches!(id.value, IdValue::Unknown) && id.source == IdSource::Variable;
+    if is_open && node.first_id().is_none() { variable_at(cx, node, id.span) } else { None }
 }
 
 /// For an id whose value is not in the files.

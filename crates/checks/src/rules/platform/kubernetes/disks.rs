@@ -7,6 +7,7 @@ use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
+use model::storage::rights::init_may_change_rights;
 use model::{Pod, PodVolume};
 
 /// Storage classes with these words provide folders of the machine or of a file server, for everybody.
@@ -59,7 +60,7 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
 fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Finding> {
     let (node, process, folder) = (cx.node, cx.process_of(cx.node)?, volume.new_folder.as_ref()?);
     let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, Aspect::Owners, path.as_str());
-    let may_be_root = process.is_prepared || process.user.is_some() || node.image.early;
+    let may_be_root = init_may_change_rights(process) || process.user.is_some() || node.image.early;
     if may_be_root || may_change_owner(folder) || may_change_owner(&volume.target) {
         return None;
     }

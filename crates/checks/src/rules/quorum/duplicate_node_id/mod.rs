@@ -5,6 +5,7 @@
 
 mod alternatives;
 mod finding;
+mod one_variable;
 pub(super) mod template;
 
 use std::collections::BTreeMap;
@@ -27,7 +28,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let by_id = nodes_by_id(cx);
 
     let meant_ids = std::cell::LazyCell::new(|| outliers::meant_ids(cx));
-    let mut found = Vec::new();
+    let mut found = one_variable::report_shared_variables(cx);
     for (id, nodes) in by_id.iter().filter(|(_, nodes)| nodes.len() > 1) {
         found.extend(finding::report_duplicates(cx, *id, &alternatives::clashing(cx, nodes), &meant_ids));
     }

@@ -1,5 +1,6 @@
 //! The answer if no two lists differ. It holds if all of them are known, and their links lead to the controllers.
 
+use crate::base::lookups::one_start::{is_one_start, with_variables};
 use crate::base::outcome::{
     Judgement, Missing, Outcome, ROLES, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
@@ -14,9 +15,12 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     }
 
     let is_static = cx.quorum(first)?.key() == VOTERS;
+    let have_one_text = is_static && share_unknown_hosts(cx);
     for node in cx.quorum_users() {
         let list = cx.quorum(node)?;
-        cx.value(node, list.key())?;
+        if !have_one_text {
+            cx.value(node, list.key())?;
+        }
         if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {
             let what =
                 format!("the files do not show that {node} looks for the same controllers as the others");
@@ -32,6 +36,18 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     cx.all_nodes()?;
     cx.links.listed.iter().try_for_each(has_right_host)?;
     Ok(Outcome::Holds(compared))
+}
+
+/// Whether each node has the same list, in which Compose fills in hosts or ports from variables that are unknown.
+fn share_unknown_hosts(cx: &Subject<'_>) -> bool {
+    let spelt = |node: &Node| {
+        let list =
+            cx.quorum(node).ok().filter(|list| list.key() == VOTERS && list.value.known().is_none())?;
+        with_variables(cx, node, list.value.slice())
+    };
+    let mut lists = cx.quorum_users().map(spelt);
+    let Some(first) = lists.next().flatten() else { return false };
+    lists.all(|other| other.as_ref() == Some(&first)) && is_one_start(cx)
 }
 
 fn names_controller(link: &Link<'_>) -> bool {

@@ -25,7 +25,8 @@ pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm
     let mut owned = vec![Pools::default(); clusters.all.len()];
     for found in resources.iter().filter(|one| one.object.is("KafkaNodePool")) {
         let Some(pool) = Resource::new(found.group, found.object).pool().map(Arc::new) else { continue };
-        let owners = clusters.nearest(found, label(found), found.namespace.as_ref());
+        let owners =
+            able_to_use(&pool, clusters.nearest(found, label(found), found.namespace.as_ref()), clusters);
         for at in &owners {
             let Some(own) = owned.get_mut(*at) else { continue };
             own.all.push((found, Arc::clone(&pool)));
@@ -49,6 +50,21 @@ pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm
             own.all.len() < count || own.all.iter().any(|(_, pool)| pool.object.name.known().is_none());
     }
     owned
+}
+
+/// Of several clusters with one name, those that can use the pool. If none can, the pool is a fault of each.
+fn able_to_use(pool: &Pool, namesakes: Vec<usize>, clusters: &Named<'_, '_>) -> Vec<usize> {
+    let has_controllers = pool.roles.iter().any(|role| role.as_str() == "controller");
+    let mut able = namesakes.clone();
+    able.retain(|at| clusters.all.get(*at).is_some_and(|cluster| can_use(cluster, has_controllers)));
+    if able.is_empty() { namesakes } else { able }
+}
+
+/// With ZooKeeper, a cluster only uses pools if it says so, and only has controllers while it migrates.
+fn can_use(cluster: &Found<'_>, has_controllers: bool) -> bool {
+    let is_on = |name: &str| !matches!(cluster.annotation(name).as_str(), "" | "disabled");
+    !cluster.spec.has("zookeeper")
+        || is_on("strimzi.io/node-pools") && (!has_controllers || is_on("strimzi.io/kraft"))
 }
 
 /// The name of the cluster that a resource belongs to.

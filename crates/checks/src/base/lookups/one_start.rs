@@ -1,0 +1,84 @@
+//! Variables of Compose whose values are unknown. Within one start of a project, each of them still has only one value.
+
+use crate::base::prelude::*;
+use model::Platform;
+use model::stage::Stages;
+
+/// A variable as the compose files of one folder see it. An included file in another folder has a `.env` of its own.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct UnknownVariable {
+    pub(crate) name: String,
+    folder: String,
+}
+
+/// The variable that Compose puts in at `place`, if that is `${NAME}`, `$NAME` or `${NAME:?…}` in a compose file of the node.
+pub(crate) fn variable_at(cx: &Context<'_>, node: &Node, place: Span) -> Option<UnknownVariable> {
+    let project = cx.model.deployment_of(node.process)?;
+    if !matches!(project.platform, Platform::Compose) || !project.files.contains(&place.file) {
+        return None;
+    }
+    let written = cx.sources.text(place);
+    let reference = written.trim_matches(['"', '\'']).strip_prefix('$')?;
+    let name = match reference.strip_prefix('{') {
+        Some(braced) => braced.strip_suffix('}')?.split('?').next()?.trim_end_matches(':'),
+        None => reference,
+    };
+
+    let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+    let folder = path::parent(cx.sources.name(place.file)).to_owned();
+    is_name.then(|| UnknownVariable { name: name.to_owned(), folder })
+}
+
+/// A value with the name of its variable in place of each hole. `None` if a hole has another cause.
+pub(crate) fn with_variables(cx: &Context<'_>, node: &Node, value: Slice<'_>) -> Option<String> {
+    let mut spelt = String::new();
+    for (at, character) in value.as_str().char_indices() {
+        if character != HOLE {
+            spelt.push(character);
+            continue;
+        }
+        let UnknownVariable { name, folder } =
+            variable_at(cx, node, value.range(at..at + HOLE.len_utf8()).span())?;
+        spelt.push_str(&format!("${{{folder}/{name}}}"));
+    }
+    Some(spelt)
+}
+
+/// Whether one command starts all nodes of the cluster. If each host starts its own service of the file, each has its own variables.
+pub(crate) fn is_one_start(cx: &OneCluster<'_>) -> bool {
+    let Some(first) = cx.members().next() else { return false };
+    let Some(project) = first.process.map(|at| at.deployment) else { return false };
+    let is_with_first = |node: &Node| {
+        node.process.is_some_and(|at| at.deployment == project) && profiles(cx, node) == profiles(cx, first)
+    };
+    cx.members().all(is_with_first) && !is_started_in_parts(cx, project) && !names_several_hosts(cx)
+}
+
+fn profiles<'m>(cx: &Context<'m>, node: &Node) -> Vec<&'m str> {
+    let all = cx.process_of(node).into_iter().flat_map(|process| &process.workload().profiles);
+    distinct(all.map(Text::as_str))
+}
+
+/// Whether a command starts some of the nodes without the others, or services whose names are unknown.
+fn is_started_in_parts(cx: &OneCluster<'_>, project: DeploymentRef) -> bool {
+    let Some(starts) = Stages::of(cx.model).starts.get(&project) else { return false };
+    starts.all.iter().any(|start| {
+        let services = cx.members().filter_map(|node| cx.process_of(node));
+        let named = services.filter(|service| start.services.contains(&service.name.to_string())).count();
+        start.services.iter().any(|name| name.has_hole()) || 0 < named && named < cx.cluster.nodes.len()
+    })
+}
+
+/// Whether the controllers are listed under several addresses that are not the names of containers.
+fn names_several_hosts(cx: &OneCluster<'_>) -> bool {
+    let mut hosts = HashSet::default();
+    for link in &cx.links.listed {
+        let host = link.asked.address.host;
+        let is_container =
+            |name| matches!(cx.model.resolve(link.from, name), Resolved::Own | Resolved::Node(_));
+        if !host.known().is_some_and(is_container) {
+            hosts.insert(with_variables(cx, link.from, host));
+        }
+    }
+    hosts.len() > 1 || hosts.contains(&None)
+}

@@ -1,0 +1,31 @@
+//! KL221: a template or script for several machines that advertises `localhost` between the brokers.
+
+use crate::base::prelude::*;
+use model::spread::is_on_unlisted_hosts;
+
+/// The finding for a listener between the brokers that advertises loopback, if the node stands for several machines.
+pub(super) fn on_each_machine(cx: &Context<'_>, node: &Node, listener: Listener<'_>) -> Option<Finding> {
+    let quorum = quorum_of_machines(cx, node, listener)?;
+    let message = format!("each machine of {node} advertises {} to the other brokers", listener.host);
+    let finding = Finding::at(Code::KL221, listener.entry, message)
+        .label("sends each broker back to itself")
+        .related_value(quorum, "several machines")
+        .help("Each follower fetches from itself, so nothing is replicated.")
+        .advise("Advertise the name of each machine, as in the voter list.");
+    Some(finding)
+}
+
+/// The list of controllers, if it shows that several machines get these settings.
+fn quorum_of_machines<'m>(cx: &Context<'_>, node: &'m Node, listener: Listener<'_>) -> Option<Slice<'m>> {
+    let is_for_several = node.is_for_each_voter()
+        || node.quorum_of_group.is_some()
+        || is_on_unlisted_hosts(cx.model, node) && is_written_out(cx, node, listener.host);
+    is_for_several.then_some(model::quorum::list(node)?.slice().trim())
+}
+
+/// Whether the template itself has this host. The inventory, which is missing, may replace the default of a variable.
+fn is_written_out(cx: &Context<'_>, node: &Node, host: Slice<'_>) -> bool {
+    let place = cx.sources.origin(host.span());
+    let before = cx.sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
+    place.file == cx.sources.template_of(node.anchor.file) && before.ends_with(b"://")
+}

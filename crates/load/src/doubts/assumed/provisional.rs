@@ -1,0 +1,47 @@
+//! That a node runs with settings which only stand in for a file that was not read. They give warnings at most, and never "ok".
+
+use crate::shared::assumed::Provisional;
+use crate::shared::prelude::*;
+use crate::shared::search::Search;
+use model::doubts::{About, Doubt, Doubts, Target};
+use model::{Aspect, Clusters, is_finished};
+
+/// These decide what a node is, and so what each of its other settings means.
+const DEFINING: [&str; 3] =
+    ["process.roles", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
+
+pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
+    let all = &search.reader.assumed.provisional;
+    if all.is_empty() {
+        return;
+    }
+    for node in search.model.nodes.iter().filter(|node| !is_finished(search.model, node)) {
+        for provisional in node.process.and_then(|at| all.get(&at)).into_iter().flatten() {
+            add_doubts(node, provisional, doubts);
+        }
+    }
+}
+
+fn add_doubts(node: &Node, provisional: &Provisional, doubts: &mut Doubts) {
+    let placed = Doubt::assumed(About::Placed, provisional.assumption.clone());
+    let may_differ =
+        Doubt { about: About::Aspect(Aspect::Settings), place: Some(provisional.place), ..placed.clone() };
+
+    let mut own = Vec::new();
+    for key in keys(node, provisional) {
+        own.push(may_differ.clone().subject(Some(key)));
+        own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING.contains(key))));
+    }
+    doubts.add_all(own, [Target::Node(node.at)]);
+    doubts.add(placed, provisional.file.map(Target::File));
+}
+
+fn keys<'n>(node: &'n Node, provisional: &Provisional) -> Vec<&'n str> {
+    let is_provisional = |setting: &&Setting| match provisional.file {
+        Some(file) => setting.name.file() == file,
+        None => !matches!(setting.origin, Origin::Image | Origin::Override),
+    };
+    let has_id = node.cluster_ids.iter().any(|id| Some(id.span.file) == provisional.file);
+    let settings = node.settings.iter().filter(is_provisional).map(Setting::key);
+    settings.chain(has_id.then_some("cluster.id")).collect()
+}

@@ -1,0 +1,55 @@
+//! Whether the init containers of a pod may make its disks writable.
+
+use crate::deployment::Process;
+use knowledge::image::Recognised;
+use knowledge::script::{self, Command};
+use reading::container::{Mount, MountKind};
+use reading::source::path;
+
+/// The programs that set owners or modes, or copy them from elsewhere.
+const SETTERS: [&str; 8] = ["chgrp", "chmod", "chown", "install", "mount", "rsync", "tar", "umask"];
+
+/// Whether an init container of this process may change who can write to a disk. Only root can, as a new disk belongs to root.
+pub fn init_may_change_rights(process: &Process) -> bool {
+    // The init containers of a patched pod are not read.
+    let are_unknown = process.is_prepared && process.preparations.is_empty();
+    are_unknown || process.preparations.iter().any(may_change_rights)
+}
+
+fn may_change_rights(init: &Process) -> bool {
+    if !init.mounts.iter().any(may_be_disk) || !may_be_root(init) {
+        return false;
+    }
+    // Without `command`, the entrypoint of its image runs, and that is unknown.
+    init.entrypoint.is_none() || init.actions().commands.iter().any(may_set_rights)
+}
+
+fn may_be_disk(mount: &Mount) -> bool {
+    !mount.read_only && matches!(mount.kind, MountKind::Volume(Some("volume" | "bind")))
+}
+
+fn may_be_root(init: &Process) -> bool {
+    if let Some(user) = &init.user {
+        return user.known().is_none_or(|user| user.split(':').next() == Some("0"));
+    }
+    let Some(reference) = init.image.as_ref().filter(|_| init.build.is_none()) else { return true };
+    let Recognised { image, facts } = Recognised::of(reference, &[]);
+    image.early
+        || facts.contents(reference.as_str(), image.versions).is_none_or(|contents| contents.user == 0)
+}
+
+fn may_set_rights(command: &Command) -> bool {
+    if command.delegates || command.words.is_empty() {
+        return false;
+    }
+    let program = command.program();
+    let is_known = script::is_utility(program) || script::is_kafka_tool(program);
+    let has_mode =
+        program == "mkdir" && command.texts().any(|word| word.starts_with('-') && word.contains('m'));
+    let keeps_owners =
+        program == "cp" && command.texts().any(|word| word.starts_with('-') && word.contains(['a', 'p']));
+    !is_known
+        || has_mode
+        || keeps_owners
+        || command.texts().any(|word| SETTERS.contains(&path::file_name(word)))
+}

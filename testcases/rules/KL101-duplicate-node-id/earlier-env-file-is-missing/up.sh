@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose --env-file local.env --env-file ids.env up -d

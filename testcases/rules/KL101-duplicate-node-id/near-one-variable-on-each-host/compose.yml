@@ -1,0 +1,32 @@
+x-settings: &settings
+  CLUSTER_ID: Zr5dQ1wPSx6kJm2VtB8nLg
+  KAFKA_PROCESS_ROLES: broker,controller
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@10.4.0.1:9093,2@10.4.0.2:9093,3@10.4.0.3:9093
+  KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+  KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+
+services:
+  log1:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    profiles: [host1]
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: ${ID:?}
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.4.0.1:9092
+  log2:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    profiles: [host2]
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: ${ID:?}
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.4.0.2:9092
+  log3:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    profiles: [host3]
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: ${ID:?}
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.4.0.3:9092
