@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use engine::diagnostic::{Code, RefusedBy, Severity};
+use engine::diagnostic::{Code, Diagnostic, RefusedBy, Severity};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::path;
@@ -16,6 +16,7 @@ use super::unrelated::{changed, invariant, same};
 use super::{Complaints, sample, trial};
 
 const CLUSTER_ID: &str = "Vw3c9LmQRZ2hXo5Tn8yKbA";
+const DRAFT: &str = "k8s/draft.yaml";
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Addition {
@@ -95,12 +96,12 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     }
 
     let mut trials = invariant("additions", keeps_findings, examples.iter());
-    trials.extend(invariant("additions-without-settings", keeps_refusals, examples.iter()));
     trials.extend(sample::of(exceptions));
     trials
 }
 
 fn keeps_findings(subject: &Subject, complaints: &mut Complaints) {
+    keeps_refusals(subject, complaints);
     for addition in ADDITIONS {
         let Some((before, after)) = reports(subject, addition) else { continue };
         if matches!(addition, OtherPlatform | OtherWorkload) {
@@ -161,8 +162,15 @@ fn is_expected(addition: Addition, (code, severity): (Code, Severity)) -> bool {
         || matches!((addition, code), (PortVariable, Code::KL008) | (MissingEnvFile, Code::KL009))
 }
 
+/// The ConfigMap repeats the settings of a node, and with them their faults.
 fn findings(report: &Report) -> BTreeSet<(Code, Severity)> {
-    report.diagnostics.iter().map(|found| (found.code, found.severity)).collect()
+    let is_in_draft = |found: &&Diagnostic| report.sources.name(found.primary.span.file).ends_with(DRAFT);
+    report
+        .diagnostics
+        .iter()
+        .filter(|found| !is_in_draft(found))
+        .map(|found| (found.code, found.severity))
+        .collect()
 }
 
 /// The results without and with the addition, if it fits somewhere. Both have their YAML written again.
@@ -254,7 +262,7 @@ impl Edited {
         let mut map: Value =
             serde_yaml::from_str("{apiVersion: v1, kind: ConfigMap, metadata: {name: kafka}}").unwrap();
         map["data"] = variables;
-        self.beside.push(("k8s/draft.yaml".to_owned(), joined(&[map, serde_yaml::from_str(JOB).unwrap()])));
+        self.beside.push((DRAFT.to_owned(), joined(&[map, serde_yaml::from_str(JOB).unwrap()])));
     }
 
     /// Beside a StatefulSet: a script that changes Deployments of any name.

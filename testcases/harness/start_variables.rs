@@ -162,6 +162,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("start_variables::printed", printed),
         trial("start_variables::named", named),
         trial("start_variables::each stage has its own", stages),
+        trial("start_variables::a missing env file", missing_env_file),
         trial("start_variables::a guide", guide),
         trial("start_variables::a copy on a host", copy_on_host),
         trial("start_variables::a first command proves nothing", first_command),
@@ -194,6 +195,13 @@ fn stages(c: &mut Complaints) {
         let plan = plan(&upgrade("Makefile", [&text, &text]), &[]);
         c.has(&plan, &[&step("DC -f compose.yml"), &step("DIR=prod DC -f compose.yml")]);
     }
+}
+
+/// It only exists on the host, and the node needs its values.
+fn missing_env_file(c: &mut Complaints) {
+    let command = "DC --env-file live.vars --env-file secrets.env";
+    let text = format!("{command} up -d");
+    c.has(&plan(&upgrade("up.sh", [&text, &text]), &[]), &[&step(command)]);
 }
 
 /// Guides are only read if the files lack a value.

@@ -121,7 +121,7 @@ fn may_be_start(sources: &Sources, site: &Site, start: &Start) -> bool {
         site.values("-f").next().is_none() && files.iter().all(|file| is_default_file(path::file_name(file)));
     (is_default || fit("-f", files))
         && (start.env_files.is_empty()
-            || fit("--env-file", start.env_files.iter().map(String::as_str).collect()))
+            || fit("--env-file", start.needed_env_files().iter().map(String::as_str).collect()))
 }
 
 /// Compose finds the first file by itself, or it is given.

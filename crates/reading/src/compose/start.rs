@@ -19,8 +19,8 @@ pub struct Start {
     pub files: Vec<FileId>,
     /// `--env-file`.
     pub env_files: Vec<String>,
-    /// Another `--env-file` of its command, which is not among the files.
-    pub missing_env_file: Option<MissingEnvFile>,
+    /// Each `--env-file` of its command, also one that is missing here. A hole is an unknown part of its path.
+    pub named_env_files: Vec<String>,
     /// The last of `env_files` may also be what a service reads as `.env`, or under a name with a variable.
     pub is_copied: bool,
     /// Those of the shell's variables that the files use.
@@ -41,15 +41,6 @@ pub struct Start {
     pub may_lack_files: bool,
     /// Which containers its command creates.
     pub creates: Creates,
-}
-
-/// An `--env-file` that does not exist, beside others that do.
-#[derive(Debug, Clone)]
-pub struct MissingEnvFile {
-    /// Its path in the command, with `*` for what is unknown.
-    pub name: String,
-    /// The number of existing env files before it, whose values it may replace.
-    pub position: usize,
 }
 
 /// Which containers a command creates.
@@ -112,6 +103,21 @@ impl Start {
         !self.env_files.is_empty() || !self.variables.is_empty()
     }
 
+    /// The last `--env-file` that is missing beside others that were read, and those before it, whose values it may replace.
+    pub fn missing_env_file(&self) -> Option<(&str, &[String])> {
+        let named = &self.named_env_files;
+        let is_same_command =
+            !self.env_files.is_empty() && self.env_files.iter().all(|own| named.contains(own));
+        let position =
+            named.iter().rposition(|file| !self.env_files.contains(file)).filter(|_| is_same_command)?;
+        Some((named.get(position)?, named.get(..position)?))
+    }
+
+    /// The env files that its command needs, whether they were read or not.
+    pub fn needed_env_files(&self) -> &[String] {
+        if self.missing_env_file().is_some() { &self.named_env_files } else { &self.env_files }
+    }
+
     /// Does it get values from the file at `path`, by `--env-file` or through its shell?
     pub fn reads(&self, path: &str, sources: &Sources) -> bool {
         self.env_files.iter().any(|own| own == path)
@@ -140,11 +146,9 @@ pub struct Starts {
 }
 
 impl Starts {
-    /// The start with whose values the project was read, if each start lacks an env file.
-    pub fn missing_env_file(&self) -> Option<(&Start, &MissingEnvFile)> {
-        let first =
-            self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file.is_some()))?;
-        Some((first, first.missing_env_file.as_ref()?))
+    /// The start with whose values the project was read, if each start lacks one of its env files.
+    pub fn without_an_env_file(&self) -> Option<&Start> {
+        self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
     }
 
     /// That of the surest one.

@@ -73,7 +73,11 @@ pub(super) fn compose_options(
     let seen = |target: &str| folder.map_or_else(|| target.to_owned(), |folder| seen_from(folder, target));
     let name = |file: &FileId| seen(sources.name(*file));
     let files = Vec::from_iter(own_files.iter().map(name));
-    let env_files = Vec::from_iter(project.env_files.iter().map(name));
+    // Without a file that is only missing here, the node would get other values.
+    let env_files = match start.filter(|start| start.missing_env_file().is_some()) {
+        Some(start) => Vec::from_iter(start.needed_env_files().iter().map(|file| seen(file))),
+        None => Vec::from_iter(project.env_files.iter().map(name)),
+    };
 
     let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
     let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));

@@ -8,6 +8,8 @@ use crate::shared::search::Search;
 use model::DeploymentRef;
 use model::doubts::{About, Doubt, Doubts, Target};
 use model::stage::Stages;
+use reading::compose::Starts;
+use reading::text::HOLE;
 
 /// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
 pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
@@ -41,10 +43,10 @@ pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts)
     let Search { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
         let starts = Stages::of(model).starts.get(&at);
-        let Some((start, missing)) = starts.and_then(|starts| starts.missing_env_file()) else { continue };
-        let earlier = start.env_files.iter().take(missing.position);
+        let Some(start) = starts.and_then(Starts::without_an_env_file) else { continue };
+        let Some((missing, earlier)) = start.missing_env_file() else { continue };
         let mut targets =
-            Vec::from_iter(earlier.filter_map(|name| reader.sources.find(name)).map(Target::File));
+            Vec::from_iter(earlier.iter().filter_map(|name| reader.sources.find(name)).map(Target::File));
 
         for (name, place) in project.files.iter().flat_map(|file| variables_in(reader, *file)) {
             let is_given = start.variables.iter().any(|(own, _)| own.as_str() == name);
@@ -52,8 +54,8 @@ pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts)
                 targets.push(Target::Text(with_quotes(&reader.sources, place)));
             }
         }
-        let text =
-            format!("This assumes that {}, which is missing, does not set another value.", missing.name);
+        let missing = path::file_name(missing).replace(HOLE, "*");
+        let text = format!("This assumes that {missing}, which is missing, does not set another value.");
         doubts.add(Doubt::assumed(About::Placed, text), targets);
     }
 }

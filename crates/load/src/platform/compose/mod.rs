@@ -20,6 +20,7 @@ use model::{DeploymentRef, Host, Platform};
 use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
 use reading::container::ENV_FILE;
 use reading::source::ReadError;
+use reading::text::HOLE;
 
 /// A project, and how it is started.
 #[derive(Default)]
@@ -108,9 +109,10 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
 
 /// A variable without a value may be in an `--env-file` that is missing.
 fn note_missing_env_file(project: &mut Project, starts: &Starts) {
-    let Some((start, missing)) = starts.missing_env_file() else { return };
+    let Some(start) = starts.without_an_env_file() else { return };
+    let Some((missing, _)) = start.missing_env_file() else { return };
     project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
-    let why = format!("{ENV_FILE} {} could not be read: {}", missing.name, ReadError::Missing);
+    let why = format!("{ENV_FILE} {} could not be read: {}", missing.replace(HOLE, "*"), ReadError::Missing);
     project.problems.extend(start.place.map(|place| Problem::NotSeen(gap(place, why))));
 }
 

@@ -10,7 +10,7 @@ use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
 use crate::compose::recognise::{MAIN, OVERRIDE};
-use crate::compose::start::{MissingEnvFile, stage_in};
+use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
@@ -163,7 +163,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
             path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder));
         start.may_lack_files = command.files.is_empty()
             && start.home.is_none()
-            && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file.is_some());
+            && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file().is_some());
         Some(start)
     }
 
@@ -218,17 +218,10 @@ impl<'r, 'f> Resolver<'r, 'f> {
 
     /// A start that only has the env files of a command which runs in `folder`.
     fn with_env_files(&self, folder: &str, command: &Command) -> Start {
-        let mut start = Start::default();
-        for written in &command.env_files {
-            let file = path::join(folder, written);
-            if self.finder.files.kind(&file) == Kind::File {
-                start.env_files.push(file);
-            } else {
-                let (name, position) = (written.replace(HOLE, "*"), start.env_files.len());
-                start.missing_env_file = Some(MissingEnvFile { name, position });
-            }
-        }
-        if start.env_files.is_empty() { Start::default() } else { start }
+        let named_env_files = Vec::from_iter(command.env_files.iter().map(|file| path::join(folder, file)));
+        let mut env_files = named_env_files.clone();
+        env_files.retain(|file| self.finder.files.kind(file) == Kind::File);
+        Start { env_files, named_env_files, ..Start::default() }
     }
 
     /// The file, and the folder from which its path starts.
