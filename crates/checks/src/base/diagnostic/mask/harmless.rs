@@ -61,7 +61,10 @@ static SYNTAX: Words = LazyLock::new(|| {
      required requisite sufficient optional kafkaserver kafkaclient broker controller localhost plaintext ssl sasl_ssl sasl_plaintext \
      plain scram-sha-256 scram-sha-512 gssapi oauthbearer !reset !override -daemon -genkey -genkeypair -certreq -import -importcert \
      -dname -validity -noprompt -storepass -keypass -storetype -keysize -extfile describe update enable deploy stack python python3 \
-     confluent-hub require version get post put xzf"
+     confluent-hub require version get post put xzf \
+     pipefail errexit errtrace nounset noglob xtrace shopt readonly getopts dirname basename mktemp xargs @echo \
+     ssh scp rsync git xz gzip gunzip unzip useradd groupadd daemon-reload journalctl firewalld \
+     apply delete restart scale pull rollout port-forward statefulset configmap add-controller remove-controller"
         .split(' ')
         .collect()
 });
@@ -131,6 +134,25 @@ pub fn is_ordinary(word: &str) -> bool {
     is_of_java || is_address(word) || word.split(|c: char| !c.is_ascii_alphanumeric()).all(is_ordinary_run)
 }
 
+/// Is `word` an ordinary name but for a small number inside, such as `s3Client.Retries`? Some passwords look the same.
+pub(super) fn is_name_with_digits(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
+        && word.split(['.', '-', '_']).all(|run| is_ordinary(run) || is_run_with_number(run))
+        && word.chars().all(|c| is_name_part(c) || matches!(c, '.' | '-'))
+}
+
+fn is_run_with_number(run: &str) -> bool {
+    // Without capitals to part its words, a longer one cannot be told from a token.
+    const LONGEST_IN_ONE_CASE: usize = 12;
+    let Some((before, rest)) = run.split_once(|c: char| c.is_ascii_digit()) else { return false };
+    let after = rest.strip_prefix(|c: char| c.is_ascii_digit()).unwrap_or(rest);
+    let letters = format!("{before}{after}");
+    let is_one_case = letters == letters.to_ascii_lowercase() || letters == letters.to_ascii_uppercase();
+    letters.bytes().all(|b| b.is_ascii_alphabetic())
+        && is_ordinary_run(&letters)
+        && (!is_one_case || run.len() <= LONGEST_IN_ONE_CASE)
+}
+
 /// `host:9092`, also of a voter or a listener.
 fn is_address(word: &str) -> bool {
     let address = word.split_once("://").map_or(word, |(_, address)| address);
@@ -197,8 +219,14 @@ pub(super) fn speaks_for_itself(word: &str) -> bool {
             "io.",
             "com.",
             "User:",
+            "#!/bin/",
+            "#!/usr/",
+            "ProducerConfig.",
+            "ConsumerConfig.",
+            "TopicConfig.",
         ])
         || word.strip_prefix('$').is_some_and(|rest| rest.chars().all(|c| is_name_part(c) || c == '/'))
+        || word.strip_suffix("/tcp").is_some_and(is_number)
         || word.contains("://")
         || is_address(word)
         || word.ends_with(":$")

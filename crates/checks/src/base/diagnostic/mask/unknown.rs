@@ -5,7 +5,9 @@
 
 use std::ops::Range;
 
-use super::harmless::{Trust, is_name_part, is_option, is_ordinary, is_setting, speaks_for_itself, trust};
+use super::harmless::{
+    Trust, is_name_part, is_name_with_digits, is_option, is_ordinary, is_setting, speaks_for_itself, trust,
+};
 use super::lines::{merge, text_of};
 use super::remarks;
 use crate::base::diagnostic::deletion::real_name;
@@ -214,8 +216,12 @@ impl WordScanner {
                 || is_ordinary(text)
                     && (given == Trust::Ordinary || is_key || word.is_name() || speaks_for_itself(text));
             if !is_harmless {
+                // Such a name vouches for nothing, so a value that is attached to it stays hidden.
+                let is_field = word.is_field() || start < names && word.is_field_in_code();
+                let hidden =
+                    if is_field { next + word.after.chars().next().map_or(0, char::len_utf8) } else { start };
                 next += word.attached();
-                self.found.push(at + start..at + next);
+                self.found.push(at + hidden..at + next);
                 value.has_begun = true;
             } else if value.key == "name" && !value.has_begun {
                 (self.named, value.has_begun) = (trust(text), true);
@@ -290,6 +296,28 @@ impl<'t> Word<'t> {
             || self.before.ends_with('<') && self.after.starts_with('>')
     }
 
+    /// Is it the key that starts the line, as in `oauth2Client: …` or `s3Sink.retries=3`?
+    fn is_field(&self) -> bool {
+        if !self.before.trim_start_matches([' ', '\t', '-']).is_empty() {
+            return false;
+        }
+        match self.text.strip_suffix(':') {
+            Some(name) => is_name_with_digits(name),
+            None => self.after.starts_with(['=', ' ']) && self.is_dotted_name() && self.is_key(),
+        }
+    }
+
+    /// Does source code assign to it, or call it with a key? Any other word may be in a string that began on an earlier line.
+    fn is_field_in_code(&self) -> bool {
+        let is_assigned = self.after.starts_with(" = ") || self.after.starts_with(" := ");
+        let is_called = ["(\"", "('", "(ProducerConfig."].iter().any(|start| self.after.starts_with(start));
+        is_assigned && is_name_with_digits(self.text) || is_called && self.is_dotted_name()
+    }
+
+    fn is_dotted_name(&self) -> bool {
+        self.text.contains('.') && is_name_with_digits(self.text)
+    }
+
     fn is_variable(&self) -> bool {
         ["${", "$(", "{{ ", "{{"].iter().any(|open| self.before.ends_with(open))
     }
@@ -336,9 +364,38 @@ mod tests {
             "profiles: [\"one\", \"two\"]",
             "kafka-storage.sh format -t q1Sh-9_ISia_zwGINzRvyQ -c $HOME/server.properties",
             "p.put(\"group.id\", \"orders\");",
+            "#!/bin/bash\nset -euo pipefail\nset -o errexit",
+            "oauth2Client:\n  s3Sink.retries: 3",
         ] {
             assert_eq!(shown(text), text);
         }
+    }
+
+    #[test]
+    fn a_name_may_have_digits_inside() {
+        let shown_code = |text: &str| {
+            let hidden = WordScanner { is_code: true, ..WordScanner::default() }.read(text);
+            super::super::star(text, &hidden).into_owned()
+        };
+        for text in [
+            "\tmq3Config.Producer.MaxMessageBytes = 20_000_000",
+            "var k8sLimit = 5",
+            "s3Props.put(\"acks\", 1)",
+        ] {
+            assert_eq!(shown_code(text), text);
+        }
+        // In a string of several lines, none of these is a name.
+        for text in [
+            "tulip4Ever",
+            "salt = tulip4Ever",
+            "salt=tulip4Ever.now(",
+            "tulip4Ever.now",
+            "s3Sink.name=tulip",
+            "x7Kq2mPz = tulip4U",
+        ] {
+            assert!(!shown_code(text).contains("tulip") && !shown_code(text).contains("x7K"), "{text}");
+        }
+        assert_eq!(shown("s3BucketName: tulip"), "s3BucketName: *****");
     }
 
     const LINE: &str = "( {0,2}(- |name: |value: |volumes:|salt: |node\\.id|KAFKA_NODE_ID|tulip|x7Kq2mPz|1|\\$\\{|[-:=,#\"|{}\\[\\]])){1,4}";
