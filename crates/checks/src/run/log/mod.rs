@@ -5,6 +5,7 @@
 //! A healthy cluster also logs some trouble. That only counts if it goes on for five seconds or a finding fits, and never if the
 //! node starts afterwards.
 
+mod container_ids;
 mod entries;
 mod findings;
 mod letters;
@@ -130,6 +131,7 @@ impl Judge<'_> {
     fn faults(&self, log: &Container) -> Vec<Fault> {
         let mut hits = hits(log);
         self.name_other_protocols(&mut hits);
+        self.name_container_ids(&mut hits);
 
         let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
         let started = last(Kind::Started);
@@ -249,6 +251,17 @@ impl Judge<'_> {
         });
     }
 
+    /// If an unknown host is the id of a container, only the rules about advertised hosts remain likely.
+    fn name_container_ids(&self, hits: &mut [Hit]) {
+        for hit in hits.iter_mut().filter(|hit| hit.rules.contains(&Code::KL228)) {
+            if container_ids::names_container_id(self.line(hit.line)) {
+                hit.others.append(&mut hit.rules);
+                hit.rules = BTreeSet::from([Code::KL227, Code::KL228]);
+                hit.meaning = container_ids::MEANING;
+            }
+        }
+    }
+
     /// If a size is the start of HTTP or TLS, that replaces what its entry seems to say about sizes and protocols.
     fn name_other_protocols(&self, hits: &mut [Hit]) {
         let is_concerned = |hit: &Hit| hit.rules.contains(&Code::KL403) || hit.rules.contains(&Code::KL803);
@@ -364,6 +377,31 @@ mod tests {
         assert!(rules("UnknownHostException: kafka").len() > 1);
         assert_eq!(rules("INCONSISTENT_VOTER_SET"), [Code::KL116]);
         assert_eq!(rules("all is well here, and no error was found"), []);
+    }
+
+    #[test]
+    fn the_end_of_a_line_decides() {
+        let listeners = "Error creating broker listeners from 'OUTER://:9092'";
+        let bind = "Socket server failed to bind to mq:9093";
+        for (line, expected) in [
+            (format!("{listeners}: No security protocol defined for listener OUTER"), &[Code::KL205][..]),
+            (format!("{listeners}: Unable to parse OUTER to a broker endpoint"), &[Code::KL201]),
+            (listeners.to_owned(), &[Code::KL201, Code::KL205]),
+            (format!("{bind}: Address not available."), &[Code::KL246]),
+            ("/etc/kafka/docker/configure: line 18: !1: unbound variable".to_owned(), &[Code::KL603]),
+            ("./start.sh: line 4: PORT: unbound variable".to_owned(), &[]),
+        ] {
+            assert_eq!(rules(&line), expected, "{line}");
+        }
+        assert!(!rules(&format!("{bind}: Address already in use.")).contains(&Code::KL246));
+    }
+
+    #[test]
+    fn only_a_broker_hands_out_the_id_of_a_container() {
+        let line = |host: &str| format!("WARN Error connecting to node {host}:9092 (id: 1 rack: null)");
+        assert_eq!(rules(&line("3f2a9c41d07e")), [Code::KL227, Code::KL228]);
+        assert_eq!(rules("java.net.UnknownHostException: 3f2a9c41d07e"), [Code::KL227, Code::KL228]);
+        assert!(rules(&line("mq")).contains(&Code::KL801));
     }
 
     #[test]

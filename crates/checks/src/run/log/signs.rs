@@ -209,6 +209,19 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "",
     },
     Sign {
+        name: "variable-not-ensured",
+        kind: Kind::Cause,
+        // `ensure` in the script `configure` of apache/kafka reads `${!1}` under `set -u`.
+        lines: &["configure: line 18: !1: unbound variable"],
+        meaning: "The image's start script needs a variable that is not set. It does not say which one.",
+    },
+    Sign {
+        name: "listeners-refused",
+        kind: Kind::Symptom,
+        lines: &["Error creating broker listeners from"],
+        meaning: "Kafka refuses one of these listeners. The end of the line says why.",
+    },
+    Sign {
         name: "directory-not-created",
         kind: Kind::Symptom,
         lines: &["cannot create directory … Permission denied"],
@@ -315,6 +328,8 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Passing,
         lines: &[
             "UnknownHostException",
+            // The line above that exception.
+            "Error connecting to node",
             "Failed to resolve",
             "getaddrinfo ENOTFOUND",
             "getaddrinfo EAI_AGAIN",
