@@ -16,6 +16,7 @@ mod program_yaml;
 mod properties;
 mod quoted_connector_value;
 mod slips;
+mod unfilled_names;
 mod unjoined_list;
 mod unquoted_options;
 mod unset_variable;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::unfilled_names::unfilled_names;
 use super::{list_entries, properties, unset_variable, variable_uses};
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
@@ -82,8 +83,14 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             .filter_map(|p| if let Problem::Undeclared { span, .. } = p { Some(*span) } else { None })
             .collect();
         let mut malformed: HashSet<Span> = HashSet::default();
+        let names = if broken { None } else { unfilled_names(cx, &deployment.problems) };
+        let unfilled =
+            HashSet::from_iter(names.iter().flat_map(Finding::labels).map(|(label, _)| label.span));
+        out.extend(names);
         for problem in &deployment.problems {
             match problem {
+                Problem::Invalid { span, .. } | Problem::Undeclared { span, .. }
+                    if unfilled.contains(span) => {}
                 // A name that does not exist may also have a form that Compose rejects. Report it once.
                 Problem::Invalid { span, .. } if undeclared_at.contains(span) => {
                     malformed.insert(*span);
@@ -203,10 +210,7 @@ fn undeclared(
     let first = asked.iter().find(is_needed).or(asked.first())?;
     let mut finding = Finding::new(Code::KL010, first.0, format!("Compose rejects the file: {message}"))
         .label("here")
-        .help(match message.contains("${") {
-            true => "Compose does not replace variables in names of services. No service of the project starts until this is fixed.",
-            false => "No service of the project starts until this is fixed. Define or correct the name; if another compose file has it, list both files in a [[project]] in kraftlint.toml.",
-        });
+        .help("No service of the project starts until this is fixed. Define or correct the name; if another compose file has it, list both files in a [[project]] in kraftlint.toml.");
     for (span, _) in asked.iter().filter(|a| a.0 != first.0) {
         finding = finding.related(*span, "and here");
     }

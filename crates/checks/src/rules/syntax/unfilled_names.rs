@@ -1,0 +1,64 @@
+//! KL010: names with a variable or a placeholder in them, such as `db-${STAGE}`. However many a project has, they are one fault.
+
+use crate::base::prelude::*;
+use reading::compose::Problem;
+
+/// What starts a variable or a placeholder.
+const SIGNS: [char; 3] = ['$', '<', '%'];
+
+const FOR_VARIABLES: &str = "Compose replaces variables only in values, not in names, so no service of the project starts. \
+    Write the names out, or exclude the file if it is a template.";
+const FOR_PLACEHOLDERS: &str = "No service of the project starts until this is fixed. Fill in the names, or exclude the file if it is a template.";
+
+/// One finding for these names and for the references to them. It has a label for each of the `problems` that it replaces.
+pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<Finding> {
+    let names = problems.iter().filter_map(|problem| rejected_name(cx, problem));
+    // The name of a service says more than a reference to it.
+    let (first, invalid, sign) =
+        names.clone().min_by_key(|(span, message, _)| (!message.ends_with("service name"), *span))?;
+
+    let mut message = invalid;
+    let mut places = Vec::from_iter(names.map(|(span, ..)| span));
+    for problem in problems {
+        let Problem::Undeclared { span, message: missing, .. } = problem else { continue };
+        if *span == first {
+            message = missing;
+        }
+        if written_name(cx, *span).contains(sign) {
+            places.push(*span);
+        }
+    }
+
+    let (help, label) = match sign {
+        '$' => (FOR_VARIABLES, "another name with a variable"),
+        _ => (FOR_PLACEHOLDERS, "another name with a placeholder"),
+    };
+    let mut finding = Finding::new(Code::KL010, first, format!("Compose rejects the file: {message}"))
+        .label("here")
+        .help(help);
+    for place in distinct(places).into_iter().filter(|place| *place != first) {
+        finding = finding.related(place, label);
+    }
+    Some(finding)
+}
+
+/// The place, the message and the sign, if the problem is about such a name. A message about a value has its variables replaced.
+fn rejected_name<'p>(cx: &WholeRun<'_>, problem: &'p Problem) -> Option<(Span, &'p str, char)> {
+    let Problem::Invalid { span, message, .. } = problem else { return None };
+    let written = cx.sources.text(*span);
+    let name = written.trim_matches(['"', '\'']);
+    let sign = name.chars().find(|c| SIGNS.contains(c))?;
+    (is_key(cx, *span) && message.contains(&format!("`{name}`"))).then_some((*span, message, sign))
+}
+
+fn is_key(cx: &WholeRun<'_>, place: Span) -> bool {
+    let after = cx.sources.file(place.file).bytes().get(place.range().end..).unwrap_or_default();
+    matches!(after, [b':', ..] | [b'"' | b'\'', b':', ..])
+}
+
+/// The name that starts at `place`, with its variables. The place itself ends early if a value comes from another file.
+fn written_name(cx: &WholeRun<'_>, place: Span) -> String {
+    let rest = cx.sources.file(place.file).bytes().get(place.range().start..).unwrap_or_default();
+    let name = rest.split(|byte| byte.is_ascii_whitespace() || b":,".contains(byte)).next();
+    String::from_utf8_lossy(name.unwrap_or_default()).into_owned()
+}
