@@ -8,7 +8,15 @@ use reading::text::{Slice, Text};
 
 /// The script. A variable that is set once to a plain text is replaced; others are unknown.
 pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Text {
-    let variables = variables(makefile, &included(makefile, read));
+    recipes(makefile, &variables(makefile, &included(makefile, read)))
+}
+
+/// The script with a hole for every variable, so that each command only covers its own lines.
+pub(super) fn unexpanded_script(makefile: Slice<'_>) -> Text {
+    recipes(makefile, &HashMap::default())
+}
+
+fn recipes(makefile: Slice<'_>, variables: &HashMap<String, Option<Text>>) -> Text {
     let mut script = Text::at(makefile.span());
     let mut continues = false;
     let mut is_in_comment = false;
@@ -21,7 +29,7 @@ pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>)
             let command = text.trim_start_matches('\t');
             // Prefixes: do not print the command, ignore its failure, always run it.
             let command = if continues { command } else { command.trim_start_matches(['@', '-', '+', ' ']) };
-            push(&mut script, line.range(text.len() - command.len()..text.len()), &variables);
+            push(&mut script, line.range(text.len() - command.len()..text.len()), variables);
             script.push_decoded("\n", line.span());
             continues = text.trim_end_matches('\r').ends_with('\\');
         }

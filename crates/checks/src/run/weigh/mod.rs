@@ -71,6 +71,9 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
         About::AllNodes { is_likely: true } | About::Placed | About::InUse | About::WholeFile(_) => {
             Severity::Warning
         }
+        // A script whose default is `localhost` runs against whichever cluster its user names.
+        About::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
+        About::Together if doubt.subject.is_some() => Severity::Warning,
         // The protocol and the mechanism fit, which speaks for this cluster.
         About::Together if finding.code == Code::KL807 => Severity::Warning,
         // The values are written down, and they do not fit.

@@ -48,6 +48,15 @@ pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
     .script
 }
 
+/// Like [`run`], but an unknown variable counts as not set in `${NAME:-default}`.
+pub(super) fn run_with_defaults(text: Slice<'_>, shell: Shell<'_>) -> Script {
+    twice(shell, None, |state| {
+        state.takes_defaults = true;
+        Parser::new(text, state, 0).list(Kind::Subshell, None);
+    })
+    .script
+}
+
 /// The here-documents with their variables replaced, by the offset in `text` at which they begin.
 pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
     let read = |repeats: bool| {

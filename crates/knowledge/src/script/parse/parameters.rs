@@ -113,7 +113,7 @@ impl Parser<'_, '_, '_> {
         let has_value = match &value {
             Value::Set { text, .. } => Some(!has_colon || !text.as_str().is_empty()),
             Value::Unset => Some(false),
-            Value::Unknown => None,
+            Value::Unknown => self.state.takes_defaults.then_some(false),
         };
         draft.quoted |= matches!(self.head, Some(Head::Test | Head::Case));
 

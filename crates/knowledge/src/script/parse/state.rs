@@ -196,6 +196,8 @@ pub(super) struct State<'f> {
     pub(super) locals: Option<Vec<Local>>,
     /// The environment has no other variables than those that it began with.
     pub(super) has_no_others: bool,
+    /// An unknown variable counts as not set in `${NAME:-default}`.
+    pub(super) takes_defaults: bool,
     /// While that holds: the variables that were set so far.
     pub(super) touched: HashSet<String>,
     /// This is the first pass, which fills the fields below.

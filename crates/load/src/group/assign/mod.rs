@@ -3,6 +3,7 @@
 
 pub(crate) mod beside;
 pub(crate) mod declared;
+mod default_servers;
 mod formats;
 mod operated;
 mod stages;
@@ -16,6 +17,7 @@ use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use beside::Beside;
 use declared::Declared;
+use default_servers::{default_servers, doubt_about_default};
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
 use model::doubts;
@@ -173,6 +175,8 @@ pub(crate) fn assign(
         nodes.all(|node| node.process.is_some() && !model.is_pod(node))
     };
     let is_for_others = |t: &Topic| t.bootstrap.as_ref().is_some_and(|servers| is_elsewhere(model, servers));
+    let defaults = default_servers(sources, model);
+    let mut guesses = Vec::new();
     let mut topic = |t: &Topic| {
         if let Some(node) = t.owner {
             return cluster_of.get(node).copied().flatten();
@@ -181,7 +185,14 @@ pub(crate) fn assign(
             return None;
         }
 
-        let mut home = command(t.bootstrap.as_ref(), t.process, &t.folder);
+        let mut home = None;
+        if let Some(servers) = defaults.get(&t.span).filter(|_| t.process.is_none()) {
+            home = command(Some(servers), None, &t.folder);
+            if home.is_some() && home != declared.cluster(t.span.file) {
+                guesses.extend(doubt_about_default(t, servers));
+            }
+        }
+        home = home.or_else(|| command(t.bootstrap.as_ref(), t.process, &t.folder));
         if home.is_none()
             && let Some(cluster) = declared.cluster(t.span.file)
             && !is_for_others(t)
@@ -226,6 +237,9 @@ pub(crate) fn assign(
     inferred.topic_files = topic_files;
     for file in assumed {
         inferred.doubts.add(beside::doubt(sources.name(file)), [doubts::Target::File(file)]);
+    }
+    for (doubt, places) in guesses {
+        inferred.doubts.add(doubt, places);
     }
     let mut homeless = Cluster::default();
     homeless

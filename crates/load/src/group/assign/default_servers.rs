@@ -1,0 +1,45 @@
+//! The default in `--bootstrap-server "${BOOTSTRAP:-kafka-1:9092}"`, which is a guess at the cluster of a script.
+
+use crate::group::grouping;
+use crate::shared::commands::Commands;
+use crate::shared::prelude::*;
+use model::Topic;
+use model::doubts::{About, Doubt, Target};
+
+/// The servers that topics get if their scripts run with the defaults, by the span of the command.
+pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span, Text> {
+    let open = Vec::from_iter(model.topics.iter().filter(|topic| has_unknown_servers(topic)));
+    let commands = HashSet::from_iter(open.iter().map(|topic| topic.span));
+
+    let mut defaults = HashMap::default();
+    for file in distinct(open.iter().map(|topic| topic.span.file)) {
+        if model.scripts.get(file).is_none() {
+            continue;
+        }
+        let script = script::parse_with_defaults(file, sources.name(file), sources.file(file).bytes());
+        for topic in Commands::of(&script).topics {
+            let Some(servers) = topic.bootstrap.filter(|servers| servers.known().is_some()) else { continue };
+            if commands.contains(&topic.span) {
+                defaults.entry(topic.span).or_insert(servers);
+            }
+        }
+    }
+    defaults
+}
+
+/// The variables of a container are known, so its defaults are already filled in.
+fn has_unknown_servers(topic: &Topic) -> bool {
+    topic.process.is_none() && topic.bootstrap.as_ref().is_some_and(|servers| servers.known().is_none())
+}
+
+/// The doubt about a topic that was matched by these default `servers`, with the places of its command and its values.
+pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
+    let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
+    let text = format!("This assumes that the script connects to {host}, the default for its address.");
+
+    // Variables may set the values outside of the command.
+    let configs = topic.configs.iter().map(|(_, value)| value);
+    let values = topic.replication.iter().chain(&topic.partitions).chain(configs);
+    let places = values.map(Text::span).chain([topic.span]).map(Target::Text).collect();
+    Some((Doubt::assumed(About::Together, text).subject(Some(&host)), places))
+}
