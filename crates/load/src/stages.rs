@@ -93,6 +93,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
+    release::share_from_installers(&reader.sources, &mut model, &clusters);
     release::share(&mut model.nodes, &clusters);
     setup_scripts::formats::share(&mut reader, &mut model, &clusters);
     setup_scripts::unit_ids::fill_in(&mut reader, &mut model, &clusters);

@@ -6,7 +6,9 @@
 //!
 //! In paths, variables and tags of unknown images, an unknown patch release only counts from 3.9 on: `3.3.8` is probably another program.
 
+mod before_kraft;
 mod downloads;
+mod installers;
 mod scripts;
 mod settings;
 mod tools;
@@ -14,6 +16,7 @@ mod unpacked;
 
 use crate::shared::prelude::*;
 pub(crate) use downloads::downloads;
+pub(crate) use installers::share_from_installers;
 use knowledge::kafka::mention::{self, Mention};
 use knowledge::kafka::version::{Named, with_kraft};
 use model::{Clusters, Evidence, Table, Witness};
@@ -34,7 +37,9 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         }
 
         let mut evidence = outright(reader, node, process);
-        if evidence.is_none() && process.is_none() {
+        if let Some(evidence) = &evidence {
+            before_kraft::drop_ignored_keys(node, evidence);
+        } else if process.is_none() {
             evidence = of_text(reader, node)
                 .or_else(|| unpacked.around(&node.folder))
                 .or_else(|| of_scripts(node, &scripts))
@@ -95,14 +100,7 @@ fn of_text(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
 
 /// The release that the scripts near a node name.
 fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
-    // A migration from ZooKeeper comes before the upgrade to Kafka 4 that another script may do.
-    let migrates = node.settings.get("zookeeper.metadata.migration.enable").is_some();
-    let is_later = |found: &Evidence| {
-        migrates
-            && found.named.versions.within(VersionSet::since((4, 0, 0)))
-            && found.span.is_none_or(|span| span.file != node.anchor.file)
-    };
-    scripts.near(&node.folder).filter(|found| !is_later(found))
+    scripts.near(&node.folder).filter(|found| !scripts::comes_after_migration(node, found))
 }
 
 /// The release in the Dockerfile that copies a node's start script. The settings are then mounted.

@@ -11,11 +11,9 @@ pub(super) struct Scripts(HashMap<String, [Option<Evidence>; 3]>);
 impl Scripts {
     pub(super) fn read(sources: &Sources, model: &Model) -> Scripts {
         let mut scripts = Scripts::default();
-        // A rendered unit only speaks for its own host.
-        let on_disk = model.scripts.iter().filter(|script| sources.file(script.file).rendering().is_none());
-        for &(span, named) in on_disk.flat_map(|script| &script.releases) {
-            let (name, words) = (sources.name(span.file), sources.text(span).into_owned());
-            let evidence = Evidence { witness: Witness::Path, words, span: Some(span), named };
+        for script in model.scripts.iter() {
+            let Some(evidence) = named_by(sources, script) else { continue };
+            let name = sources.name(script.file);
             scripts.add(path::parent(name), model.setup(name), &evidence);
         }
         scripts
@@ -26,15 +24,8 @@ impl Scripts {
             path::upwards(folder).take_while(|above| above.len() >= setup.len()).enumerate().take(3)
         {
             let at = self.0.entry(folder.to_owned()).or_default();
-            match at.get_mut(depth) {
-                // If there are several, the node may run any of them; one before 3.0 is where an upgrade
-                // started.
-                Some(Some(known)) if known.named.early == evidence.named.early => {
-                    known.named.versions = known.named.versions.or(evidence.named.versions);
-                }
-                Some(Some(_)) if evidence.named.early => {}
-                Some(slot) => *slot = Some(evidence.clone()),
-                None => {}
+            if let Some(slot) = at.get_mut(depth) {
+                *slot = slot.take().into_iter().chain([evidence.clone()]).reduce(either);
             }
         }
     }
@@ -45,6 +36,36 @@ impl Scripts {
             self.0.get(folder)?.iter().take(3_usize.saturating_sub(up).max(1)).flatten().next().cloned()
         })
     }
+}
+
+/// The releases that one script names. A rendered unit only speaks for its own host, so it names none.
+pub(super) fn named_by(sources: &Sources, script: &model::ScriptFile) -> Option<Evidence> {
+    if sources.file(script.file).rendering().is_some() {
+        return None;
+    }
+    let all = script.releases.iter().map(|&(span, named)| Evidence {
+        witness: Witness::Path,
+        words: sources.text(span).into_owned(),
+        span: Some(span),
+        named,
+    });
+    all.reduce(either)
+}
+
+/// A node may run any of the releases that its scripts name, but one before 3.0 is where an upgrade started.
+pub(super) fn either(mut first: Evidence, second: Evidence) -> Evidence {
+    if first.named.early != second.named.early {
+        return if first.named.early { second } else { first };
+    }
+    first.named.versions = first.named.versions.or(second.named.versions);
+    first
+}
+
+/// A migration from ZooKeeper comes before the upgrade to Kafka 4 that another script may do.
+pub(super) fn comes_after_migration(node: &Node, found: &Evidence) -> bool {
+    node.settings.get("zookeeper.metadata.migration.enable").is_some()
+        && found.named.versions.within(VersionSet::since((4, 0, 0)))
+        && found.span.is_none_or(|span| span.file != node.anchor.file)
 }
 
 /// The releases that a text names.
