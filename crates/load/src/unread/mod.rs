@@ -9,6 +9,7 @@ mod helm;
 mod inventories;
 mod kubernetes;
 pub(crate) mod other_tools;
+mod scalers;
 
 use std::cell::LazyCell;
 use std::ops::Range;
@@ -90,6 +91,7 @@ pub(crate) fn find(
         file.rendering().is_some() || !is_part_of_chart(charts, file.name())
     });
     found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
+    found.extend(scalers::scalers_sent_to_short_names(reader, model, objects));
     let charts_with_own_part = helm::with_templates_for_kafka(reader, candidates);
     found.extend(helm::charts(reader, manifests));
     found.retain(|one| {

@@ -114,6 +114,12 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             "this KafkaNodePool was not checked, because kraftlint could not match it to a Kafka resource",
             "Check it together with the Kafka resource named in its strimzi.io/cluster label.".into(),
         ),
+        Form::Resource(kind) if matches!(kind.as_str(), "ScaledObject" | "ScaledJob") => unread(
+            "kind",
+            "kraftlint cannot tell which namespace KEDA connects from, and this broker advertises a short name that only \
+             resolves in its own namespace",
+            "Make sure that KEDA's operator runs there, or advertise the full name of the Service.".into(),
+        ),
         Form::Resource(kind) => unread(
             "kind",
             &format!("kraftlint cannot tell which nodes the operator creates for this {kind}"),
