@@ -253,7 +253,7 @@ impl Judge<'_> {
 
     /// If an unknown host is the id of a container, only the rules about advertised hosts remain likely.
     fn name_container_ids(&self, hits: &mut [Hit]) {
-        for hit in hits.iter_mut().filter(|hit| hit.rules.contains(&Code::KL228)) {
+        for hit in hits.iter_mut().filter(|hit| hit.kind == Kind::Passing) {
             if container_ids::names_container_id(self.line(hit.line)) {
                 hit.others.append(&mut hit.rules);
                 hit.rules = BTreeSet::from([Code::KL227, Code::KL228]);
@@ -401,7 +401,8 @@ mod tests {
         let line = |host: &str| format!("WARN Error connecting to node {host}:9092 (id: 1 rack: null)");
         assert_eq!(rules(&line("3f2a9c41d07e")), [Code::KL227, Code::KL228]);
         assert_eq!(rules("java.net.UnknownHostException: 3f2a9c41d07e"), [Code::KL227, Code::KL228]);
-        assert!(rules(&line("mq")).contains(&Code::KL801));
+        assert_eq!(rules(&line("mq")), []);
+        assert!(rules("java.net.UnknownHostException: mq").contains(&Code::KL801));
     }
 
     #[test]

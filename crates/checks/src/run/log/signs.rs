@@ -328,8 +328,6 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Passing,
         lines: &[
             "UnknownHostException",
-            // The line above that exception.
-            "Error connecting to node",
             "Failed to resolve",
             "getaddrinfo ENOTFOUND",
             "getaddrinfo EAI_AGAIN",
@@ -361,6 +359,8 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Passing,
         lines: &[
             "Node 1 disconnected",
+            // The exception below it has the cause, unless the host is the id of a container.
+            "Error connecting to node",
             "NOT_LEADER_OR_FOLLOWER",
             "NotLeaderOrFollowerException",
             "Not Coordinator",
