@@ -10,7 +10,7 @@
 //! A `diff` block gets its folder in the same way, and edits each `file=PATH` there. With the word `git`, a block
 //! first commits the folder to the branch `main` of a new repository.
 //!
-//! `UPDATE_DOCS=1` rewrites `console` blocks without `...`, and the generated parts of pages.
+//! `UPDATE_DOCS=1` rewrites `console` blocks without `...`, the generated parts of pages, and the SVG pictures.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -28,9 +28,9 @@ pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
         ("links lead somewhere in the repository", repository_links),
         ("every page is in the summary", summary),
-        ("the README shows a finding of its example", readme_example),
+        ("the README shows a run in a terminal", readme_terminal),
         ("the README counts rules and releases", readme_figures),
-        ("the README shows the picture of its example", readme_picture),
+        ("the picture of the example is what graph draws", graph_picture),
         ("every key of kraftlint.toml is documented", keys),
         ("every command and option is documented", options),
         ("every format is documented", formats),
@@ -260,17 +260,28 @@ pub(super) fn is_update() -> bool {
     std::env::var_os("UPDATE_DOCS").is_some()
 }
 
-/// One finding, and the answer at the end; `...` stands for the rest.
-fn readme_example(c: &mut Complaints) {
-    let ran = run::run(&case::root(), &["examples/three-hosts"]);
-    c.equal("exit code", &1, &ran.code);
-    let finding = ran.out.split("\n\n").find(|f| f.contains("[KL101]")).unwrap_or_default();
-    let answer = ran.err.find("FAIL three-hosts").map_or("", |at| &ran.err[at..]);
-    c.check(finding.contains("  help:") && !answer.is_empty(), || {
-        format!("KL101 or the answer is missing:\n{}{}", ran.out, ran.err)
-    });
-    let excerpt = format!("```text\n{}\n...\n{answer}```\n", finding.trim_end());
-    generated("README.md", "example", &excerpt, c);
+/// The end of a run in a terminal: one finding, and the summary. `...` stands for the findings above it.
+fn readme_terminal(c: &mut Complaints) {
+    const EXAMPLE: &str = "examples/three-hosts";
+    let screen = in_terminal(EXAMPLE);
+    let end = Vec::from_iter(screen.lines().skip_while(|line| !line.contains("error[KL101]"))).join("\n");
+    c.has(&end, &["host3/compose.yml", "host2/compose.yml", "will not form", "✓"]);
+
+    let session = format!("$ kraftlint {EXAMPLE}\n...\n{end}");
+    // The normal red and blue are hard to read on black, so the bright colours take their place.
+    let mut palette = anstyle_svg::WIN10_CONSOLE;
+    palette.0.copy_within(9..15, 1);
+    let drawn = anstyle_svg::Term::new().palette(palette).render_svg(&session);
+    picture("docs/src/terminal.svg", &drawn, c);
+}
+
+/// What a check of `path` prints in a terminal of 100 columns. In a pipe, it would draw with ASCII.
+fn in_terminal(path: &str) -> String {
+    needs::unix();
+    needs::python();
+    let spawn = "import pty, sys; pty.spawn(sys.argv[1:])";
+    let line = format!("COLUMNS=100 python3 -c '{spawn}' kraftlint --isolated --color always {path}");
+    String::from_utf8(shell(&line, &case::root()).stdout).unwrap()
 }
 
 fn readme_figures(c: &mut Complaints) {
@@ -284,17 +295,20 @@ fn readme_figures(c: &mut Complaints) {
     generated("README.md", "figures", &figures, c);
 }
 
-fn readme_picture(c: &mut Complaints) {
+fn graph_picture(c: &mut Complaints) {
     let drawn = run::run(&case::root(), &["graph", "--format", "svg", "examples/three-hosts"]).out;
-    let file = case::root().join("docs/src/three-hosts.svg");
+    picture("docs/src/three-hosts.svg", &drawn, c);
+}
+
+/// Checks a generated picture, or rewrites it.
+fn picture(path: &str, drawn: &str, c: &mut Complaints) {
+    let file = case::root().join(path);
     if is_update() {
-        fs::write(&file, &drawn).unwrap();
+        fs::write(&file, drawn).unwrap();
     }
     let is_current =
         fs::read_to_string(&file).is_ok_and(|old| old.replace("\r\n", "\n") == drawn.replace("\r\n", "\n"));
-    c.check(is_current, || {
-        "docs/src/three-hosts.svg is out of date; UPDATE_DOCS=1 cargo test rewrites it".to_owned()
-    });
+    c.check(is_current, || format!("{path} is out of date; UPDATE_DOCS=1 cargo test rewrites it"));
 }
 
 fn summary(c: &mut Complaints) {
