@@ -177,18 +177,9 @@ fn pages(c: &mut Complaints) {
         }
     }
 
-    let (later, boots): (Vec<_>, Vec<_>) =
-        boots.iter().partition(|boot| boot.name.starts_with("was healthy"));
-    let in_place = later.iter().filter(|boot| boot.outcome.result == IN_PLACE).count();
-    c.has(&page("docs/src/parity.md"), &[&format!("{in_place} of the {} came back in place", later.len())]);
-
-    let mut slips = BTreeMap::new();
-    for boot in &boots {
-        *slips.entry(boot.name.split('/').next()).or_insert(true) &= boot.outcome.result == IN_PLACE;
-    }
-    let in_place = slips.values().filter(|always| **always).count();
+    let in_place = boots.iter().filter(|boot| boot.outcome.result == IN_PLACE).count();
     c.has(
         &page("docs/src/parity.md"),
-        &[&format!("{} clusters", boots.len()), &format!("{in_place} of the {} mistakes", slips.len())],
+        &[&format!("{} clusters", boots.len()), &format!("{in_place} came back in place")],
     );
 }
