@@ -1,4 +1,7 @@
 //! A service may be called like a word of a message. Only the references to it get its short name.
+//!
+//! That holds because only masking, escaping, the layout and completion of commands, and the playground's links to rules read the
+//! words of a message or a help.
 
 use engine::report::Report;
 use engine::settings::{Detail, Settings};

@@ -1,4 +1,6 @@
 //! The findings, the six answers and the verdict never contradict each other, and the verdict follows Kafka's steps.
+//!
+//! No cluster "forms" beside a broken check other than the sizes, or beside an error that stops a node.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,6 @@
 //! The commands in the plan of each case, pasted into `sh`. It finds no program, only stand-ins that print their arguments.
+//!
+//! Each command must have a line of its own, which `src/output/commands.rs` gives it.
 
 use std::path::Path;
 

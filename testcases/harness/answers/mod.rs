@@ -2,6 +2,8 @@
 //!
 //! The first line of a file in `forms/` is how that form writes an unknown value. Each `=== NAME` starts a
 //! file, in which `«slot»` stands for a value. A form lacks the slots that its operator or chart fills.
+//!
+//! A check never holds for a cluster with its fault, whichever values are hidden.
 
 mod guard;
 mod known;

@@ -1,4 +1,6 @@
 //! The summary and `show` in each layout, and that no mark promises too much.
+//!
+//! No cluster has a tick beside an error, a warning or an unknown check of its own.
 
 mod names;
 mod once;

@@ -1,4 +1,6 @@
 //! The summary says nothing twice, and all that the reader cannot see elsewhere.
+//!
+//! Only the verdict and the six rows may repeat a headline that is printed above them.
 
 use engine::report::Report;
 use kraftlint::output::Options;

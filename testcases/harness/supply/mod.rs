@@ -1,4 +1,6 @@
 //! The ways out of "not known": following the advice, saving the files of running nodes, and accepting a gap.
+//!
+//! Each advice for "not known" must lead to an answer.
 
 mod accepted;
 mod advice;
