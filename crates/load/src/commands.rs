@@ -1,4 +1,6 @@
 //! Makes the [list of commands](model::commands).
+//!
+//! Earlier stages get the same parsed steps from `reader.routines` and `reader.scripts_with`.
 
 use std::sync::Arc;
 

@@ -2,6 +2,8 @@
 //!
 //! `lines` removes the margins, and `blocks` cuts out the pieces. Within each of its `setups`, `interpret` decides what each stands for,
 //! and `names` where it goes. `disk` shows them to the engine, and `trace` leads the findings back to the text.
+//!
+//! A fix edits the text, which is then split again.
 
 mod blocks;
 mod caption;

@@ -1,4 +1,6 @@
 //! Finds and opens the files below the roots that may define something.
+//!
+//! An editor's copies are left out here, so that no later stage sees them.
 
 pub(crate) mod deletions;
 pub(crate) mod unusual_names;

@@ -3,6 +3,8 @@
 //! Such a folder speaks for its *home*: the folder that contains it, with all that is below. A `saved` node that `matching` finds
 //! in the model completes that node (`merge`). The others become nodes of their own, and `replace` those that were only known in
 //! part. In the end, the `gaps` that they close are dropped. With two revisions, `edits` finds the saved files that are out of date.
+//!
+//! `is_finished` tells whether such a file has filled in the settings of a node.
 
 mod edits;
 mod gaps;

@@ -1,4 +1,7 @@
 //! Which nodes form a cluster, and what belongs to it.
+//!
+//! A cluster is complete, or *closes*, in the smallest of the `scopes` that has a node for every voter. Other nodes join those with
+//! the same voters, or, with a doubt, those beside them.
 
 pub(crate) mod assign;
 mod beside_containers;

@@ -1,4 +1,7 @@
 //! Collects how each node is deployed and started, for the review of a change.
+//!
+//! That is what pauses a change, and which commands of a start delete data or are not understood. With one revision, only those that
+//! delete data are collected.
 
 mod commands;
 mod dirs;

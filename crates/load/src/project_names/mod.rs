@@ -2,6 +2,8 @@
 //!
 //! It is a guess if no command shows the folder, if an env file could not be read, if the commands disagree, or if it comes from
 //! the `dest` of an Ansible template. No advice has such a name. A new `name:` that matches it makes the plan uncertain.
+//!
+//! This only runs if two revisions are compared.
 
 mod scripts;
 mod sites;

@@ -1,4 +1,6 @@
 //! Which folders a file speaks for. A repository may have many examples side by side.
+//!
+//! A file's *setup* is the nearest folder above it that has nodes below it. The file says nothing about other nodes.
 
 use model::folders;
 use reading::by_name;

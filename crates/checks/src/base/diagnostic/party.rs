@@ -1,5 +1,7 @@
 //! Tells findings apart, and joins them, by their topics and clients.
 //! These are no methods of `Diagnostic`, because the library would export them.
+//!
+//! A *party* is a topic or client that a finding is about. Baselines and `--since` tell findings apart by their parties.
 
 use super::concerned::{Kind, Party, SharedCause};
 use super::{Diagnostic, HelpPart, Label, layout};

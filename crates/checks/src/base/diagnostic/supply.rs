@@ -1,4 +1,6 @@
 //! What the owner can do to close a gap, and the words for it.
+//!
+//! A supply has a first *step*, and the files of running nodes as its *last resort*.
 
 use std::sync::{LazyLock, Mutex, PoisonError};
 

@@ -3,6 +3,8 @@
 //! A finding that follows from an outlier is *blamed* on it. The rule keeps its message, its reason and its
 //! precaution; the outlier gives the line to change, the advice and the fix. At the end of the run, `fold` makes
 //! notes of all but one of the findings of each outlier.
+//!
+//! The line to change may be the one that picks a file.
 
 pub(crate) mod fold;
 mod matching;
