@@ -6,6 +6,9 @@ use crate::shared::assumed::Provisional;
 use crate::shared::prelude::*;
 use knowledge::image::{ConfigFile, Facts};
 
+/// A node does not start without these variables. If one is missing, the folder is meant to have a file.
+const REQUIRED: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_LISTENERS"];
+
 /// Whether the mount may have no file at `path`, so that the variables of the container define the node.
 pub(super) fn may_lack_file(
     deployment: &Deployment,
@@ -16,9 +19,10 @@ pub(super) fn may_lack_file(
 ) -> bool {
     // Nobody mounts an empty folder read-only, and a pod gets such a folder from a ConfigMap.
     let is_open_folder = mount.path() != path && !mount.read_only && !deployment.is_kubernetes();
-    let has_roles = process.environment.iter().any(|one| one.name.as_str().ends_with("_PROCESS_ROLES"));
+    let has_variable = |end: &&str| process.environment.iter().any(|one| one.name.as_str().ends_with(end));
+    let is_whole_node = REQUIRED.iter().all(has_variable);
     let has_choice = image.file_replaces_variables && !image.is_file_only();
-    has_choice && has_roles && is_open_folder && file.incomplete.is_some() && folder_of(mount).is_some()
+    has_choice && is_whole_node && is_open_folder && file.incomplete.is_some() && folder_of(mount).is_some()
 }
 
 /// Records that a file in the folder may replace the settings of the node.

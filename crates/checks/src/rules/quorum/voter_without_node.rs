@@ -38,6 +38,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let meant = HashSet::from_iter(outliers::meant_ids(cx).into_values());
         missing.retain(|id, _| !meant.contains(&id.to_string()));
     }
+    if missing.len() <= cx.members().filter(|node| may_be_any_voter(node)).count() {
+        return;
+    }
     let Some(first) = missing.values().next().and_then(|e| e.first()) else { return };
     // With half of the voters missing, there is no majority.
     let majority = missing.len() * 2 >= all.len();
@@ -101,6 +104,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
     }
     out.push(finding);
+}
+
+/// Whether it is a controller with an id and an address that are both still to be filled in.
+fn may_be_any_voter(node: &Node) -> bool {
+    let is_open = |setting: &Setting| setting.value.known().is_none();
+    node.is_controller()
+        && node.id_setting().is_some_and(is_open)
+        && node.advertised().is_some_and(|(own, _)| is_open(own))
 }
 
 /// How many nodes list the entries.

@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 use reading::compose::Problem;
 
 /// What starts a variable or a placeholder.
-const SIGNS: [char; 3] = ['$', '<', '%'];
+const SIGNS: [char; 4] = ['$', '<', '%', '@'];
 
 const FOR_VARIABLES: &str = "Compose replaces variables only in values, not in names, so no service of the project starts. \
     Write the names out, or exclude the file if it is a template.";

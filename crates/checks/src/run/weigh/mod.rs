@@ -54,6 +54,10 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.fixes.clear();
         finding.is_guessed = finding.severity > Severity::Info;
     }
+    // With other files, the node may run, and then the fix changes it.
+    if doubt.about == About::Placed {
+        finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
+    }
     if finding.severity < ceiling {
         return;
     }

@@ -36,10 +36,20 @@ fn has_unknown_servers(topic: &Topic) -> bool {
 pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
     let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
     let text = format!("This assumes that the script connects to {host}, the default for its address.");
+    Some((Doubt::assumed(About::Together, text).subject(Some(&host)), places_of(topic)))
+}
 
+/// The doubt about a topic that is compared with the nearest cluster, although its default `servers` name another one.
+pub(super) fn doubt_despite_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
+    let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
+    let text =
+        format!("This assumes that the script connects to this cluster, although its default is {host}.");
+    Some((Doubt::assumed(About::Together, text), places_of(topic)))
+}
+
+fn places_of(topic: &Topic) -> Vec<Target> {
     // Variables may set the values outside of the command.
     let configs = topic.configs.iter().map(|(_, value)| value);
     let values = topic.replication.iter().chain(&topic.partitions).chain(configs);
-    let places = values.map(Text::span).chain([topic.span]).map(Target::Text).collect();
-    Some((Doubt::assumed(About::Together, text).subject(Some(&host)), places))
+    values.map(Text::span).chain([topic.span]).map(Target::Text).collect()
 }

@@ -17,7 +17,7 @@ use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use beside::Beside;
 use declared::Declared;
-use default_servers::{default_servers, doubt_about_default};
+use default_servers::{default_servers, doubt_about_default, doubt_despite_default};
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
 use model::doubts;
@@ -190,6 +190,11 @@ pub(crate) fn assign(
             home = command(Some(servers), None, &t.folder);
             if home.is_some() && home != declared.cluster(t.span.file) {
                 guesses.extend(doubt_about_default(t, servers));
+            } else if home.is_none()
+                && is_elsewhere(model, servers)
+                && declared.cluster(t.span.file).is_none()
+            {
+                guesses.extend(doubt_despite_default(t, servers));
             }
         }
         home = home.or_else(|| command(t.bootstrap.as_ref(), t.process, &t.folder));

@@ -2,6 +2,7 @@
 
 mod earlier;
 mod env_examples;
+mod example_values;
 mod extended;
 mod hosts;
 mod nodes;
@@ -14,6 +15,7 @@ use std::sync::Arc;
 
 use super::docker;
 use crate::shared::prelude::*;
+use env_examples::EnvExamples;
 use model::inferred::Inferred;
 use model::stage::Stage;
 use model::{DeploymentRef, Host, Platform};
@@ -78,6 +80,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     }
     hosts::add_peers(reader, &mut all);
 
+    let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));
     let mut firsts = HashMap::default();
     model.deployments.reserve(all.len());
     for one in all {
@@ -90,7 +93,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
         }
 
         let Started { mut project, starts, stage, family, host, earlier, .. } = one;
-        env_examples::add_env_examples(reader, &mut project, at);
+        examples.add_to_project(reader, &mut project, at);
         note_missing_env_file(&mut project, &starts);
         stages
             .all
