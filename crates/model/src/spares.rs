@@ -6,8 +6,10 @@ use crate::{Cluster, Model, Node};
 
 /// Whether the node only has a property file that may be unused.
 pub fn may_be_spare(model: &Model, node: &Node) -> bool {
-    let mut doubts = Inferred::of(model).doubts.about(Target::File(node.anchor.file));
-    node.process.is_none() && doubts.any(|doubt| doubt.about == About::InUse)
+    if node.process.is_some() {
+        return false;
+    }
+    Inferred::of(model).doubts.about(Target::File(node.anchor.file)).any(|doubt| doubt.about == About::InUse)
 }
 
 /// Whether all nodes of the cluster may be spares, as when its containers are written a second time.

@@ -66,9 +66,7 @@ impl Ways {
     fn are_named(&self, file: &str, parts: &HashSet<String>) -> bool {
         path::upwards(file).any(|own| {
             let entries = self.0.get(path::parent(own));
-            entries.is_some_and(|entries| {
-                parts.iter().any(|part| part != last_word(own) && entries.contains(part))
-            })
+            entries.is_some_and(|entries| entries.intersection(parts).any(|part| part != last_word(own)))
         })
     }
 }
@@ -79,5 +77,5 @@ fn last_word(entry: &str) -> &str {
 }
 
 fn is_in_word(sign: char) -> bool {
-    sign.is_alphanumeric() || "._-".contains(sign)
+    sign.is_alphanumeric() || matches!(sign, '.' | '_' | '-')
 }

@@ -73,7 +73,9 @@ impl<'m> Builds<'m> {
 fn builds_by_image(model: &Model) -> HashMap<&str, Option<&Build>> {
     let mut all = HashMap::default();
     for (_, process) in model.processes() {
-        if let Some((image, build)) = image(process).zip(process.build.as_deref()) {
+        if let Some(build) = process.build.as_deref()
+            && let Some(image) = image(process)
+        {
             let known: &mut Option<&Build> = all.entry(image.repository).or_insert(Some(build));
             *known = known.filter(|known| known.file() == build.file() && known.folder == build.folder);
         }

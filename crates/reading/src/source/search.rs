@@ -1,6 +1,7 @@
 //! Discovery on disk, and its handling of links: a file and a link to it are one; a linked folder is read
 //! unless its target is also found directly; nothing is read twice, and cycles are not followed.
 
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use super::discovery::{self, Candidate, Role};
@@ -86,7 +87,10 @@ impl<'d> Search<'d> {
         };
         // Everything below the root is really below it, because links are handled later.
         let inside = fs::canonicalize(local(root)).is_ok_and(|real| disk.is_inside(&real));
-        let listed = |folder: &str, listing: Listing| disk.keep(folder, inside, listing);
+        let listed = |folder: &str, listing: Listing| {
+            disk.keep(folder, inside, listing);
+            ControlFlow::Continue(())
+        };
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
         walk::walk(root, &disk.tracked, excluded, visit, listed, |folder, e| {
             unreadable.push((folder.to_owned(), read_error(&e)))
@@ -166,6 +170,6 @@ fn name_skipped(disk: &DiskFiles, root: &str, entry: &Entry<'_>, failed: &mut Ve
     } else if entry.kind.is_dir() && entry.is_undecided {
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
         let visit = |below: Entry<'_>| name_skipped(disk, root, &below, failed);
-        walk::walk(entry.path, &disk.tracked, excluded, visit, |_, _| {}, |_, _| {});
+        walk::walk(entry.path, &disk.tracked, excluded, visit, |_, _| ControlFlow::Continue(()), |_, _| {});
     }
 }

@@ -2,6 +2,7 @@
 //! lists are kept, so that later lookups of missing files need no disk access.
 
 use std::io;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -54,13 +55,13 @@ pub(super) struct Entry<'a> {
 }
 
 /// Walks everything below the folder `root` that is not `excluded`: `visit` gets each entry, `listed` each folder with its list, and
-/// `failed` what could not be opened.
+/// `failed` what could not be opened. `listed` may end the walk.
 pub(super) fn walk(
     root: &str,
     tracked: &Tracked,
     excluded: impl Fn(&str, bool) -> bool,
     mut visit: impl FnMut(Entry<'_>),
-    mut listed: impl FnMut(&str, Listing),
+    mut listed: impl FnMut(&str, Listing) -> ControlFlow<()>,
     mut failed: impl FnMut(&str, io::Error),
 ) {
     let real = fs::canonicalize(local(root)).unwrap_or_default();
@@ -115,7 +116,9 @@ pub(super) fn walk(
                 folders.push((path, rules.clone(), ignored));
             }
         }
-        listed(&folder, listing);
+        if listed(&folder, listing).is_break() {
+            return;
+        }
     }
 }
 

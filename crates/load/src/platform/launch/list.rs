@@ -39,13 +39,17 @@ pub(crate) fn list_calls(
 
 /// Only a comparison follows one file into another.
 fn may_lead_to_compose(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> bool {
+    let has_sign = || {
+        reader.mentions(file, &OF_COMPOSE) || reader.options.is_compared && reader.mentions(file, &OF_CALLERS)
+    };
     match candidate.role {
-        Role::Script => {}
+        Role::Script => has_sign(),
         // The trees of compose files are not kept.
-        Role::Yaml if by_name::has_commands(&candidate.path) || !is_compose_file(reader, file) => {}
-        _ => return false,
+        Role::Yaml => {
+            has_sign() && (by_name::has_commands(&candidate.path) || !is_compose_file(reader, file))
+        }
+        _ => false,
     }
-    reader.mentions(file, &OF_COMPOSE) || reader.options.is_compared && reader.mentions(file, &OF_CALLERS)
 }
 
 /// Some pipelines have `services` at their top, too.
