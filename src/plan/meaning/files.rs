@@ -126,12 +126,28 @@ fn only_known_variables(pair: &Pair<'_, '_>, part: &Changed<'_>) -> Option<bool>
     Some(old != new)
 }
 
-/// Do the two revisions of a Dockerfile only differ in what describes the image, or ends up in a log?
+/// Do the two revisions of a Dockerfile only differ in what is harmless, or is judged elsewhere, as Kafka's release is?
 pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
     let Some(files) = documents(pair, part) else { return false };
-    let [old, new] = files
-        .map(|file| dockerfile::effective_steps(file.bytes(), &|name| fields::is_only_logged(pair, name)));
-    old == new
+    let [old, new] =
+        files.map(|file| dockerfile::effective_steps(file.bytes(), &|name| is_known_variable(pair, name)));
+    let releases = release_number(pair.old).zip(release_number(pair.new));
+    let is_same = |(old, new): (&String, &String)| {
+        old == new || releases.is_some_and(|(was, is)| old.replace(was, is) == *new)
+    };
+    old.len() == new.len() && old.iter().zip(&new).all(is_same)
+}
+
+/// Does the start only print this variable, or pass it to the JVM, where the rules see it?
+fn is_known_variable(pair: &Pair<'_, '_>, name: &str) -> bool {
+    fields::is_only_logged(pair, name) || (name.starts_with("KAFKA_") && name.ends_with("_OPTS"))
+}
+
+/// The node's release of Kafka as its files write it: `3.9.1` in `kafka_2.13-3.9.1.tgz`.
+fn release_number<'r>(side: Side<'_, 'r>) -> Option<&'r str> {
+    let evidence = side.node.evidence.first().filter(|_| side.node.is_release_told())?;
+    let numbers = evidence.words.split(|c: char| !c.is_ascii_digit() && c != '.');
+    numbers.map(|number| number.trim_matches('.')).rfind(|number| number.split('.').count() == 3)
 }
 
 fn documents<'d>(pair: &'d Pair<'_, '_>, part: &'d Changed<'_>) -> Option<[Document<'d>; 2]> {

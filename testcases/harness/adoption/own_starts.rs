@@ -28,9 +28,7 @@ fn image(test: &'static str) -> Files {
 
 fn is_certain(c: &mut Complaints, files: &Files, old: &str, new: &str) {
     let plan = files.plan(old, new);
-    c.check(plan.contains("--build") && !plan.contains("not everything is known"), || {
-        format!("{new}: {plan}")
-    });
+    c.check(plan.contains("--build") && !plan.contains("needs review"), || format!("{new}: {plan}"));
 }
 
 fn is_uncertain(c: &mut Complaints, files: &Files, old: &str, new: &str) {
@@ -44,6 +42,9 @@ fn harmless(c: &mut Complaints) {
         ("CMD", "LABEL owner=farm \\\n  tier=1\nexpose 9092\nCMD"),
         ("CMD", "RUN echo built\nCMD"),
         ("CMD", "ENV BANNER=welcome\nCMD"),
+        ("CMD", "ENV KAFKA_HEAP_OPTS=-Xmx2g\nCMD"),
+        ("4.1.1", "4.1.2"),
+        ("21-jre", "21.0.7_6-jre"),
         ("from the broker", "at $(date)"),
         ("chmod", "log() { echo \"$1\" >&2; }\nlog 'rm -rf /tmp is no cure'\nchmod"),
         ("700 $DIR", "700 \"${DIR}\""),
@@ -60,6 +61,9 @@ fn unjudged(c: &mut Complaints) {
         ("CMD", "RUN echo $(rm /kafka/libs/*)\nCMD"),
         ("CMD", "RUN echo x > /etc/passwd\nCMD"),
         ("CMD", "ENV CLASSPATH=/plugins\nCMD"),
+        ("example.org/kafka_2.13-4.1.1", "example.com/kafka_2.13-4.1.2"),
+        ("21-jre", "11-jre"),
+        ("21-jre", "21-jre-alpine"),
         ("chmod 700", "chmod 400"),
         ("chmod", "/app/tidy\nchmod"),
         ("chmod", "echo > $DIR/a-0/0.log\nchmod"),

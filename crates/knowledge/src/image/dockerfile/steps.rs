@@ -3,15 +3,20 @@
 use super::grammar::{Instruction, escape_sign, instructions, list};
 use super::variables::Variables;
 use crate::script;
-use reading::source::FileId;
+use reading::source::{FileId, path};
 use reading::text::Text;
+use reading::words::is_listed;
 
-/// The instructions that decide what a container does. `is_idle` says that its start does nothing with a variable.
-pub fn effective_steps(bytes: &[u8], is_idle: &dyn Fn(&str) -> bool) -> Vec<String> {
+/// The images whose tags begin with the version of Java.
+const JAVA_IMAGES: &str =
+    "amazoncorretto eclipse-temurin openjdk sapmachine zulu-openjdk zulu-openjdk-alpine";
+
+/// The instructions that decide what a container does. An `ENV` is left out if `is_known` accepts its variables and no other line uses them.
+pub fn effective_steps(bytes: &[u8], is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
     let text = script::text_of(FileId(0), bytes);
     let escape = escape_sign(text.as_str());
     let is_unused = |(name, _): &(Text, Text)| {
-        is_idle(name.as_str()) && text.as_str().matches(name.as_str()).count() == 1
+        is_known(name.as_str()) && text.as_str().matches(name.as_str()).count() == 1
     };
 
     let mut steps = Vec::new();
@@ -24,6 +29,7 @@ pub fn effective_steps(bytes: &[u8], is_idle: &dyn Fn(&str) -> bool) -> Vec<Stri
                 format!("{:?}", Vec::from_iter(words.iter().map(script::effective_code)))
             }
             ("CMD" | "ENTRYPOINT" | "RUN", None) if documents.is_empty() => script::effective_code(rest),
+            ("FROM", _) => Vec::from_iter(rest.as_str().split(' ').map(without_java_update)).join(" "),
             _ => rest.as_str().to_owned(),
         };
         if name != "RUN" || !arguments.is_empty() {
@@ -32,6 +38,22 @@ pub fn effective_steps(bytes: &[u8], is_idle: &dyn Fn(&str) -> bool) -> Vec<Stri
         }
     }
     steps
+}
+
+/// The name of a Java image without the part of its version that makes no difference to Kafka: `eclipse-temurin:11.0.26_4-jre` becomes `eclipse-temurin:11-jre`.
+fn without_java_update(image: &str) -> String {
+    let Some((name, tag)) =
+        image.split_once(':').filter(|(name, _)| is_listed(path::file_name(name), JAVA_IMAGES))
+    else {
+        return image.to_owned();
+    };
+    let (version, variant) = tag.split_at(tag.find(['-', '@']).unwrap_or(tag.len()));
+    let major = match version.split(['.', '_', 'u']).next().unwrap_or(version) {
+        // Each release with KRaft runs on both.
+        "17" | "21" => "17",
+        other => other,
+    };
+    format!("{name}:{major}{variant}")
 }
 
 /// The images and stages after `FROM` and `--from`, as they are written.
