@@ -59,7 +59,7 @@ type Files = Vec<(String, String)>;
 struct Plan {
     /// The verdict, with `?` if it is uncertain.
     verdict: String,
-    /// The helps and the steps.
+    /// The helps, the labels and the steps.
     advice: String,
 }
 
@@ -87,7 +87,10 @@ fn shown(c: &mut Complaints) {
     c.lacks(&upgrade.advice, &["docker rm"]);
 
     let moved = with(hosts("host", NODE), "up.sh", &DEPLOY.replace("bus", "kafka"));
-    c.has(&plan(("up.sh", DEPLOY), hosts("host", NODE), moved).advice, &["`name: bus_data`"]);
+    c.has(
+        &plan(("up.sh", DEPLOY), hosts("host", NODE), moved).advice,
+        &["`name: bus_data`", "which was /srv/bus"],
+    );
 }
 
 fn not_shown(c: &mut Complaints) {
@@ -211,7 +214,9 @@ fn plan((script, commands): (&str, &str), before: Files, after: Files) -> Plan {
     let json: Value = serde_json::from_str(&ran.out).unwrap();
     let mut advice = String::new();
     for cluster in json["clusters"].as_array().unwrap() {
-        advice.extend(cluster["diagnostics"].as_array().unwrap().iter().map(|one| one["help"].to_string()));
+        for finding in cluster["diagnostics"].as_array().unwrap() {
+            advice += &format!("{}{}", finding["help"], finding["labels"]);
+        }
         advice += &cluster["instructions"].to_string();
     }
     let mark = if json["certain"] == true { "" } else { "?" };

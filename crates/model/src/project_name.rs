@@ -1,5 +1,7 @@
 //! What a Compose project is called where it runs. Its volumes, networks and containers are named after that.
 
+use reading::source::Span;
+
 /// Only worked out when two revisions are compared, for the projects that have nodes.
 #[derive(Debug, Clone)]
 pub struct ProjectName {
@@ -31,6 +33,8 @@ pub enum NameSource {
 pub struct Site {
     /// The project directory.
     pub folder: String,
+    /// Where a script names that directory: in a `cd`, or else in the command itself.
+    pub place: Span,
     /// Where the command runs.
     pub working_directory: String,
     /// Its `-p`, `-f`, `--project-directory` and `--env-file`.

@@ -66,7 +66,8 @@ fn on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
 
     let working_directory = if is_on_host(here) { here.clone() } else { folder.clone() };
     let name = call.project_name.clone().map(|name| ("-p", name));
-    let site =
-        Site { folder, working_directory, options: name.into_iter().chain(call.options.clone()).collect() };
+    let place = call.folder.place.filter(|_| folder == *here).unwrap_or(call.span);
+    let options = name.into_iter().chain(call.options.clone()).collect();
+    let site = Site { folder, place, working_directory, options };
     Some(CallOnHost { script, place: call.handover.place, is_up: call.is_start(), site })
 }

@@ -1,6 +1,6 @@
 //! The working directory of a shell.
 
-use reading::source::path;
+use reading::source::{Span, path};
 use reading::text::HOLE;
 
 /// The folder in which a login on another host begins.
@@ -17,6 +17,8 @@ pub(crate) struct Folder {
     pub(crate) is_guessed: bool,
     /// A `cd` on the way may not run.
     pub(crate) is_conditional: bool,
+    /// Where the argument of the last `cd` is written.
+    pub(crate) place: Option<Span>,
 }
 
 impl Folder {
@@ -32,9 +34,9 @@ impl Folder {
         match below_unknown {
             Some(rest) => {
                 let way = path::normalise(rest.trim_start_matches('/'));
-                Folder { path, way, is_guessed: true, is_conditional: false }
+                Folder { path, way, is_guessed: true, ..Folder::default() }
             }
-            None => Folder { path, way: path_on_host(&self.way, written), ..*self },
+            None => Folder { path, way: path_on_host(&self.way, written), place: None, ..*self },
         }
     }
 

@@ -182,9 +182,7 @@ impl Session {
         let program = command.program();
         let next = match (program, command.texts().skip(1).last()) {
             ("cd", Some("-")) => self.previous.take(),
-            ("cd" | "pushd", Some(written)) => {
-                Some(self.enter(written, command.is_conditional, is_other_branch))
-            }
+            ("cd" | "pushd", Some(written)) => Some(self.enter(written, command, is_other_branch)),
             ("popd", None) => self.pushed.pop(),
             ("cd" | "pushd" | "popd", _) => None,
             _ => return self.environment.follow(command, &self.folder),
@@ -198,14 +196,15 @@ impl Session {
         self.previous = Some(left);
     }
 
-    fn enter(&mut self, written: &str, is_conditional: bool, is_other_branch: bool) -> Rc<Folder> {
+    fn enter(&mut self, written: &str, cd: &Command, is_other_branch: bool) -> Rc<Folder> {
         let mut folder = self.folder.enter(written);
-        folder.is_conditional |= is_conditional;
+        folder.is_conditional |= cd.is_conditional;
+        folder.place = cd.words.last().map(|word| word.text.span());
         if is_other_branch && is_on_host(written) {
             // The folder names the project, and either branch may run.
             folder.path = self.folder.enter(&HOLE.to_string()).path;
         } else {
-            self.may_have_moved = is_conditional;
+            self.may_have_moved = cd.is_conditional;
         }
         Rc::new(folder)
     }

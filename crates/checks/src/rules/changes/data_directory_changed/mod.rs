@@ -11,6 +11,7 @@ use super::undo::{accept_if_data_is_in, accept_if_unused};
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
+use model::project_name::{NameSource, ProjectName};
 use model::storage::disks::{DataDir, Disk, has_guessed_name};
 use model::storage::mounts::is_at_or_below;
 
@@ -104,7 +105,23 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
         true if from.path != to.path => format!("was {}", from.path),
         true => "may not have the old data".to_owned(),
     };
-    finding.label(label).help(outcome)
+    let mut finding = finding.label(label).help(outcome);
+    if let Some((place, old_folder)) = other_folder_on_host(cx, Pair { old, new }) {
+        finding.push_related(
+            place,
+            format!("Compose names the project after this folder, which was {old_folder}"),
+        );
+    }
+    finding
+}
+
+/// Where a script now runs the project in a folder that gives it another name, and the folder that it had.
+fn other_folder_on_host<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> Option<(Span, &'m str)> {
+    let (was, is) = (ProjectName::of(&cx.before.model, old)?, ProjectName::of(cx.model, new)?);
+    if was.name == is.name || [was, is].iter().any(|project| project.source != NameSource::HostFolder) {
+        return None;
+    }
+    Some((is.site.as_ref()?.place, &was.site.as_ref()?.folder))
 }
 
 fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
