@@ -12,7 +12,7 @@ mod first_week;
 mod further_nodes;
 mod further_parties;
 mod handlers;
-mod hooks;
+pub(super) mod hooks;
 mod hosts;
 mod line_ends;
 mod nested_settings;

@@ -9,6 +9,7 @@ use crate::harness::{Complaints, Test, case, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("action without inputs", defaults),
+    ("action checks the files that an earlier step has generated", generated_files),
     ("action with a version that is none", bad_version),
     ("action since a branch, tag or commit", revisions),
     ("action since what only the clone can name", local_revisions),
@@ -48,6 +49,12 @@ fn defaults(c: &mut Complaints) {
     c.equal("exit code", &0, &job.code);
     c.has(&job.log, &["error[KL130]"]);
     c.has(&runner.read("temp/kraftlint.sarif"), &["KL130"]);
+}
+
+fn generated_files(c: &mut Complaints) {
+    let runner = Runner::new("generated", CLUSTER, "");
+    runner.ask("clone", "git rm --quiet --cached host3/compose.yml");
+    c.has(&action(&runner, &[]).log, &["file=host3/compose.yml,"]);
 }
 
 fn bad_version(c: &mut Complaints) {

@@ -7,7 +7,8 @@ use serde_yaml::Value;
 use super::github::{Event, Job};
 use super::gitlab::{artifact, run_job};
 use super::{CLUSTER, NEW_VOLUME, Runner};
-use crate::harness::run::Ran;
+use crate::harness::adoption::hooks::compose;
+use crate::harness::run::{self, Ran};
 use crate::harness::{Complaints, Test, case};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
@@ -15,6 +16,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("the guide's workflow with the action", |c| on_github("action", &workflow_with_action(), c)),
     ("the guide's workflow for GitHub builds a new revision", new_revision_on_github),
     ("with strict, the guide's pipelines fail on an uncertain plan", uncertain_plan),
+    ("the guide's pipelines pass in the middle of an upgrade", upgrade),
     ("the guide's comment has the plan", comment),
     ("the guide's pipeline for GitLab", on_gitlab),
     ("the guide's pipeline for GitLab builds a new revision", new_revision_on_gitlab),
@@ -203,6 +205,24 @@ fn uncertain_plan(c: &mut Complaints) {
         let ran = start_on_gitlab(&runner, &printed("GitLab", COMMIT), "change", &request);
         c.equal(&format!("exit code on GitLab with {settings}"), &code, &ran.code);
     }
+}
+
+fn upgrade(c: &mut Complaints) {
+    let runner = Runner::new("guide upgrade", "examples/more-voters/before", "");
+    for host in 1..=3 {
+        run::write(&runner.home, format!("origin/vm{host}/compose.yml"), compose(host));
+    }
+    let script = "git checkout --quiet main && git rm --quiet compose.yml
+        sed -i s/3.9.0/4.0.0/ vm1/compose.yml
+        git add . && git commit --quiet --message upgrade";
+    runner.ask("origin", script);
+
+    for workflow in [workflow(COMMIT), workflow_with_action()] {
+        let job = start_on_github(&runner, &workflow, &Event::PUSH);
+        c.check(job.code == 0 && job.log.contains("KL508"), || job.log.clone());
+    }
+    let ran = start_on_gitlab(&runner, &printed("GitLab", COMMIT), "main", &[("CI_COMMIT_BRANCH", "main")]);
+    c.check(ran.code == 0, || ran.out.clone());
 }
 
 fn new_revision_on_gitlab(c: &mut Complaints) {
