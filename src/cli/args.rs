@@ -178,7 +178,7 @@ pub(super) struct Changes {
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
-    /// Only name the new findings that `kraftlint check` shows too, and print nothing if nothing changes; for text and concise
+    /// For hooks: leave out the steps of a harmless restart, only name the findings that `kraftlint check` shows, and print nothing if nothing changes
     #[arg(long, help_heading = "Output")]
     pub(super) brief: bool,
     /// Show new hints too, not only errors and warnings
@@ -370,10 +370,10 @@ pub(super) struct RuleArgs {
     /// Do not use these rules
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = "Rules")]
     pub(super) ignore: Vec<String>,
-    /// Lowest severity that makes the exit code 1 [default: warning]
+    /// Lowest severity that makes the exit code 1; with error, a change that loses data can pass [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = "Rules")]
     pub(super) fail_on: Option<FailOn>,
-    /// Fail on what kraftlint could not see (KL903), if you can supply it
+    /// Fail on missing input that you can supply (KL903); `changes` also fails on an edit that it cannot judge
     #[arg(long, help_heading = "Rules")]
     pub(super) strict: bool,
     /// Require a reason in comments that ignore a finding

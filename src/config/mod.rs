@@ -82,7 +82,7 @@ struct Written {
     /// The lowest severity that makes the exit code 1.
     #[cfg_attr(test, schemars(with = "schema::FailOn"))]
     fail_on: Option<Word>,
-    /// Fail on what kraftlint could not see (KL903), if you can supply it.
+    /// Fail on missing input that you can supply (KL903). `kraftlint changes` also fails on an edit that it cannot judge.
     #[cfg_attr(test, schemars(with = "bool"))]
     strict: Option<bool>,
     /// Use only these rules: codes, names, or prefixes of codes.

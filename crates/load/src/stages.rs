@@ -97,7 +97,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     setup_scripts::formats::share(&mut reader, &mut model, &clusters);
     setup_scripts::unit_ids::fill_in(&mut reader, &mut model, &clusters);
     setup_scripts::directory_ids::find(&reader.sources, &mut model);
-    let notes = reader.log.take_notes_after(notes);
+    let mut notes = reader.log.take_notes_after(notes);
+    platform::launch::note_scripts(&reader, &mut notes);
 
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 

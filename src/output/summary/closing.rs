@@ -112,7 +112,7 @@ fn why_it_fails(run: Run, summary: &Summary<'_>) -> Option<&'static str> {
         0 => Some("Hints fail the run, because fail-on is set to info."),
         // That option would let the next such warning pass, too.
         _ if summary.faults().any(warns_of_harm) => Some("Warnings fail the run."),
-        _ => Some("Warnings fail the run, unless you add --fail-on error."),
+        _ => Some("Warnings fail the run. With --fail-on error they pass, even those about lost data."),
     }
 }
 

@@ -145,7 +145,10 @@ fn show_files(c: &mut Complaints) {
     let folder = cluster("show-files", "correct");
     fs::write(folder.join("log4j.properties"), "log4j.rootLogger=INFO\n").unwrap();
     fs::write(folder.join("other.yml"), "a: b\n").unwrap();
+    fs::write(folder.join("up.sh"), "cd host1 && docker compose up -d\n").unwrap();
+    fs::write(folder.join("hello.sh"), "echo docker compose up -d\n").unwrap();
     let ran = run::run(&folder, &["--show-files"]);
+    c.has(&ran.err, &["up.sh: commands for Compose", "hello.sh: not used"]);
     c.equal("exit code", &0, &ran.code);
     c.equal("standard output", &"", &ran.out.as_str());
     for (path, used) in

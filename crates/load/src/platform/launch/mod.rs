@@ -15,6 +15,7 @@ use crate::shared::prelude::*;
 use crate::shared::routines::Routine;
 use calls::{Call, Projects, Verb};
 use deploys::{NOT_FOLLOWED, leave_running};
+use model::file_note::FileNote;
 use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::stage::Stages;
@@ -50,6 +51,17 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model) {
     let budget = Budget::default();
     if let Err(limit) = budget.part(|| add_launches(reader, model, &all, &routines, &budget)) {
         reader.log.left_out.push(beyond(limit, Span::new(*any_file, 0..0), NOT_FOLLOWED));
+    }
+}
+
+/// Marks the files that run Compose as used, because their commands say how a project is started. `notes` are sorted by path.
+pub(crate) fn note_scripts(reader: &Reader<'_>, notes: &mut [FileNote]) {
+    for one in reader.calls.iter().filter(|one| one.compose_calls().next().is_some()) {
+        let name = reader.sources.name(one.routine.file);
+        let position = notes.binary_search_by(|note| note.path.as_str().cmp(name)).ok();
+        if let Some(note) = position.and_then(|at| notes.get_mut(at)).filter(|note| !note.used) {
+            (note.used, note.what) = (true, "commands for Compose".to_owned());
+        }
     }
 }
 
