@@ -4,14 +4,18 @@ use super::args::{Changes, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
 use super::{Failure, Outcome, gate, print, read, saved_state, unmerged};
-use crate::input::baseline;
+use crate::input::{Input, baseline};
+use crate::invocation::{Command, Purpose};
 use crate::output::plan;
-use crate::plan::{Cluster, Plan};
+use crate::plan::{Cluster, Plan, Verdict};
 use engine::diagnostic::Severity;
 use engine::homes;
 use engine::nested::{self, Owners};
 use engine::rules::Revision;
 use engine::settings::{Detail, Settings};
+
+/// Enough digits of a commit's hash for the largest repositories.
+const HASH_DIGITS: usize = 12;
 
 pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let git = read::Git { compares: args.before.is_none(), only_tracked: args.tracked };
@@ -72,6 +76,10 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         plan.notes.extend(gate::note_on_findings(&input, &after.report, &after.model).or(on_refusal));
     }
     // The output of the hook is shown at every commit.
+    let is_routine = matches!(plan.verdict(), Verdict::NoRestart | Verdict::RollingRestart);
+    if args.brief && is_routine && outcome == Outcome::Clean {
+        plan.command_for_steps = command_for_steps(&input);
+    }
     let is_silent = args.brief && !has_news && outcome == Outcome::Clean;
     print(|out| match args.format {
         ChangesFormat::Text | ChangesFormat::Concise if is_silent => Ok(()),
@@ -83,6 +91,15 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((after, input));
     Ok(outcome)
+}
+
+/// The command that prints the whole plan. It names the commit by its hash, because the hook's commit moves `HEAD`.
+fn command_for_steps(input: &Input) -> Option<Command> {
+    let mut invocation = input.invocation.without(&["--since"]);
+    if input.invocation.value_of("--since").is_some() {
+        invocation.add(Purpose::Comparison, "--since", [input.earlier_commit()?.get(..HASH_DIGITS)?]);
+    }
+    Some(invocation.command(&["changes"]))
 }
 
 /// What speaks against a plan, with the settings that decide whether it fails the run.

@@ -137,7 +137,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                     if skipped > 0 && !args.unsafe_fixes { "; --unsafe-fixes would fix more" } else { "" };
                 note(&format!("Fixed {}{more}", output::count(fixed, "finding")));
             }
-            if matches!(args.format, FormatName::Concise | FormatName::Github) && !args.diff {
+            if args.diff {
+                note(&output::summary_of_faults(&report));
+            } else if matches!(args.format, FormatName::Concise | FormatName::Github) {
                 output::with_verdicts(&report).iter().for_each(|line| note(line));
             } else {
                 note(&output::summary(&report));

@@ -36,7 +36,7 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     let text = text(&report, &path::normalise(&args.folder), extend.as_deref());
 
     write::files(&[Change { path: &target, old: None, new: text.as_bytes() }])?;
-    note(&format!("Wrote {target}: {}", output::summary(&report)));
+    note(&format!("Wrote {target}: {}", output::summary_of_faults(&report)));
     if let Some(above) = above {
         note(&output::plain(&format!("It extends {above}, so those settings still count here.")));
     }
@@ -85,10 +85,13 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
     }
     part("What the cluster is for: dev or prod.", &["deployment = \"prod\"".to_owned()]);
     part(
-        "The lowest severity that makes the exit code 1: error, warning, info, never.",
+        "The lowest severity that makes the exit code 1: error, warning, info, never.\nWith error, a change that loses data can pass.",
         &["fail-on = \"warning\"".to_owned()],
     );
-    part("Treat anything kraftlint could not see (KL903) as an error.", &["strict = true".to_owned()]);
+    part(
+        "Fail on missing input that you can supply (KL903). `kraftlint changes` then also fails on an edit that it cannot judge.",
+        &["strict = true".to_owned()],
+    );
     part("Comments that ignore a finding must give a reason.", &["require-reason = true".to_owned()]);
     part(
         "Today's findings, so that only new ones are reported. `kraftlint baseline create` writes the file.",

@@ -9,7 +9,8 @@ use engine::diagnostic::Baseline;
 use engine::settings;
 use reading::by_name;
 use reading::source::{
-    DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, is_unchanged, native, path, unreadable_on,
+    DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, commit_hash, is_unchanged, native, path,
+    unreadable_on,
 };
 
 impl Input {
@@ -71,6 +72,11 @@ impl Input {
         self.compare_with(&files, &self.roots.clone());
         self.known.unreadable_in_copy = unreadable_on(&disk);
         Ok(())
+    }
+
+    /// The hash of the commit that `--since` names. `None` before the first commit.
+    pub(crate) fn earlier_commit(&self) -> Option<&str> {
+        commit_hash(&self.known.since.as_ref()?.files)
     }
 
     /// Tells the engine which source files it need not search in both revisions.

@@ -63,7 +63,7 @@ pub(crate) use changes::changes;
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;
 pub use statistics::statistics;
-pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, with_verdicts};
+pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, summary_of_faults, with_verdicts};
 pub use summary::{closing, summary};
 pub use text::plain;
 

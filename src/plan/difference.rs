@@ -27,6 +27,13 @@ impl Difference {
         let (key, needs_restart) = (subject.to_string(), kind != Kind::Count);
         Difference { kind, key, values, why: Vec::new(), place: None, needs_restart, subject }
     }
+
+    /// Is `other` the same change, perhaps in another file?
+    pub(super) fn is_same_edit(&self, other: &Difference) -> bool {
+        let is_removal = |one: &Difference| one.place.as_ref().map(|place| place.is_earlier);
+        is_removal(self) == is_removal(other)
+            && *self == Difference { place: self.place.clone(), ..other.clone() }
+    }
 }
 
 /// A place in the user's files.

@@ -32,7 +32,7 @@ mod unfollowed;
 
 use std::collections::BTreeSet;
 
-use crate::invocation::Invocation;
+use crate::invocation::{Command, Invocation};
 use engine::change::ClusterChange;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::marking;
@@ -46,6 +46,7 @@ use rollout::Planner;
 use side::Snapshot;
 
 pub(crate) use difference::{Difference, Kind, Shown, Values};
+pub(crate) use nodes::SharedDifference;
 pub(crate) use rollout::{Rollout, Step, Verdict};
 
 const NOT_COMPARED: &str = "does not parse in one of the revisions, so its nodes were not compared";
@@ -66,6 +67,8 @@ pub(crate) struct Plan<'r> {
     pub(crate) notes: Vec<String>,
     /// The findings that a check reports too are only to be named.
     pub(crate) is_brief: bool,
+    /// The command that is printed in place of the steps, if a brief plan leaves them out.
+    pub(crate) command_for_steps: Option<Command>,
     /// The earlier report, which has the clusters that are gone.
     pub(crate) earlier: &'r Report,
     /// The folder of the later revision, if each has its own. It is no part of a cluster's name.
@@ -115,6 +118,7 @@ impl<'r> Plan<'r> {
             review_comment,
             notes: Vec::new(),
             is_brief: false,
+            command_for_steps: None,
             earlier: &before.report,
             root: String::new(),
             invocation: Invocation::default(),

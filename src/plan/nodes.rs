@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::difference::{Difference, Kind};
+use super::difference::{Difference, Kind, Place};
 use super::handlers::Handlers;
 use super::pair::Pair;
 use super::parts::Comparison;
@@ -37,6 +37,13 @@ pub(crate) struct Nodes<'r> {
     gaps: BTreeMap<String, Vec<&'r str>>,
     /// The cluster has no other nodes, and no kept node stands for several copies.
     pub(super) is_count_exact: bool,
+}
+
+/// A difference that several nodes may have, each in a file of its own.
+pub(crate) struct SharedDifference<'n, 'r> {
+    pub(crate) difference: &'n Difference,
+    pub(crate) nodes: Vec<&'r str>,
+    pub(crate) places: Vec<&'n Place>,
 }
 
 impl<'r> Nodes<'r> {
@@ -91,6 +98,24 @@ impl<'r> Nodes<'r> {
         for difference in pair.differences {
             self.differences.entry(difference).or_default().push(&node.name);
         }
+    }
+
+    /// The differences of these `kinds` as people read them: an edit that is made for each host comes once.
+    pub(crate) fn shared_differences(&self, kinds: &[Kind]) -> Vec<SharedDifference<'_, 'r>> {
+        let mut all: Vec<SharedDifference<'_, 'r>> = Vec::new();
+        for (difference, nodes) in self.differences.iter().filter(|(one, _)| kinds.contains(&one.kind)) {
+            match all.last_mut().filter(|last| last.difference.is_same_edit(difference)) {
+                Some(last) => {
+                    last.nodes.extend(nodes);
+                    last.places.extend(&difference.place);
+                }
+                None => {
+                    let places = Vec::from_iter(&difference.place);
+                    all.push(SharedDifference { difference, nodes: nodes.clone(), places });
+                }
+            }
+        }
+        all
     }
 
     /// Does a node start, stop or restart?

@@ -46,6 +46,8 @@ pub(crate) struct Rollout {
     pub(crate) instructions: Vec<String>,
     /// The reasons for the verdict and the order, in sentences.
     pub(crate) notes: Vec<String>,
+    /// The note on nodes that may start empty. Even a brief plan prints it.
+    pub(crate) risk_to_data: Option<String>,
     /// The files are right, and only nodes that have run with a fault need the manual steps.
     pub(crate) is_repair: bool,
 }
@@ -124,7 +126,7 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes = vec![why, "Clients are down until all nodes have started again.".to_owned()];
-        rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
+        rollout.notes.extend(rollout.risk_to_data.clone());
         rollout
     }
 
@@ -155,7 +157,7 @@ impl Planner<'_> {
         rollout.notes.extend(notes::on_outages(self.nodes, &outages));
         rollout.notes.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
         rollout.notes.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
-        rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
+        rollout.notes.extend(rollout.risk_to_data.clone());
         if self.locks_out_clients() {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());
         }
@@ -199,6 +201,7 @@ impl Planner<'_> {
                 below_minimum: stopped.below_minimum().into_iter().map(str::to_owned).collect(),
             });
         }
+        rollout.risk_to_data = notes::on_temporary_data(self.cluster, steps);
         rollout.instructions = self.instructions().of(self.cluster, steps);
         rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
         rollout
@@ -245,7 +248,14 @@ fn repair(can_roll: bool) -> Rollout {
 }
 
 fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
-    Rollout { verdict, steps: Vec::new(), instructions: Vec::new(), notes, is_repair: false }
+    Rollout {
+        verdict,
+        steps: Vec::new(),
+        instructions: Vec::new(),
+        notes,
+        risk_to_data: None,
+        is_repair: false,
+    }
 }
 
 fn refs(nodes: &[&Node]) -> HashSet<NodeRef> {

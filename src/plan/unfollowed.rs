@@ -8,9 +8,18 @@ use engine::change::ClusterChange;
 use engine::cluster::NodeRef;
 use engine::cluster::applied::Applied;
 use engine::cluster::unfollowed::{Line, Reason, Unfollowed};
+use engine::diagnostic::mask;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use reading::source::{Sources, path};
+use reading::words::is_listed;
+
+/// A longer line is not quoted.
+const LONGEST_LINE: usize = 200;
+
+/// The words that say what a quoted line does, and so are not hidden.
+const COMMAND_WORDS: &str =
+    "build create down exec inspect just kafka kill make npm prune pull restart run sh ssh start stop sudo";
 
 /// What was found in one revision.
 struct Found<'r> {
@@ -35,7 +44,7 @@ pub(super) fn doubts<'r>(
         lines.retain(|line| line.reason != Reason::CallsRemoval);
         let numbers = Vec::from_iter(changed.get(file).into_iter().flatten().map(|line| line.number));
         if !Reviews::new(before, after, file).cover_removal(lines.len(), &numbers) {
-            doubts.extend(sentence(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
+            doubts.extend(old.doubt(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
         }
     }
     // A line that is there now is easier to look at.
@@ -43,7 +52,7 @@ pub(super) fn doubts<'r>(
         lines.extend(without_their_options(new.lines(file), &old.lines(file)));
         let reviews = Reviews::new(before, after, file);
         lines.retain(|line| !reviews.cover(line.number));
-        doubts.extend(sentence(file, &lines, "changed").map(|doubt| (file.to_owned(), doubt)));
+        doubts.extend(new.doubt(file, &lines, "changed").map(|doubt| (file.to_owned(), doubt)));
     }
     doubts
 }
@@ -70,6 +79,41 @@ impl<'r> Found<'r> {
     fn lines(&self, file: &str) -> Vec<&'r Line> {
         let all = self.files.get(file).into_iter().flat_map(|file| &file.lines);
         all.filter(|line| line.nodes.iter().any(|node| self.kept.contains(node))).collect()
+    }
+
+    /// The sentence that asks for a review of these `lines`, and quotes the first.
+    fn doubt(&self, file: &str, lines: &[&Line], edit: &str) -> Option<String> {
+        let (first, more) = lines.split_first()?;
+        let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
+        let others = match more {
+            [] => String::new(),
+            [_] => format!(" (also line {numbers})"),
+            _ => format!(" (also lines {numbers})"),
+        };
+        let quote = self.quote(file, first.number).map(|line| format!(": `{line}`")).unwrap_or_default();
+        Some(format!(
+            "{file}:{}{others}: review this {edit} line, which {}{quote}",
+            first.number,
+            effect(first.reason)
+        ))
+    }
+
+    /// The line with this `number`, with stars for each word that is not known to be harmless.
+    fn quote(&self, name: &str, number: usize) -> Option<String> {
+        let mut sources = Sources::default();
+        let id = sources.share(name, self.files.get(name)?.content.clone()?);
+        let file = sources.file(id);
+
+        let mut unknown = mask::unknown(file);
+        unknown.retain(|word| !is_listed(&file.text(word.clone()), COMMAND_WORDS));
+
+        let mut bytes = file.bytes().to_vec();
+        for hidden in mask::of_file(file).into_iter().chain(unknown) {
+            bytes.get_mut(hidden)?.iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b'*');
+        }
+        let text = String::from_utf8_lossy(&bytes);
+        let line = text.lines().nth(number.checked_sub(1)?)?.trim();
+        (line.len() <= LONGEST_LINE && !line.contains('`')).then(|| line.to_owned())
     }
 }
 
@@ -106,22 +150,11 @@ fn without_their_options<'r>(new: Vec<&'r Line>, old: &[&Line]) -> Vec<&'r Line>
     new.into_iter().filter(lacks_option).collect()
 }
 
-fn sentence(file: &str, lines: &[&Line], edit: &str) -> Option<String> {
-    let (first, more) = lines.split_first()?;
-    let what = match first.reason {
-        Reason::RunsCompose => "is about how Compose runs Kafka, and no rule checks what it does",
-        Reason::NamesData => "is about a data directory of Kafka, and no rule checks what it does",
+fn effect(reason: Reason) -> &'static str {
+    match reason {
+        Reason::RunsCompose => "affects how Compose runs Kafka",
+        Reason::NamesData => "names a data directory of Kafka",
         Reason::CallsRemoval => "calls a task that can delete the volumes or the data of Kafka",
-        Reason::LongValue => {
-            "uses variables that add more than 300 characters, which kraftlint does not follow"
-        }
-    };
-
-    let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
-    let others = match more {
-        [] => String::new(),
-        [_] => format!(" (also line {numbers})"),
-        _ => format!(" (also lines {numbers})"),
-    };
-    Some(format!("{file}:{}{others}: this {edit} line {what}, so review it yourself", first.number))
+        Reason::LongValue => "uses variables that add more than the 300 characters that kraftlint follows",
+    }
 }

@@ -145,6 +145,7 @@ pub(super) fn trials() -> Vec<Trial> {
             check(c, &[("compose.yml", COMPOSE), (".env", "DATA=./data\n")], WITH_FOLDER)
         }),
         trial("unfollowed::limits", limits),
+        trial("unfollowed::the line is quoted", quoted),
         trial("unfollowed::host", |c| {
             check(c, &[("server.properties", &SERVER.replace("=store", "=/srv/kafka/one"))], ON_HOST)
         }),
@@ -166,6 +167,21 @@ fn limits(c: &mut Complaints) {
             ("ship.ps1", &format!("«¦docker volume rm {folders}data»"), 1),
         ],
     );
+}
+
+fn quoted(c: &mut Complaints) {
+    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    run::write(folder.path(), "before/compose.yml", COMPOSE);
+    run::write(folder.path(), "after/compose.yml", COMPOSE);
+    run::write(
+        folder.path(),
+        "after/Jenkinsfile",
+        "sh 'sshpass -p tiger ssh k1 docker compose down -v; SALT=x7Kq2mPz9 PASSWORD=sesame notify'\n",
+    );
+
+    let out = run::run(folder.path(), &["changes", "--format=markdown", "--before", "before", "after"]).out;
+    c.has(&out, &["needs review: kraftlint cannot judge this edit", "docker compose down -v"]);
+    c.lacks(&out, &["sesame", "x7Kq2mPz9", "tiger"]);
 }
 
 fn check(c: &mut Complaints, cluster: &[(&str, &str)], edits: &[(&str, &str, usize)]) {

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::table::NodeRef;
+use reading::source::Content;
 
 /// Every file that was searched, by its path.
 pub type Unfollowed = BTreeMap<String, SearchedFile>;
@@ -16,6 +17,8 @@ pub struct SearchedFile {
     pub digest: u64,
     /// The lines that concern a node, in their order.
     pub lines: Vec<Line>,
+    /// Its bytes, if it has such lines.
+    pub content: Option<Content>,
     /// Its comments that accept an edit.
     pub reviews: Vec<Review>,
 }

@@ -218,13 +218,6 @@ pub(in crate::output) fn alike_among<'r>(
     faults.list
 }
 
-/// The `findings` in their order, those of topics or clients with one cause as one.
-pub(in crate::output) fn by_cause<'r>(findings: impl IntoIterator<Item = &'r Diagnostic>) -> Vec<Fault<'r>> {
-    let mut faults = Faults::default();
-    findings.into_iter().enumerate().for_each(|(position, d)| faults.push(d, &position.to_string()));
-    faults.list
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::super::tests::three_hosts;

@@ -2,8 +2,8 @@
 
 use std::io;
 
-use super::{shortened, verdict};
-use crate::output::full::sections::by_cause;
+use super::{how_to_see_steps, shortened, verdict};
+use crate::members::Members;
 use crate::output::text::{Audience, tamed};
 use crate::output::{Options, Views, concise, plain};
 use crate::plan::{Plan, Verdict};
@@ -11,13 +11,15 @@ use crate::plan::{Plan, Verdict};
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
     let has_more = plan.verdict() != Verdict::Nothing || !plan.is_certain();
-    let more = if has_more { "; --format text shows the plan" } else { "" };
-    let (printed, named) = shortened(plan.all_findings(), plan);
+    let more = match how_to_see_steps(plan) {
+        Some(how) => format!(". {how}"),
+        None if has_more => "; --format text shows the plan".to_owned(),
+        None => String::new(),
+    };
+    let (printed, named) = shortened(plan.all_findings(), &Members::new(plan.report), plan);
 
     tamed(Audience::People, out, |out| {
-        by_cause(printed.iter().copied())
-            .iter()
-            .try_for_each(|fault| concise::line(&fault.shown(), &views, options, out))?;
+        printed.iter().try_for_each(|fault| concise::line(&fault.whole(), &views, options, out))?;
         named.iter().try_for_each(|named| writeln!(out, "{named}"))?;
         plan.notes.iter().try_for_each(|note| writeln!(out, "note: {}", plain(note)))?;
         writeln!(out, "Verdict: {}{more}", verdict(plan.verdict(), plan.is_certain()))

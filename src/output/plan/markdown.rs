@@ -3,28 +3,31 @@
 use std::io;
 
 use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, value, verdict};
+use crate::members::Members;
 use crate::output::commands::{Block, blocks};
-use crate::output::full::sections::by_cause;
+use crate::output::full::sections::alike_among;
 use crate::output::markdown::{LONGEST, code, inline, item};
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tame};
 use crate::output::{Views, plain};
-use crate::plan::{Cluster, Difference, Plan, Values};
+use crate::plan::{Cluster, Difference, Plan, SharedDifference, Values};
+use engine::diagnostic::Diagnostic;
 use reading::sort::Order as _;
 
 pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let views = Views::new(&plan.report.sources);
+    let (views, members) = (Views::new(&plan.report.sources), Members::new(plan.report));
+    let items = |findings: &[&Diagnostic]| {
+        let faults = alike_among(&members, plan.report, findings.iter().copied());
+        Vec::from_iter(faults.iter().map(|fault| item(fault, &views)))
+    };
+
     let mut text = format!("### kraftlint: {}\n", verdict(plan.verdict(), plan.is_certain()));
     list("Notes", plan.notes.iter().map(|note| bullet(note)), &mut text);
     let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
     shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
     let titles = Titles::of(plan);
-    shown.into_iter().for_each(|one| cluster(one, &titles, &views, &mut text));
-    list(
-        "Findings in other files",
-        by_cause(plan.findings.iter().copied()).iter().map(|fault| item(fault, &views)),
-        &mut text,
-    );
+    shown.into_iter().for_each(|one| cluster(one, &titles, items(&one.findings.reported), &mut text));
+    list("Findings in other files", items(&plan.findings).into_iter(), &mut text);
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
     for line in quiet(plan)
         .into_iter()
@@ -44,7 +47,7 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     out.write_all(text.as_bytes())
 }
 
-fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, views: &Views<'_>, out: &mut String) {
+fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, findings: Vec<String>, out: &mut String) {
     let (heading, rollout) = (safe(&heading(cluster, titles)), &cluster.rollout);
     out.push_str(&format!(
         "\n#### {heading}\n\n**Verdict: {}**\n",
@@ -57,11 +60,7 @@ fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, views: &Views<'_>, out: &
     {
         out.push_str(&format!("\n{}\n", block.trim_end()));
     }
-    list(
-        "Findings",
-        by_cause(cluster.findings.reported.iter().copied()).iter().map(|fault| item(fault, views)),
-        out,
-    );
+    list("Findings", findings.into_iter(), out);
     list(
         "Accepted by a comment",
         cluster.findings.accepted.iter().map(|d| bullet(&format!("{}: {}", d.code.id(), d.message))),
@@ -69,8 +68,8 @@ fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, views: &Views<'_>, out: &
     );
     list("Nodes", node_lists(cluster).map(|(title, nodes)| bullet(&format!("{title}: {nodes}"))), out);
     for (title, kinds) in SECTIONS {
-        let all = cluster.nodes.differences.iter().filter(|(difference, _)| kinds.contains(&difference.kind));
-        list(title, all.map(|(one, nodes)| difference(one, &on(nodes, cluster))), out);
+        let all = cluster.nodes.shared_differences(kinds);
+        list(title, all.iter().map(|one| difference(one, &on(&one.nodes, cluster))), out);
     }
     list("Unknown", cluster.unknown.iter().map(|gap| bullet(gap)), out);
 }
@@ -90,14 +89,14 @@ fn advice(mut mark: String, text: &str) -> String {
     out
 }
 
-fn difference(difference: &Difference, on: &str) -> String {
-    let Difference { kind, key, values, why, .. } = difference;
+fn difference(shared: &SharedDifference<'_, '_>, on: &str) -> String {
+    let Difference { kind, key, values, why, .. } = shared.difference;
     let shown = |one| code(&value(key, one, *kind));
     let values = values
         .as_ref()
         .map_or("changed".to_owned(), |Values { old, new }| format!("{} → {}", shown(old), shown(new)));
     let why: String = why.iter().map(|why| format!("  {}", bullet(why))).collect();
-    format!("- {}{}: {values}{}\n{why}", code(&plain(key)), safe(on), safe(&remark(difference)))
+    format!("- {}{}: {values}{}\n{why}", code(&plain(key)), safe(on), safe(&remark(shared)))
 }
 
 fn list(title: &str, items: impl Iterator<Item = String>, out: &mut String) {

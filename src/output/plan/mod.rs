@@ -5,10 +5,12 @@ mod json;
 mod markdown;
 mod text;
 
-use super::count;
+use super::full::sections::{Fault, alike_among};
 use super::key::shown;
+use super::{count, list};
+use crate::members::Members;
 use crate::names::ClusterNames;
-use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
+use crate::plan::{Cluster, Kind, Plan, SharedDifference, Shown, Verdict};
 use engine::cluster::Node;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::{marking, mention};
@@ -29,16 +31,23 @@ const SECTIONS: [(&str, &[Kind]); 4] = [
     ("New defaults", &[Kind::Default]),
 ];
 
+const MUST_RESTART: &str = "Must restart";
+
+/// Further places of one difference are only counted.
+const MOST_PLACES: usize = 1;
+
 fn verdict(verdict: Verdict, is_certain: bool) -> String {
     let words = match verdict {
-        Verdict::Nothing if !is_certain => return "needs review, because not everything is known".to_owned(),
+        Verdict::Nothing if !is_certain => {
+            return "needs review: kraftlint cannot judge this edit".to_owned();
+        }
         Verdict::Nothing => "nothing to do",
         Verdict::NoRestart => "no restart",
         Verdict::RollingRestart => "rolling restart",
         Verdict::StopAll => "stop all nodes",
         Verdict::ManualSteps => "manual steps first",
     };
-    if is_certain { words.to_owned() } else { format!("{words}, but not everything is known") }
+    if is_certain { words.to_owned() } else { format!("{words}, but needs review") }
 }
 
 /// The short names of the clusters in both revisions, by their long ones.
@@ -76,7 +85,7 @@ fn node_lists(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, Stri
     let all = [
         ("Added", &cluster.nodes.added),
         ("Removed", &cluster.nodes.removed),
-        ("Must restart", &cluster.nodes.restarts),
+        (MUST_RESTART, &cluster.nodes.restarts),
     ];
     all.into_iter().filter(|(_, nodes)| !nodes.is_empty()).map(|(title, nodes)| (title, titles(nodes)))
 }
@@ -98,14 +107,14 @@ fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
 }
 
 /// ` (kafka.yaml:12, no restart)`
-fn remark(difference: &Difference) -> String {
-    let Some(place) = &difference.place else {
+fn remark(SharedDifference { difference, places, .. }: &SharedDifference<'_, '_>) -> String {
+    let Some(place) = places.first() else {
         let is_live = difference.kind == Kind::Setting && !difference.needs_restart;
         return if is_live { " (no restart)" } else { "" }.to_owned();
     };
     let start = if place.is_earlier { "was at " } else { "" };
     let end = if difference.needs_restart { "" } else { ", no restart" };
-    format!(" ({start}{place}{end})")
+    format!(" ({start}{}{end})", list(places.iter().map(ToString::to_string), MOST_PLACES))
 }
 
 fn value(key: &str, value: &Shown, kind: Kind) -> String {
@@ -118,23 +127,30 @@ fn value(key: &str, value: &Shown, kind: Kind) -> String {
     }
 }
 
-/// The findings to print, and a sentence that names the others: a brief plan leaves those to the check.
+/// The faults to print, and a sentence that names the others: a brief plan leaves those to the check.
 fn shortened<'r>(
     findings: impl Iterator<Item = &'r Diagnostic>,
+    members: &Members<'_>,
     plan: &Plan<'_>,
-) -> (Vec<&'r Diagnostic>, Option<String>) {
+) -> (Vec<Fault<'r>>, Option<String>) {
+    let faults = alike_among(members, plan.report, findings).into_iter();
     let (printed, named): (Vec<_>, Vec<_>) =
-        findings.partition(|d| !plan.is_brief || d.code.is_about_change());
+        faults.partition(|fault| !plan.is_brief || fault.first.code.is_about_change());
     if named.is_empty() {
         return (printed, None);
     }
 
-    let codes = distinct(named.iter().map(|d| d.code));
+    let codes = distinct(named.iter().map(|fault| fault.first.code));
     let rules = Vec::from_iter(codes.into_iter().map(|code| format!("{} ({})", code.id(), code.meta().name)));
     let number = count(named.len(), "new finding");
-    let has_hints = named.iter().any(|d| d.severity == Severity::Info);
+    let has_hints = named.iter().any(|fault| fault.first.severity == Severity::Info);
     let check = plan.invocation.command(if has_hints { &["check", "--hints"] } else { &["check"] });
     (printed, Some(format!("{number}: {}. For the details, run {check}.", rules.join(", "))))
+}
+
+/// Says where the steps are that a brief plan leaves out.
+fn how_to_see_steps(plan: &Plan<'_>) -> Option<String> {
+    Some(format!("To see the steps, run {}.", plan.command_for_steps.as_ref()?))
 }
 
 /// Says how to accept an edited command that no rule can judge.

@@ -2,17 +2,19 @@
 
 use std::io;
 
-use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, shortened, value, verdict};
+use super::{
+    MUST_RESTART, SECTIONS, Titles, heading, how_to_see_steps, node_lists, on, quiet, remark, shortened,
+    value, verdict,
+};
 use crate::members::Members;
 use crate::names::Names;
 use crate::output::full::Page;
-use crate::output::full::sections::{Fault, alike_among};
 use crate::output::screen::NARROWEST;
 use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tamed};
 use crate::output::wrap::{numbered, width, with_commands, wrap};
 use crate::output::{BOLD, Options, RESET, Views, paint, plain};
-use crate::plan::{Cluster, Difference, Plan, Values, Verdict};
+use crate::plan::{Cluster, Difference, Kind, Plan, SharedDifference, Values, Verdict};
 use engine::diagnostic::{Diagnostic, Severity};
 use reading::hash::HashMap;
 
@@ -57,7 +59,7 @@ impl<'r> Screen<'_, 'r> {
             self.findings(&plan.findings)?;
         }
         self.list("Not compared", &plan.unknown)?;
-        if let Some(text) = quiet(plan) {
+        if let Some(text) = quiet(plan).filter(|_| !self.is_short()) {
             self.gap()?;
             self.lines(0, &text)?;
         }
@@ -66,6 +68,7 @@ impl<'r> Screen<'_, 'r> {
             let title = if shown.is_empty() { "Verdict" } else { "Overall verdict" };
             self.verdict(title, plan.verdict(), plan.is_certain())?;
         }
+        how_to_see_steps(plan).iter().try_for_each(|how| self.advice(how))?;
         for note in &plan.notes {
             self.gap()?;
             self.lines(0, &format!("note: {note}"))?;
@@ -78,26 +81,50 @@ impl<'r> Screen<'_, 'r> {
         Ok(())
     }
 
+    /// Does the plan only say what changes, and leave the steps to another command?
+    fn is_short(&self) -> bool {
+        self.plan.command_for_steps.is_some()
+    }
+
     fn cluster(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
-        for (title, nodes) in node_lists(cluster) {
-            self.lines(2, &format!("{title}: {}", names.shorten(&nodes)))?;
-        }
-        for (title, kinds) in SECTIONS {
-            let all =
-                cluster.nodes.differences.iter().filter(|(difference, _)| kinds.contains(&difference.kind));
-            for (i, (difference, nodes)) in all.enumerate() {
-                if i == 0 {
-                    self.title("", title)?;
-                }
-                self.difference(difference, &names.shorten(&on(nodes, cluster)))?;
-            }
-        }
+        self.changes(cluster, names)?;
         self.findings(&cluster.findings.reported)?;
         let accepted = cluster.findings.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
         self.list("Accepted by a comment", &Vec::from_iter(accepted))?;
         let unknown = cluster.unknown.iter().map(|why| names.shorten(why));
         self.list("Unknown", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
+        if self.is_short() {
+            return cluster
+                .rollout
+                .risk_to_data
+                .iter()
+                .try_for_each(|risk| self.lines(2, &names.shorten(risk)));
+        }
+        self.steps(cluster, names)
+    }
+
+    fn changes(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
+        for (title, nodes) in node_lists(cluster) {
+            // Each difference names its nodes.
+            if title != MUST_RESTART || !self.is_short() {
+                self.lines(2, &format!("{title}: {}", names.shorten(&nodes)))?;
+            }
+        }
+        for (title, kinds) in SECTIONS {
+            let all = cluster.nodes.shared_differences(kinds);
+            // Without their title, new defaults would look like edits.
+            if !all.is_empty() && (!self.is_short() || kinds == [Kind::Default]) {
+                self.title("", title)?;
+            }
+            for one in &all {
+                self.difference(one, &names.shorten(&on(&one.nodes, cluster)))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn steps(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
         for (one, number) in cluster.rollout.instructions.iter().zip(1..) {
             numbered(number, &plain(&names.shorten(one)), self.width - 2)
                 .try_for_each(|line| writeln!(self.out, "  {line}"))?;
@@ -107,9 +134,9 @@ impl<'r> Screen<'_, 'r> {
             .try_for_each(|line| writeln!(self.out, "  {line}"))
     }
 
-    fn difference(&mut self, difference: &Difference, on: &str) -> io::Result<()> {
-        let Difference { kind, key, values, why, .. } = difference;
-        let remark = remark(difference);
+    fn difference(&mut self, shared: &SharedDifference<'_, '_>, on: &str) -> io::Result<()> {
+        let Difference { kind, key, values, why, .. } = shared.difference;
+        let remark = if self.is_short() && values.is_some() { String::new() } else { remark(shared) };
         let Some(Values { old, new }) = values else {
             self.lines(2, &format!("{key}{on}: changed{remark}"))?;
             return why.iter().try_for_each(|why| self.lines(6, why));
@@ -126,8 +153,7 @@ impl<'r> Screen<'_, 'r> {
     }
 
     fn findings(&mut self, findings: &[&'r Diagnostic]) -> io::Result<()> {
-        let (printed, named) = shortened(findings.iter().copied(), self.plan);
-        let faults: Vec<Fault<'_>> = alike_among(self.members, self.plan.report, printed.iter().copied());
+        let (faults, named) = shortened(findings.iter().copied(), self.members, self.plan);
         faults.iter().try_for_each(|fault| self.gap().and_then(|()| self.page.fault(fault, self.out)))?;
         named.map_or(Ok(()), |named| self.gap().and_then(|()| self.advice(&named)))
     }

@@ -25,11 +25,20 @@ pub fn summary(report: &Report) -> String {
     )
 }
 
+/// The same line for people, to whom a fault that several nodes share counts once.
+pub(crate) fn summary_of_faults(report: &Report) -> String {
+    line_with_faults(&Summary::of(report, Depth::Glance, Some(Severity::Info)), report)
+}
+
+fn line_with_faults(summary: &Summary<'_>, report: &Report) -> String {
+    let faults = found(&|severity| summary.faults().filter(|fault| fault.first.severity == severity).count());
+    line(faults, summary, report)
+}
+
 /// That line, and one for each cluster and each gap.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
     let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
-    let faults = found(&|severity| summary.faults().filter(|fault| fault.first.severity == severity).count());
-    let mut lines = vec![line(faults, &summary, report)];
+    let mut lines = vec![line_with_faults(&summary, report)];
     for list in &summary.clusters {
         lines.push(list.headline());
         for row in list.rows.iter().filter(|row| !row.gaps.is_empty()) {

@@ -25,7 +25,7 @@ use reading::source::Span;
 pub use closing::closing;
 pub(crate) use closing::{Run, closing_after, is_about_harm, not_checked};
 pub use line::summary;
-pub(crate) use line::with_verdicts;
+pub(crate) use line::{summary_of_faults, with_verdicts};
 pub(super) use notes::{NOT_CHECKED, Notes};
 pub(super) use overview::Summary;
 pub(super) use totals::used_files;

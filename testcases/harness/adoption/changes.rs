@@ -180,7 +180,7 @@ fn unknown(c: &mut Complaints) {
     let provider = "config.providers=env\nconfig.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider";
     edit_all(&folder, "log.dirs", &format!("num.io.threads=${{env:THREADS}}\n{provider}\nlog.dirs"));
     c.equal("certain", &json!(false), &plan(&folder, &[])["certain"]);
-    c.has(&run::run(&folder, &["changes"]).out, &["but not everything is known", "num.io.threads"]);
+    c.has(&run::run(&folder, &["changes"]).out, &["but needs review", "num.io.threads"]);
 }
 
 fn first_commit(c: &mut Complaints) {

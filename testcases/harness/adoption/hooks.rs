@@ -17,8 +17,10 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("hooks, ignored files supply their values", ignored_files),
     ("hooks, the index of a partial commit counts", partial_commit),
     ("hooks, a finding is printed once", printed_once),
+    ("hooks, a fault of all hosts counts once", counted_once),
     ("hooks, --tracked needs git", without_git),
     ("hooks, a repair is shown and nothing else", repair),
+    ("hooks, a short plan still warns of lost data", risk_to_data),
     ("hooks, what a merge brings is known", merge),
     ("hooks, what a merge breaks is new", harmful_merge),
     ("hooks, a file that is only announced blocks nothing", announced),
@@ -30,7 +32,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 pub(super) const CHECK: usize = 0;
 pub(super) const CHANGES: usize = 1;
 
-fn compose(host: usize) -> String {
+pub(crate) fn compose(host: usize) -> String {
     format!(
         "services:
   kafka:
@@ -174,6 +176,20 @@ fn printed_once(c: &mut Complaints) {
     c.has(&run::run(&folder, &["changes"]).out, &["error[KL101]"]);
 }
 
+fn counted_once(c: &mut Complaints) {
+    let folder = three_hosts("hooks-count");
+    for host in 1..=3 {
+        let misspelt = "      KAFKA_NUM_PARTITONS: 3\n      CLUSTER_ID";
+        edit(&folder.join(format!("vm{host}/compose.yml")), "      CLUSTER_ID", misspelt);
+    }
+    c.has(&run_hook(&folder, CHANGES).out, &["1 new finding"]);
+    let markdown = run::run(&folder, &["changes", "--format", "markdown"]).out;
+    c.equal("items of the plan", &1, &markdown.matches("**KL501**").count());
+    for command in ["--diff", "init"] {
+        c.has(&run::run(&folder, &[command]).err, &["1 warning"]);
+    }
+}
+
 fn without_git(c: &mut Complaints) {
     let folder = empty("hooks-without-git");
     // The folder of the tests may be in a work tree itself.
@@ -195,6 +211,15 @@ fn repair(c: &mut Complaints) {
     c.equal("exit codes", &[0, 0], &exit_codes(&folder));
     c.has(&run_hook(&folder, CHANGES).out, &["[KL975]"]);
     c.equal("pre-commit shows that", &Some(true), &published(CHANGES)["verbose"].as_bool());
+}
+
+fn risk_to_data(c: &mut Complaints) {
+    let folder = empty("hooks-risk");
+    write(&folder, "compose.yml", "services:\n  kafka:\n    image: apache/kafka:3.9.0\n");
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    edit(&folder.join("compose.yml"), "3.9.0", "3.9.1");
+    c.has(&run_hook(&folder, CHANGES).out, &["No persistent disk has the data", "To see the steps"]);
 }
 
 /// Makes one commit on `main` and one on `topic`, and merges `main` without committing.

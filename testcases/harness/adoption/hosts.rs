@@ -16,7 +16,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 const NOTHING: &str = "Verdict: nothing to do\n";
 const NO_RESTART: &str = "Verdict: no restart\n";
 const ROLL: &str = "Verdict: rolling restart\n";
-const NOT_UNDERSTOOD: &str = "Verdict: rolling restart, but not everything is known\n";
+const NOT_UNDERSTOOD: &str = "Verdict: rolling restart, but needs review\n";
 
 fn on_disk(c: &mut Complaints) {
     let mut plan = plans_for("hosts-with-logins", c);
@@ -47,7 +47,7 @@ fn ansible(c: &mut Complaints) {
     plan("main.yml", "0640", "0600", &[ROLL, "tasks/main.yml:5"]);
     plan("main.yml", "'RACK'", "'ZONE'", &["rolling restart", "all/main.yml:6"]);
     plan("node.pem", "first", "second", &[ROLL, "/etc/pki/node.pem"]);
-    plan("vault.yml", "3132", "3536", &["not everything is known", "encrypted variables"]);
+    plan("vault.yml", "3132", "3536", &["needs review", "encrypted variables"]);
     plan("main.yml", "hush-peer", "hush-next", &["KL961"]);
     plan("main.yml", "9092:9093", "9092:9094", &[NO_RESTART, "task ufw"]);
     plan("main.yml", "- ufw:", "- command: java -version\n- ufw:", &[NO_RESTART]);

@@ -6,11 +6,13 @@ use std::path::Path;
 use super::super::cli::{empty, refused};
 use super::super::run::{self, Ran};
 use super::super::{Complaints, Test};
+use super::hooks::{CHANGES, run_hook, three_hosts};
 use super::{SOUND_NODE, commit, edit, git, sound_repository};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("own commands: accept a change", accept),
     ("own commands: accept deletions", deletions),
+    ("own commands: the steps of a harmless commit", steps_after_commit),
     ("own commands: no secrets", secrets),
     ("own commands: take back a commit", take_back),
     ("own commands: baselines", baselines),
@@ -64,6 +66,27 @@ fn deletions(c: &mut Complaints) {
     git(&folder, &["rm", "-r", "a b/shop", "a b/mail"]);
     paste(&folder, &run::run(&folder, &["changes", "a b"]), "--add-ignore");
     c.equal("exit code", &0, &run::run(&folder, &["--since", "HEAD", "a b"]).code);
+}
+
+fn steps_after_commit(c: &mut Complaints) {
+    let folder = three_hosts("own-steps");
+    for host in 1..=3 {
+        edit(
+            &folder.join(format!("vm{host}/compose.yml")),
+            "    network_mode",
+            "    restart: always\n    network_mode",
+        );
+    }
+    let hook = run_hook(&folder, CHANGES);
+    c.has(
+        &hook.out,
+        &["\n  restart: not set -> always\n\nVerdict: rolling restart\nTo see the steps, run:\n"],
+    );
+    c.equal("lines", &6, &hook.out.lines().count());
+
+    // Most people only read the hook's output once the commit is made.
+    commit(&folder);
+    c.has(&paste(&folder, &hook, " changes").out, &["vm1/compose.yml:4 and 2 more", "docker compose up -d"]);
 }
 
 fn secrets(c: &mut Complaints) {

@@ -30,8 +30,8 @@ fn host_by_host(c: &mut Complaints) {
     for host in 1..=3 {
         edit_hosts(&folder, &[host], "3.9.0", "4.0.0");
         c.equal("the next host", &[0, 0], &exit_codes(&folder));
-        let plan = run_hook(&folder, CHANGES).out;
-        c.has(&plan, &["Verdict: rolling restart\n"]);
+        c.has(&run_hook(&folder, CHANGES).out, &["Verdict: rolling restart\n"]);
+        let plan = run::run(&folder, &["changes"]).out;
         c.equal("it is time to finalize", &(host == 3), &plan.contains("finalize"));
         commit(&folder);
         c.equal("another commit meanwhile", &[0, 0], &exit_codes(&folder));
@@ -104,7 +104,7 @@ fn uncertain(c: &mut Complaints) {
     edit_hosts(&folder, &[1, 2, 3], "apache/kafka", "acme/kafka");
     commit(&folder);
     edit_hosts(&folder, &[1, 2, 3], "3.9.0", "3.8.0");
-    c.has(&strict(&folder).out, &["the tag of an image changes", "not everything is known"]);
+    c.has(&strict(&folder).out, &["the tag of an image changes", "needs review"]);
 }
 
 fn init(c: &mut Complaints) {

@@ -22,7 +22,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 
 const NOTHING: &str = "Verdict: nothing to do";
 const REVIEW: &str = "Verdict: needs review";
-const UNCERTAIN: &str = "not everything is known";
+const UNCERTAIN: &str = "needs review";
 
 /// One node with a volume, in a project that is named after its folder.
 fn stack() -> String {
@@ -117,7 +117,7 @@ fn not_in_git(c: &mut Complaints) {
     edit(&folder.join("bus/compose.yml"), "    volumes:", key);
     run::write(&folder, "bus/.env", "HOURS=2\n");
     commit(&folder);
-    c.has(&plan(&folder, &[]), &[REVIEW, UNCERTAIN, "bus/.env and bus/keys/node.jks: not in git"]);
+    c.has(&plan(&folder, &[]), &[REVIEW, "bus/.env and bus/keys/node.jks: not in git"]);
 
     run::write(&folder, "bus/keys/other.jks", "key");
     fs::create_dir(folder.join("deploy")).unwrap();
@@ -140,7 +140,7 @@ fn filtered(c: &mut Complaints) {
     unchanged(&plan(&folder, &[]), c);
 
     run::write(&folder, "bus/keys/node.pem", "unlocked");
-    c.has(&plan(&folder, &[]), &[REVIEW, UNCERTAIN, "git-crypt"]);
+    c.has(&plan(&folder, &[]), &[REVIEW, "git-crypt"]);
     git(&folder, &["add", "--all"]);
     c.lacks(&plan(&folder, &[]), &[NOTHING, UNCERTAIN]);
 }

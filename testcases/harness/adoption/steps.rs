@@ -202,7 +202,7 @@ fn switched_off(c: &mut Complaints) {
         let folder = sides("switched-off", "compose.yml", &project(1), after);
         run::run(&folder, &[&["changes", "--select", "KL1,KL2", option], &SIDES[..]].concat())
     };
-    c.has(&changes(&project(3), "--hints").out, &["not everything is known", "switched off: KL956"]);
+    c.has(&changes(&project(3), "--hints").out, &["needs review", "switched off: KL956"]);
     c.equal("with --strict", &1, &changes(&project(3), "--strict").code);
     c.equal("they have nothing to say", &0, &changes(&tuned(&project(1)), "--strict").code);
 }
@@ -218,6 +218,7 @@ fn compose_commands(c: &mut Complaints) {
         &instructions("kafka.yml", &before, &after),
         &["`docker compose -f kafka.yml up -d --no-deps b13`"],
     );
+    c.has(&instructions("compose.yml", &before, &after), &["in turn", "Update only that node. For "]);
     c.lacks(&instructions("a;b.yml", &before, &after), &["-f a;b"]);
 }
 

@@ -79,7 +79,7 @@ fn source_code(c: &mut Complaints) {
     };
     let ran = plan("shop/cart.py", "2");
     c.equal("exit code", &0, &ran.code);
-    c.has(&ran.out, &["shop/cart.py: not read at HEAD~1", "not everything is known"]);
+    c.has(&ran.out, &["shop/cart.py: not read at HEAD~1", "needs review"]);
 
     refused(&plan("shop/cart.py", "rmtree('/srv/kafka')"), "shop/cart.py", c);
     refused(&plan("deploy/push.py", "2"), "deploy/push.py", c);

@@ -49,8 +49,8 @@ pub use excluded::{Excluded, exclude_within, excludes_something};
 pub use failures::Unreadable;
 pub use filtered::Filtered;
 pub use git::{
-    GitFiles, Lacking, is_in_git, is_sealed, is_unchanged, lacking_in, main_branch_without_head, sparse,
-    untracked_around,
+    GitFiles, Lacking, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in, main_branch_without_head,
+    sparse, untracked_around,
 };
 pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;

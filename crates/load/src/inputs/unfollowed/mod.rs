@@ -80,7 +80,8 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
         let Ok(content) = reader.content(&name) else { continue };
         let lines = search.lines_in(&name, content.bytes(), &tasks);
         let reviews = reviews::find(content.bytes());
-        found.insert(name, SearchedFile { digest: digest(content.bytes()), lines, reviews });
+        let (digest, content) = (digest(content.bytes()), (!lines.is_empty()).then_some(content));
+        found.insert(name, SearchedFile { digest, lines, content, reviews });
     }
     (found, limit.map(|limit| format!("the search for tasks that delete data was not finished: {limit}")))
 }

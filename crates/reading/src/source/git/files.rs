@@ -40,6 +40,11 @@ pub struct GitFiles {
     sealed: Mutex<HashSet<String>>,
 }
 
+/// The hash of the commit that `files` are from. `None` before the first commit.
+pub fn commit_hash(files: &GitFiles) -> Option<&str> {
+    files.revision.commit.as_deref()
+}
+
 impl GitFiles {
     /// The files at `revision` in the work tree that contains `folder`. `disk` has the files that git ignores.
     /// `main...` is the merge base with `main`. Before the first commit, `HEAD` has no files.

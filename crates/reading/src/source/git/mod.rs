@@ -16,7 +16,7 @@ pub mod sparse;
 mod tree;
 mod work_tree;
 
-pub use files::{GitFiles, is_in_git, is_sealed, is_unchanged, lacking_in};
+pub use files::{GitFiles, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in};
 pub use main_branch::main_branch_without_head;
 pub use next_commit::untracked_around;
 pub use tree::Lacking;

@@ -26,32 +26,40 @@ impl Instructions<'_> {
         groups.filter_map(|group| self.line(step.action, group)).collect()
     }
 
-    /// Words the steps once, if each restarts one node with the same command, as on hosts that are set up alike.
+    /// Words the steps as a loop, if each restarts one node.
     pub(super) fn for_each_node(
         &self,
         steps: &[Step<'_>],
         kafka: &KafkaSteps<'_, '_>,
     ) -> Option<Vec<String>> {
-        let restart = |step: &Step<'_>| match (step.action, step.nodes.len()) {
-            (Action::Restart, 1) => self.how(step.action, &step.nodes),
-            _ => None,
-        };
-        let (first, others) = steps.split_first()?;
-        let how = restart(first)?;
-        if others.iter().any(|step| restart(step).as_ref() != Some(&how)) {
-            return None;
-        }
         let waits = kafka.after_each().filter(|waits| !waits.is_empty())?;
+        let update = self.update_of_each(steps)?;
 
         let count = if waits.len() == 1 { "two" } else { "three" };
         let nodes = titles(&Vec::from_iter(steps.iter().flat_map(Step::latest)));
-        let mut lines = Vec::from_iter(self.about_compose(first));
+        let mut lines = Vec::from_iter(steps.iter().find_map(|step| self.about_compose(step)));
         lines.push(format!(
             "Take the next {count} steps for each of these nodes in turn, in this order: {nodes}."
         ));
-        lines.push(format!("Update the node: {how}."));
+        lines.push(update);
         lines.extend(waits);
         Some(lines)
+    }
+
+    /// The step of the loop that restarts a node. Hosts that are set up alike share one command.
+    fn update_of_each(&self, steps: &[Step<'_>]) -> Option<String> {
+        let mut ways = Vec::new();
+        for step in steps {
+            let (Action::Restart, [node]) = (step.action, step.nodes.as_slice()) else { return None };
+            ways.push((node.after?, self.how(step.action, &step.nodes)?));
+        }
+
+        let (_, first) = ways.first()?;
+        if ways.iter().all(|(_, how)| how == first) {
+            return Some(format!("Update the node: {first}."));
+        }
+        let each = ways.iter().map(|(node, how)| format!(" For {}: {how}.", node.title()));
+        Some(format!("Update only that node.{}", String::from_iter(each)))
     }
 
     /// What to know before a command of Compose in this step. Files never show all of its options.
