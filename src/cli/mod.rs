@@ -125,6 +125,11 @@ fn argument_error(text: &str) -> String {
         return "there is no option --exit-zero; to exit with 0 despite findings, use `--fail-on never`"
             .to_owned();
     }
+    for format in ["json", "sarif", "junit", "checkstyle", "markdown", "html"] {
+        if text.contains(&format!("unexpected argument '--{format}'")) {
+            return format!("there is no option --{format}; use `--format {format}`");
+        }
+    }
 
     let mut lines = text.lines().map(str::trim).filter(|l| !l.is_empty());
     let mut out = lines.next().unwrap_or("").trim_start_matches("error: ").to_owned();

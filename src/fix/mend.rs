@@ -10,11 +10,12 @@ use crate::fix::{self, Plan, cure};
 use crate::input::Input;
 use crate::output;
 use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Edit, Fix, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity, layout};
 use engine::effective;
 use engine::fixes::{self, Harm};
+use engine::mention::{marking, mention};
 use engine::report::Report;
-use engine::rules::Health;
+use engine::rules::{Health, join_names};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Filtered, Overlay, Sources, fs};
 
@@ -103,28 +104,59 @@ pub(super) struct Refusal {
     harm: Harm,
     /// The finding that it would bring, in one line.
     brings: Option<String>,
+    /// What to do instead, if it only makes its node differ from others with the same fault in the baseline.
+    together: Option<String>,
 }
 
 impl Refusal {
-    fn new(harm: Harm, before: &Report, after: &Report) -> Refusal {
-        let known = HashSet::from_iter(before.diagnostics.iter().map(|old| &old.message));
+    fn new(harm: Harm, fixed: Option<&Diagnostic>, before: &Mended, after: &Report) -> Refusal {
+        let known = HashSet::from_iter(before.report.diagnostics.iter().map(|old| &old.message));
         let is_it = |new: &&Diagnostic| {
             matches!(harm, Harm::Finding(code) if code == new.code) && !known.contains(&new.message)
         };
         let brings = after.diagnostics.iter().find(is_it).map(|new| output::in_one_line(new, &after.sources));
-        Refusal { harm, brings }
+        let drifts = matches!(harm, Harm::Finding(Code::KL314)) && before.report.suppressed.by_baseline > 0;
+        let together = fixed.filter(|_| drifts).and_then(|finding| fix_together(finding, before));
+        Refusal { harm, brings, together }
     }
 
     /// Takes the fix from `finding`. Its help has the same change, so that says what else is needed.
     pub(super) fn apply_to(&self, finding: &mut Diagnostic) {
         let had_fix = !std::mem::take(&mut finding.fixes).is_empty();
-        if had_fix && let Some(next) = &self.brings {
+        if had_fix && let Some(advice) = &self.together {
+            layout::add_advice(finding, advice.clone());
+        } else if had_fix && let Some(next) = &self.brings {
             layout::add_advice(
                 finding,
                 format!("This change alone is not enough. Before you deploy it, also correct {next}."),
             );
         }
     }
+}
+
+/// Names the other nodes of the cluster that have the setting of `finding` with the same value, and how to fix all.
+fn fix_together(finding: &Diagnostic, run: &Mended) -> Option<String> {
+    let (own, key) = (finding.nodes.first()?, finding.keys.first()?);
+    let nodes = run.model.nodes.iter();
+    let values = HashMap::from_iter(
+        nodes.filter_map(|node| Some((&node.name, node.settings.get(key)?.value.as_str()))),
+    );
+    let value = values.get(own)?;
+
+    let _marking = marking();
+    let members = run.report.clusters.get(finding.cluster?)?.nodes.iter().map(|node| &node.name);
+    let others = Vec::from_iter(
+        members.filter(|name| *name != own && values.get(name) == Some(value)).map(|name| mention(name)),
+    );
+    let is_safe = finding.fixes.iter().any(|fix| fix.safety == Safety::Safe);
+    let unsafe_fixes = if is_safe { "" } else { " --unsafe-fixes" };
+    (!others.is_empty()).then(|| {
+        format!(
+            "The baseline hides the same fault on {}. To fix all nodes together, add --no-baseline --select {} --fix{unsafe_fixes}.",
+            join_names(&others),
+            finding.code.id()
+        )
+    })
 }
 
 struct Mender<'i> {
@@ -268,7 +300,7 @@ impl<'i> Mender<'i> {
         match (harm, findings) {
             (None, _) => self.mended = next,
             (Some(harm), [one]) => {
-                drop(self.refused.insert(*one, Refusal::new(harm, &now.report, &next.report)))
+                drop(self.refused.insert(*one, Refusal::new(harm, fixed.first().copied(), now, &next.report)))
             }
             (Some(_), _) => return false,
         }

@@ -5,9 +5,12 @@ use crate::names::own_name;
 use engine::diagnostic::{Diagnostic, HelpPart, layout};
 use engine::mention::{Mention, renamed};
 use engine::report::Report;
+use reading::sort::distinct;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
+/// With more, the reader could not tell which value replaces which.
+const MOST_VALUES: usize = 2;
 
 /// The pieces of advice in the help of `other` that `first` does not have.
 pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> {
@@ -25,6 +28,28 @@ pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> 
         }
     }
     own
+}
+
+/// The values in the `own` help of another node, if it only repeats a sentence of `first` with these.
+pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String> {
+    let [HelpPart::Text(text)] = own else { return None };
+    layout::advice(first).iter().find_map(|part| match part {
+        HelpPart::Text(model) => differing_values(model, text),
+        _ => None,
+    })
+}
+
+/// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
+fn differing_values(model: &str, text: &str) -> Option<String> {
+    // A command gets a line of its own, from which it is copied.
+    if model.split(' ').count() != text.split(' ').count() || text.contains("un `") {
+        return None;
+    }
+    let differing = text.split(' ').zip(model.split(' ')).filter(|(own, models)| own != models);
+    let values = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
+    let is_value =
+        |word: &&str| word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count() % 2 == 0;
+    ((1..=MOST_VALUES).contains(&values.len()) && values.iter().all(is_value)).then(|| values.join(", "))
 }
 
 /// A part of the help of `d`, without the name of its node.

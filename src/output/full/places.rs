@@ -4,6 +4,7 @@ use std::collections::hash_map::Entry;
 
 use crate::members::Members;
 use engine::diagnostic::{Diagnostic, Label, layout};
+use engine::mention::names_in;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, Span};
 
@@ -48,6 +49,15 @@ impl<'d> Places<'d> {
             return Places { drawn: vec![(primary, true)], agreeing: Vec::new(), notes: groups };
         };
         let (_, agreeing) = groups.remove(0);
+
+        // A further label in the lines of those nodes only names them again.
+        let compared =
+            HashSet::from_iter(agreeing.iter().chain([&evidence]).map(|label| sources.line(label.span)));
+        let repeats = |label: &&Label| {
+            compared.contains(&sources.line(label.span))
+                && names_in(layout::marked(finding, &label.message)).next().is_some()
+        };
+        groups.retain(|(first, same)| !same.iter().chain([first]).all(repeats));
 
         // Several nodes may share a wrong value.
         let is_wrong =

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::plain;
-use super::likeness::own_help;
+use super::super::{all_of, plain};
+use super::likeness::{own_help, own_values};
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
@@ -86,13 +86,19 @@ impl<'r> Fault<'r> {
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
         let mut parts = paragraphs(layout::advice(&self.shown()));
         let mut differing = self.others.iter().filter(|other| other.help != self.first.help);
+        let mut likewise = Vec::new();
         for other in differing.by_ref().take(MOST_HELPS) {
             let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
             let mut own = own_help(self.first, other);
-            if !own.is_empty() {
+            if let Some(values) = own_values(self.first, &own) {
+                likewise.push(format!("{node} ({values})"));
+            } else if !own.is_empty() {
                 own.insert(0, HelpPart::Text(format!("For {node}:")));
                 parts.extend(paragraphs(own));
             }
+        }
+        if !likewise.is_empty() {
+            parts.push(HelpPart::Text(format!("The same goes for {}.", all_of(likewise))));
         }
         if differing.next().is_some() {
             parts.push(HelpPart::Text("`--format json` has the advice for the other nodes.".to_owned()));

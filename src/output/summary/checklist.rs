@@ -121,6 +121,10 @@ impl Writer<'_, '_> {
             let Some((place, supply)) = answer.span.zip(supply(answer)).filter(|_| !only_waits) else {
                 continue;
             };
+            // Only running nodes have the answer, and these do not run yet.
+            if supply.first.is_none() && self.standing.fate() == Some(Fate::Fails) {
+                continue;
+            }
             let gap =
                 self.gaps.behind(self.standing.at, self.problems.names, marked_reason(answer), place, supply);
             self.lacks.push((answer.check, gap));
@@ -247,7 +251,8 @@ impl Writer<'_, '_> {
         if self.depth == Depth::Glance {
             gaps.truncate(MOST_GAPS);
         }
-        (!gaps.is_empty()).then(|| gap_row("some settings or files were not checked".to_owned(), gaps))
+        let files = distinct(gaps.iter().filter_map(|gap| Some(self.gaps.all.get(*gap)?.file().to_owned())));
+        (!gaps.is_empty()).then(|| gap_row(format!("parts of {} were not checked", all_of(files)), gaps))
     }
 
     /// Gives an unknown verdict its cause. A file outside the cluster has a row of its own.

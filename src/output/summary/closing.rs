@@ -1,5 +1,7 @@
 //! The last lines of a run in a terminal: the summary, and what to type next.
 
+use std::cmp::Reverse;
+
 use super::overview::{MOST_CLUSTERS, Summary};
 use super::totals::Counts;
 use super::{Depth, Reader, terminal};
@@ -8,8 +10,8 @@ use crate::output::full::sections::Fault;
 use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
 use crate::output::{BOLD, Options, count};
-use engine::diagnostic::{Diagnostic, Effect, Safety, Severity};
-use engine::report::Report;
+use engine::diagnostic::{Code, Diagnostic, Effect, Safety, Severity};
+use engine::report::{Report, forecast};
 
 const ADD_NODES: &str =
     "To check a cluster too, add the folder with its nodes to the command. --show-files lists what was read.";
@@ -68,7 +70,10 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
 
     let more_hints =
         (!hints.is_empty()).then(|| format!("Add --hints to see {}.", count(hints.len(), "hint")));
-    steps.push(Vec::from_iter(explain(&shown).into_iter().chain(more_hints)).join(" "));
+    steps.push(
+        Vec::from_iter(explain(&shown, rule_behind_verdict(&summary, report)).into_iter().chain(more_hints))
+            .join(" "),
+    );
 
     steps.iter().flat_map(|step| step.lines()).for_each(|line| screen.paragraph(line));
     screen.finish()
@@ -140,6 +145,14 @@ fn fixes(run: Run, safety: Safety, shown: &[&Fault<'_>]) -> Option<String> {
     })
 }
 
-fn explain(shown: &[&Fault<'_>]) -> Option<String> {
-    Some(format!("For details, run `kraftlint explain {}`.", shown.first()?.first.code.id()))
+/// The clusters come worst first.
+fn rule_behind_verdict(summary: &Summary<'_>, report: &Report) -> Option<Code> {
+    forecast(report.clusters.get(summary.clusters.first()?.at)?)?.cause
+}
+
+/// Names the `cause` of the verdict if that was printed, and otherwise the worst finding.
+fn explain(shown: &[&Fault<'_>], cause: Option<Code>) -> Option<String> {
+    let findings = shown.iter().map(|fault| fault.first);
+    let chosen = findings.min_by_key(|finding| (Some(finding.code) != cause, Reverse(finding.severity)))?;
+    Some(format!("For details, run `kraftlint explain {}`.", chosen.code.id()))
 }

@@ -105,6 +105,14 @@ impl Gap {
         self.advice.step()
     }
 
+    /// The file of its first place.
+    pub(super) fn file(&self) -> &str {
+        self.place
+            .rsplit_once(':')
+            .filter(|(_, line)| line.parse::<u32>().is_ok())
+            .map_or(&self.place, |(file, _)| file)
+    }
+
     /// Its places and its cause, in sentences.
     pub(super) fn describe(&self) -> String {
         format!("{}: {}.{}", self.first_place(), self.cause, self.further_places())
@@ -121,6 +129,7 @@ impl Gap {
         Some(match (&self.advice, self.step()) {
             (Advice::Values(Some(_)), _) => "a variable has no value",
             (Advice::Values(None), _) | (_, Some(Step::SetVariables)) => "some variables have no value",
+            (_, Some(Step::AddMissingFile)) => "a file is missing",
             (_, Some(Step::PinChartVersion)) => "the version of the chart is not known",
             (_, Some(Step::FillTemplate | Step::FillText)) => "the settings have placeholders",
             (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "the image is not known",

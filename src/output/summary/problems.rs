@@ -6,7 +6,7 @@ use crate::names::Names;
 use crate::output::{Views, all_of, count, plain};
 use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity, layout};
 use engine::mention::{Mention, renamed};
-use engine::report::{Obstacle, forecast};
+use engine::report::{Fate, Obstacle, Reason, forecast};
 use engine::rules::join_names;
 use reading::hash::HashSet;
 
@@ -108,7 +108,21 @@ impl<'p> Problems<'p> {
     pub(super) fn cause(&mut self) -> Option<String> {
         let code = forecast(self.standing.cluster)?.cause.filter(|_| self.reader.depth == Depth::Glance)?;
         let finding = self.standing.problems().find(|fault| fault.first.code == code)?.first;
-        self.said.insert(code).then(|| format!("{} ({})", self.message(finding), code.id()))
+        let message = self.message(finding);
+        let reason = if self.reader.has_read(finding) { first_clause(&message) } else { &message };
+        self.said.insert(code).then(|| format!("{reason} ({})", code.id()))
+    }
+
+    /// What fails, if the cluster only has too few brokers and the reader has read which settings ask for more.
+    pub(super) fn lack_of_brokers(&mut self) -> Option<String> {
+        let forecast = forecast(self.standing.cluster).filter(|_| self.reader.depth == Depth::Glance)?;
+        let (Fate::Unusable, Some(Code::KL310), Some(Reason::Brief(what))) =
+            (forecast.fate, forecast.cause, &forecast.reason)
+        else {
+            return None;
+        };
+        let finding = self.standing.problems().find(|fault| fault.first.code == Code::KL310)?.first;
+        (self.reader.has_read(finding) && self.said.insert(Code::KL310)).then(|| self.short(what))
     }
 
     pub(super) fn message(&self, finding: &Diagnostic) -> String {
@@ -142,6 +156,25 @@ impl<'p> Problems<'p> {
     }
 }
 
+/// `message` without the details and advice that follow a colon or a semicolon, also in brackets.
+fn first_clause(message: &str) -> &str {
+    let (mut is_quoted, mut bracket) = (false, None);
+    for (at, sign) in message.char_indices() {
+        let (before, rest) = message.split_at(at);
+        match sign {
+            '`' | '"' => is_quoted = !is_quoted,
+            _ if is_quoted => {}
+            '(' => bracket = bracket.or(Some(before)),
+            ')' => bracket = None,
+            _ if rest.starts_with(": ") || rest.starts_with("; ") => {
+                return bracket.unwrap_or(before).trim_end();
+            }
+            _ => {}
+        }
+    }
+    message
+}
+
 fn by_name(lead: &str, findings: &[Marked<'_>]) -> Option<Row> {
     let grade = findings.iter().map(|(grade, _)| *grade).min()?;
     let names = all_of(findings.iter().map(|(_, finding)| name(finding)));
@@ -156,4 +189,19 @@ fn name(finding: &Diagnostic) -> String {
 /// Such an error may be reported in place of those that it causes.
 fn stops_node(finding: &Diagnostic) -> bool {
     finding.severity == Severity::Error && matches!(finding.effect, Effect::RefusesStart | Effect::CannotJoin)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_verdict_has_one_reason() {
+        assert_eq!(
+            first_clause("Compose rejects the file: `a` is a service: indent it"),
+            "Compose rejects the file"
+        );
+        assert_eq!(first_clause("k (id 1) is wrong (on 3.9; pass --kafka-version)"), "k (id 1) is wrong");
+        assert_eq!(first_clause("`a: b` leads to c:9092"), "`a: b` leads to c:9092");
+    }
 }

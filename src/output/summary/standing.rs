@@ -46,7 +46,9 @@ impl<'s> Standing<'s> {
 
     fn grade_of_verdict(&self) -> Grade {
         match self.verdict() {
-            ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => Grade::Error,
+            ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => {
+                self.obstacles().first().map_or(Grade::Error, |worst| Grade::of(worst.severity))
+            }
             ClusterVerdict::AtRisk => Grade::Warning,
             ClusterVerdict::Unknown if self.fate() == Some(Fate::ZooKeeper) => Grade::Skipped,
             ClusterVerdict::Unknown => Grade::Unknown,

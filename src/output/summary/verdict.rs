@@ -5,7 +5,7 @@ use super::standing::Standing;
 use super::totals::Counts;
 use super::{Depth, Grade, Row};
 use crate::output::{Views, all_of, plain};
-use engine::diagnostic::{Code, ProgramOption, Severity, layout};
+use engine::diagnostic::Code;
 use engine::mention::unmarked;
 use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, forecast};
 
@@ -126,8 +126,9 @@ fn forms(forecast: &Forecast, problems: &mut Problems<'_>, views: &Views<'_>) ->
     }
     if !forecast.unchecked.is_empty() {
         let needs = forecast.unchecked.iter().map(|(what, place)| format!("{what} ({})", views.line(*place)));
-        verdict.add_either("; its ", "; their ");
-        verdict.add(&format!("{} were not checked", all_of(needs)));
+        verdict.add("; kraftlint does not check ");
+        verdict.add_either("its ", "their ");
+        verdict.add(&all_of(needs));
     }
     verdict
 }
@@ -146,21 +147,16 @@ fn uses_zookeeper(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
 
 fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
     let mut verdict = Verdict::default();
-    verdict.add(&forecast.outlook());
-    if forecast.fate == Fate::Unusable && may_have_more_brokers(problems.standing) {
-        verdict.add(" unless more brokers run elsewhere");
+    if let Some(lack) = problems.lack_of_brokers() {
+        verdict.add(&format!("should start, but {lack}"));
+        return verdict;
     }
+
+    verdict.add(&forecast.outlook());
     if let Some(Reason::Outcome(why)) = &forecast.reason {
         verdict.add_cause(&plain(&problems.names.shorten(why)));
     } else if let Some(cause) = problems.cause() {
         verdict.add_cause(&cause);
     }
     verdict
-}
-
-/// Is all that speaks against it a warning which assumes that all brokers are in the files?
-fn may_have_more_brokers(standing: &Standing<'_>) -> bool {
-    let mut options = standing.problems().flat_map(|fault| layout::options(fault.first));
-    standing.obstacles().iter().all(|obstacle| obstacle.severity < Severity::Error)
-        && options.any(|option| option == ProgramOption::OneCluster)
 }

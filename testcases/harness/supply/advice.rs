@@ -258,6 +258,13 @@ fn of_other_files() -> Vec<Way> {
                 |_| &["-f", "compose.yml", "-f", "compose.site1.yml"],
             )
         },
+        way("Add the missing file", with_missing_file, |at| {
+            fs::rename(at.join("more/b7.properties"), at.join("b7.properties")).unwrap();
+            &[]
+        }),
+        way("If another compose file has it", with_image_elsewhere, |_| {
+            &["-f", "compose.yml", "-f", "more/images.yml"]
+        }),
         way("together with the Kafka resource", with_lone_pools, |_| &[]),
         way("add a [[project]] with `files` and `env_files`", with_env_file, |at| {
             configured(at, "[[project]]\nfiles = [\"compose.yml\"]\nenv_files = [\"env/elm1.env\"]\n", &[])
@@ -472,6 +479,18 @@ fn without_playbook() -> String {
 
 fn with_lone_pools() -> String {
     form("strimzi").replace("=== kafka.yaml", "=== more/kafka.yaml").replacen("---\n", "=== pools.yaml\n", 1)
+}
+
+fn with_missing_file() -> String {
+    let mount = "  b7:\n    volumes: ['./b7.properties:/mnt/shared/config/server.properties']\n";
+    form("compose").replace("  b7:\n", mount) + "=== more/b7.properties\nnum.partitions=3\n"
+}
+
+fn with_image_elsewhere() -> String {
+    let compose = form("compose");
+    let image = compose.lines().find(|line| line.contains("image: apache/kafka")).unwrap();
+    let services = SERVICES.map(|name| format!("  {name}:\n{image}\n")).concat();
+    format!("{}=== more/images.yml\nservices:\n{services}", compose.replace(&format!("{image}\n"), ""))
 }
 
 fn with_env_file() -> String {

@@ -10,7 +10,7 @@ pub(crate) use crate::base::diagnostic::{
 };
 pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes, size};
 pub(crate) use crate::base::finding::task::{Apply, Task, Tools};
-pub(crate) use crate::base::finding::{Advice, Damage, Finding, Sink};
+pub(crate) use crate::base::finding::{Advice, Caution, Damage, Finding, Sink};
 pub(crate) use knowledge::image::reference::Reference;
 pub(crate) use knowledge::image::{Facts, Family};
 pub(crate) use knowledge::kafka::catalog::{self, Scope};

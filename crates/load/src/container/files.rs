@@ -39,8 +39,11 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                             reason: reason.clone(),
                         });
                     }
-                    file.incomplete =
-                        Some(gap(mount.target.span(), format!("{source} could not be read: {reason}")));
+                    let why = match reason {
+                        ReadError::Missing => format!("it mounts {source}, which does not exist"),
+                        _ => format!("{source} could not be read: {reason}"),
+                    };
+                    file.incomplete = Some(gap(mount.target.span(), why));
                 }
             }
         }

@@ -273,11 +273,7 @@ fn by_entrypoint(
         let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
         edited::mark_rewritten(reader, node, gap(span, "its command may override the environment"));
     } else if let Some(place) = vendor_scripts::replaced(container, run) {
-        edited::mark_rewritten(
-            reader,
-            node,
-            gap(place, "this changes the image's start script, which makes the settings"),
-        );
+        edited::mark_rewritten(reader, node, gap(place, "this changes the image's start script"));
     }
     if vendor_scripts::are_patched_for_kraft(container, run, node, environment) {
         model::container_files::mark_known_patch(node);

@@ -6,58 +6,93 @@ use knowledge::image::variable::without_prefix;
 use knowledge::kafka::data_keys::{Stake, stake};
 use model::storage::dirs::dirs;
 
-pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
+const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
     the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
+pub(crate) const KEEP_VOTERS: Caution = Caution::procedure(
+    "If the cluster has data, changing its voters can erase it",
+    Some(Code::KL116),
+    OLD_VOTERS_STAY,
+);
+/// For a help that has the line to write.
+pub(crate) const NO_FIX_FOR_VOTERS: Caution = Caution::procedure(
+    "There is no automatic fix, because changing the voters can erase existing data",
+    Some(Code::KL116),
+    OLD_VOTERS_STAY,
+);
 const KEEP_IDS_AND_VOTERS: &str = "If the cluster has data, keep the ids and voters that it has run with \
     (`kraftlint explain KL116` says why).";
-pub(crate) const COPY_DATA: &str = "If the node has data, first stop it (without removing it) and copy the data to the new place, unless that has data too.";
+pub(crate) const COPY_DATA: Caution = Caution::procedure(
+    "If the node has data, this change can lose it",
+    None,
+    "If the node has data, first stop it (without removing it) and copy the data to the new place, unless that has data too.",
+);
 const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data there, unless that place has data too.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
 pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id that is in its meta.properties.";
 const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
-const SHARED_NODE_ID: &str = "A node that was added to a running cluster can take over the id and empty replicated topics. \
-    Stop the newer node now, before any broker restarts, unless it already serves or the majority needs its vote. \
-    `kraftlint explain KL975` says whose data to move aside.";
-pub(crate) const OTHER_CLUSTER_ID: &str = "If the cluster has data, use the cluster.id in the meta.properties of the nodes that serve it. \
-    A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that without losing messages.";
-pub(crate) const OLD_FIRST_VOTERS: &str = "A formatted directory keeps the old voters. If the quorum has never had a leader, \
-    move all directories aside; `kraftlint explain KL975` shows how to do that without losing messages.";
+pub(crate) const SHARED_NODE_ID: Caution = Caution::procedure(
+    "If the cluster already runs, a restart can empty its topics",
+    Some(Code::KL101),
+    "A node that was added to a running cluster can take over the id and empty replicated topics. \
+     Stop the newer node now, before any broker restarts, unless it already serves or the majority needs its vote. \
+     `kraftlint explain KL975` says whose data to move aside.",
+);
+/// The same for a change that brings the second node, which then has not run with that id.
+pub(crate) const NEW_SHARED_NODE_ID: &str =
+    "Correct this before you apply the change: a second node with the id can empty replicated topics.";
+pub(crate) const OTHER_CLUSTER_ID: Caution = Caution::procedure(
+    "If the cluster has data, reformatting can lose messages",
+    Some(Code::KL130),
+    "If the cluster has data, use the cluster.id in the meta.properties of the nodes that serve it. \
+     A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that without losing messages.",
+);
+pub(crate) const OLD_FIRST_VOTERS: Caution = Caution::procedure(
+    "A formatted directory keeps the old voters, and emptying it can lose messages",
+    Some(Code::KL126),
+    "A formatted directory keeps the old voters. If the quorum has never had a leader, \
+     move all directories aside; `kraftlint explain KL975` shows how to do that without losing messages.",
+);
 const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
-const SAVE_TOPICS: &str = "If nodes have data, do not start or restart one yet: quorums cannot be merged, and one can erase \
-    the topics of another. `kraftlint explain KL975` shows how to save the topics, and whose directories to move aside.";
+const SAVE_TOPICS: Caution = Caution::procedure(
+    "If nodes have data, starting or restarting one can erase the topics of another",
+    Some(Code::KL975),
+    "If nodes have data, do not start or restart one yet: quorums cannot be merged, and one can erase \
+     the topics of another. `kraftlint explain KL975` shows how to save the topics, and whose directories to move aside.",
+);
 pub(crate) const CHECK_RETENTION: &str = "If the cluster has data, check the value first: once it takes \
     effect, Kafka may permanently delete older messages.";
 
 /// The precaution on the page of its rule. If only some need one, their check adds it.
-pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<&'static str> {
+pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<Caution> {
     let uses_zookeeper =
         || finding.nodes.iter().filter_map(|at| model.node(*at)).any(|node| !node.is_kraft());
     let is_about_node = !finding.nodes.is_empty();
     Some(match finding.code.meta().precaution {
         Precaution::SharedNodeId if !uses_zookeeper() => SHARED_NODE_ID,
-        Precaution::SharedNodeId | Precaution::KeepNodeId => KEEP_NODE_ID,
+        Precaution::SharedNodeId | Precaution::KeepNodeId => KEEP_NODE_ID.into(),
         Precaution::KeepVoters => KEEP_VOTERS,
-        Precaution::KeepIdsAndVoters => KEEP_IDS_AND_VOTERS,
-        Precaution::KeepQuorum => KEEP_QUORUM,
-        Precaution::KeepClusterId => KEEP_CLUSTER_ID,
+        Precaution::KeepIdsAndVoters => KEEP_IDS_AND_VOTERS.into(),
+        Precaution::KeepQuorum => KEEP_QUORUM.into(),
+        Precaution::KeepClusterId => KEEP_CLUSTER_ID.into(),
         Precaution::SaveTopics => SAVE_TOPICS,
         Precaution::LeaveToOwner => {
             "If the shared directory has data, keep it for the node whose id is in its meta.properties."
+                .into()
         }
         Precaution::CopyData => COPY_DATA,
-        Precaution::MayMove if is_about_node => MAY_MOVE,
-        Precaution::Reassign => "Before you drop a directory that has data, reassign its partitions.",
+        Precaution::MayMove if is_about_node => MAY_MOVE.into(),
+        Precaution::Reassign => "Before you drop a directory that has data, reassign its partitions.".into(),
         Precaution::CheckSegments => {
-            "If the broker has data, check the limit first: smaller segments are deleted sooner."
+            "If the broker has data, check the limit first: smaller segments are deleted sooner.".into()
         }
         Precaution::CheckFile if is_about_node => {
-            "If the node has data, first check the ids, log.dirs and retention in the file."
+            "If the node has data, first check the ids, log.dirs and retention in the file.".into()
         }
-        Precaution::Migrate => MIGRATE,
+        Precaution::Migrate => MIGRATE.into(),
         Precaution::ByKeyUnlessHint if finding.severity == Severity::Info => return None,
         Precaution::ByKey | Precaution::ByKeyUnlessHint => by_key(finding)?,
         Precaution::IfRetention if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => {
-            CHECK_RETENTION
+            CHECK_RETENTION.into()
         }
         Precaution::None | Precaution::MayMove | Precaution::CheckFile | Precaution::IfRetention => {
             return None;
@@ -76,22 +111,22 @@ pub(crate) fn already_formatted(nodes: &[&Node], what: &str) -> Option<String> {
         .then(|| format!("{} {are} already formatted with {what}.", join_nodes(nodes.iter().map(with_dirs))))
 }
 
-fn by_key(finding: &Finding) -> Option<&'static str> {
+fn by_key(finding: &Finding) -> Option<Caution> {
     if finding.client.is_some() {
         return None;
     }
     match finding.keys.iter().filter_map(|key| stake_of(key)).min()? {
-        Stake::Directory => Some(MAY_MOVE),
-        Stake::Retention => Some(CHECK_RETENTION),
-        Stake::Identity => Some(KEEP_NODE_ID),
+        Stake::Directory => Some(MAY_MOVE.into()),
+        Stake::Retention => Some(CHECK_RETENTION.into()),
+        Stake::Identity => Some(KEEP_NODE_ID.into()),
         Stake::Voters => Some(KEEP_VOTERS),
         Stake::Election => None,
     }
 }
 
 /// Does this precaution ask the user to stop the node?
-pub(crate) fn stops_node(precaution: &str) -> bool {
-    [COPY_DATA, MAY_MOVE].contains(&precaution)
+pub(crate) fn stops_node(precaution: &Caution) -> bool {
+    [COPY_DATA, MAY_MOVE.into()].contains(precaution)
 }
 
 /// What a key decides, which may be misspelt or a variable.

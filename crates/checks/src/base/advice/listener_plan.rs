@@ -145,6 +145,13 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
             return Some(());
         };
 
+        self.add_for_host(name, published, &old.host, old.port)
+    }
+
+    /// Lets the `published` port of the listener `name` lead to a new one, which advertises `host` and `host_port`.
+    /// `None` if that would need settings of its own.
+    fn add_for_host(&mut self, name: &str, published: &'m Port, host: &str, host_port: u16) -> Option<()> {
+        let own = self.opened.iter().find(|entry| entry.name == name)?.port;
         let is_plain = self.node.protocol_of(name).unwrap_or(name) == "PLAINTEXT";
         if !is_plain || published.target.start != own {
             return None;
@@ -154,7 +161,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let new = names.find(|new| self.opened.iter().all(|entry| entry.name != *new))?;
         let port = self.free_port(29092);
         self.opened.push(Entry::new(new, "", port));
-        self.advertised.as_mut()?.push(Entry::new(new, &old.host, old.port));
+        self.advertised.as_mut()?.push(Entry::new(new, host, host_port));
         self.protocols.push((new.to_owned(), "PLAINTEXT"));
         self.moved = Some((published, port));
         Some(())
@@ -200,6 +207,27 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
             all.sketch(MAP, value)
         }
     }
+}
+
+/// Gives programs on the host a second listener beside `name`, at the `published` port; if possible as lines to paste.
+pub(crate) fn second_listener<'m>(
+    cx: &Context<'m>,
+    node: &'m Node,
+    name: &str,
+    published: &'m Port,
+    port: u16,
+) -> Advice {
+    let text = format!(
+        "Add a second listener for them that advertises localhost:{port}, and publish that one instead."
+    );
+    let Some(mut plan) = ListenerPlan::of(cx, node) else { return text.into() };
+    if plan.add_for_host(name, published, "localhost", port).is_none() {
+        return text.into();
+    }
+
+    let mut all = Assignments::of(node);
+    plan.assign(&mut all);
+    Advice::from("Give them a second listener.").then(all.advice())
 }
 
 /// The port in the container to which `host:port` leads.

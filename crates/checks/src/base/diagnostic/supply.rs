@@ -22,8 +22,10 @@ pub enum Step {
     AddNodes,
     /// Add the script that formats the disks.
     AddFormatScript,
-    /// The same, for files that agree on a `cluster.id` which Kafka does not read.
+    /// The same, if the files show some id: a `cluster.id` which Kafka does not read, or that of other nodes.
     AddFormatScriptForId,
+    /// Add a file that a container needs.
+    AddMissingFile,
     /// Use one cluster id, which a pasted text need not show.
     FormatAlike,
     /// Replace the placeholders in a pasted text.
@@ -96,6 +98,7 @@ impl Step {
             Step::PinChartVersion => {
                 "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder."
             }
+            Step::AddMissingFile => "Add the missing file, or correct its path.",
             Step::FormatAlike => "Format every node with the same id.",
             Step::FillText => "Replace each placeholder with a real value.",
             Step::ExcludeFile => "If no node uses the file, leave it out with --exclude.",

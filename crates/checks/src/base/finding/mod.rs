@@ -4,6 +4,7 @@ pub(crate) mod advice;
 pub(crate) mod alike;
 mod blame;
 mod caller;
+mod caution;
 mod correction;
 mod damage;
 mod message;
@@ -22,6 +23,7 @@ use crate::base::diagnostic::{
 pub(crate) use advice::Advice;
 pub(crate) use blame::Blame;
 pub(crate) use caller::Caller;
+pub(crate) use caution::Caution;
 pub(crate) use correction::{Correction, Meant};
 pub(crate) use damage::Damage;
 use knowledge::kafka::placeholder;
@@ -75,7 +77,7 @@ pub(crate) struct Finding {
     /// Why it matters, then what to do.
     pub(crate) advice: Vec<Advice>,
     /// What to do first if there is data. `None` leaves that to `existing_data`.
-    pub(crate) precaution: Option<&'static str>,
+    pub(crate) precaution: Option<Caution>,
     pub(crate) primary: Label,
     pub(crate) related: Vec<Label>,
     /// Those of them that only show how a value comes about.
@@ -265,8 +267,8 @@ impl Finding {
     }
 
     /// Ends the help with what to do first if there is data, in place of the rule's usual precaution.
-    pub(crate) fn precaution(mut self, precaution: &'static str) -> Finding {
-        self.precaution = Some(precaution);
+    pub(crate) fn precaution(mut self, precaution: impl Into<Caution>) -> Finding {
+        self.precaution = Some(precaution.into());
         self
     }
 

@@ -4,6 +4,7 @@
 
 use super::form::Form;
 use crate::base::diagnostic::supply::{NodeFiles, Step};
+use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
 use model::{Lack, is_finished};
 use reading::compose::Problem;
@@ -19,6 +20,9 @@ pub(crate) const META_FILE: Supply = Supply { first: None, last_resort: Some(Nod
 pub(crate) const ALL_NODES: Supply = Step::AddNodes.or_copy(NodeFiles::All);
 pub(crate) const FORMAT_SCRIPT: Supply = Step::AddFormatScript.or_copy(NodeFiles::Meta);
 pub(crate) const FORMAT_SCRIPT_FOR_ID: Supply = Step::AddFormatScriptForId.or_copy(NodeFiles::Meta);
+pub(crate) const MISSING_FILE: Supply = Step::AddMissingFile.or_copy(NodeFiles::All);
+const MISSING_IMAGE: Supply =
+    or_finished_file("Add `image`. If another compose file has it, name both files with -f.");
 pub(crate) const VARIABLES: Supply = Step::SetVariables.alone();
 pub(crate) const CHART_VERSION: Supply = Step::PinChartVersion.or_copy(NodeFiles::All);
 pub(crate) const UNUSED_FILE: Supply = Step::ExcludeFile.or_copy(NodeFiles::All);
@@ -71,9 +75,40 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> Supply {
         Some(_) if node.settings.get("process.roles").is_some() => {
             Step::DescribeImage.or_copy(NodeFiles::All)
         }
+        _ if missing_mount(cx, node).is_some() => MISSING_FILE,
+        _ if lacks_image(cx, node) && Form::of(cx, node) == Form::Compose => MISSING_IMAGE,
         _ if lacks_dockerfile(cx, node) => DOCKERFILE,
         _ => at(cx, node.anchor, finished_file(cx, node)),
     }
+}
+
+/// The reason and the place, if a node starts with a mounted script or property file that does not exist.
+pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<(String, Span)> {
+    let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
+    process.mounts.iter().find_map(|mount| {
+        let MountSource::Bind(written, Some(source)) = &mount.source else { return None };
+        let absent = cx.model.paths.absent.get(source)?;
+        // Those files are only missing here, so a copy from the running node is the way to see them.
+        let is_elsewhere = absent.written || absent.is_outside;
+        (!is_elsewhere && is_needed_at_start(node, process, mount))
+            .then(|| (format!("{node} mounts {source}, which does not exist"), written.span()))
+    })
+}
+
+fn is_needed_at_start(node: &Node, process: &Process, mount: &Mount) -> bool {
+    let target = mount.target.as_str();
+    let names_target = |command: &Command| command.texts().any(|word| word == target);
+    node.incomplete.as_ref().is_some_and(|gap| gap.span == mount.target.span())
+        || target.ends_with(".sh")
+            && (target.starts_with("/docker-entrypoint")
+                || process.actions().commands.iter().any(names_target))
+}
+
+/// Has a container neither `image` nor `build`? A pasted text may just not show it.
+pub(crate) fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
+    !operator_chooses_image(node)
+        && !cx.is_picked(node.anchor.file)
+        && cx.process_of(node).is_some_and(|process| process.image.is_none() && process.build.is_none())
 }
 
 fn lacks_dockerfile(cx: &Context<'_>, node: &Node) -> bool {

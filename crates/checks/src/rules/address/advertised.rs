@@ -4,6 +4,7 @@
 
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, only_inner_published, publish_fix};
+use crate::base::advice::listener_plan::second_listener;
 use crate::base::english::own_address;
 use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{Projects, in_one_project};
@@ -510,10 +511,9 @@ impl<'m> Look<'_, 'm> {
         );
         let is_only_service = self.is_only_service(node, host);
         let advice = if is_named || is_only_service {
-            format!("Advertise localhost:{port} for them.")
+            format!("Advertise localhost:{port} for them.").into()
         } else {
-            "Add a second listener for them that advertises localhost, and publish its port instead."
-                .to_owned()
+            second_listener(self.cx, node, listener.name, published, port)
         };
 
         let finding = Finding::at(Code::KL227, listener.host, message)

@@ -2,6 +2,7 @@
 //! does not help here.
 
 use super::sent_astray::Callers;
+use crate::base::advice::listener_plan::second_listener;
 use crate::base::prelude::*;
 use model::links::is_forwarded;
 use model::port_variables::to_broker;
@@ -34,10 +35,7 @@ pub(super) fn judge<'m>(
         .label("clients are sent here")
         .related_text(&published.text, "published for the host")
         .help("Only their first connection works.")
-        .advise(format!(
-            "Add a second listener for them that advertises localhost:{port}, and publish that one \
-             instead."
-        ));
+        .advise(second_listener(cx, node, listener.name, published, port));
     Some(match callers.on_host(port) {
         Some(caller) => {
             finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))

@@ -11,9 +11,12 @@ use model::InterBroker;
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
 /// Otherwise they stop: "Should not have ZK migrations enabled on a cluster that was created in KRaft mode".
-const FORMAT_AGAIN: &str = "If the controllers first ran without it, they refuse it now: empty their \
-    directories and format them again with the brokers' cluster id. Never do that once they hold topics, \
-    migrated or their own.";
+const FORMAT_AGAIN: Caution = Caution::procedure(
+    "Controllers that have run without it must be formatted again, which erases any topics",
+    Some(Code::KL850),
+    "If the controllers first ran without it, they refuse it now: empty their directories and format them again \
+     with the brokers' cluster id. Never do that once they hold topics, migrated or their own.",
+);
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let migrating = VersionSet::between((3, 4, 0), (4, 0, 0));

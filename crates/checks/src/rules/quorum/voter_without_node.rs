@@ -72,8 +72,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         true => (
             "Without a majority of the voters no leader is elected, and no broker can register.",
             "If these controllers are configured elsewhere, check their files too; if not, add them or \
-             remove their entries on every node. If the cluster has data, first read `kraftlint explain \
-             KL116`: a change of voters can erase it.",
+             remove their entries on every node. If the cluster has data, changing its voters can erase it: \
+             first read `kraftlint explain KL116`.",
         ),
         false => (
             "The quorum works without it, but tolerates fewer failures.",

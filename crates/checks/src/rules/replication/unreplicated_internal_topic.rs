@@ -9,8 +9,7 @@ use crate::base::prelude::*;
 const TOPICS: [(&str, &str); 2] = [
     (
         "offsets.topic.replication.factor",
-        "Each consumer group's offsets are on one broker only. The group stops while that broker is down, \
-         and loses its position if the disk fails.",
+        "If a broker is down, some consumer groups stop; if its disk fails, they lose their offsets.",
     ),
     (
         "transaction.state.log.replication.factor",
@@ -67,10 +66,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         .label(by(setting))
         .help(effect.to_string())
         .advise(raised(first).advice_after("On every broker,"))
-        .advise(Tools::of(cx, first).run_after(
-            "If the cluster has already created its internal topics,",
-            Task::SetReplicas(factor.cast_signed()),
-        ))
+        .precaution(reassignment(cx, first, factor))
         .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
     if is_for_transactions && !cx.is_production(cx.cluster) && transactions::user(cx).is_none() {
@@ -83,4 +79,10 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         finding = finding.node(node).related_value(setting.place(), format!("{} on {node}", by(setting)));
     }
     out.push(finding);
+}
+
+fn reassignment(cx: &Context<'_>, broker: &Node, factor: u64) -> Caution {
+    let lead = "If the cluster has already created its internal topics,";
+    let steps = Tools::of(cx, broker).run_after(lead, Task::SetReplicas(factor.cast_signed()));
+    Caution::Procedure { stake: "If the internal topics exist, they keep one replica", page: None, steps }
 }

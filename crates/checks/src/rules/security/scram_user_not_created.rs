@@ -43,7 +43,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .label("the users are in the cluster's metadata")
             .related(place, "formats the directory without --add-scram")
             .help("The nodes cannot log in to each other.")
-            .advise(create_user(&Tools::of_cluster(cx, call.node), mechanism, user.as_deref()))
+            .advise(format_with_user(mechanism, user.as_deref()))
+            .precaution(create_user(cx, call.node, mechanism, user.as_deref()))
             .node(call.node)
             .key(by.key());
         out.push(finding);
@@ -94,7 +95,8 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
         .label(format!("formats {controller} without the user"))
         .related(*created.first()?, "has no effect on a broker")
         .help("Only the format commands of the controllers create users, so the brokers cannot log in to each other.")
-        .advise(create_user(&Tools::of_cluster(cx, call.node), mechanism, Some(&user)))
+        .advise(format_with_user(mechanism, Some(&user)))
+        .precaution(create_user(cx, call.node, mechanism, Some(&user)))
         .harm(Harm::NoReplication);
     Some(finding.node(controller).key(by?.key()))
 }
@@ -119,7 +121,7 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
     }
 
     let (user, node) = (login.user.as_str(), call.node.title());
-    let (message, command, label, advice) =
+    let (message, command, label, advice, precaution) =
         match scram_users::difference(cx, user, mechanism, login.password.as_deref()) {
             Some((command, difference)) => {
                 let (fault, advice) = difference.words(mechanism);
@@ -127,7 +129,8 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
                     format!("{node} logs in to other nodes as `{user}`, but that user is created {fault}"),
                     command,
                     "creates the user",
-                    Advice::from(advice.to_owned()),
+                    advice.to_owned(),
+                    Caution::NONE,
                 )
             }
             // A file that is no script may create it, too.
@@ -142,24 +145,31 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
                 ),
                 format.span,
                 "only creates other users",
-                create_user(&Tools::of_cluster(cx, call.node), mechanism, Some(user)),
+                format_with_user(mechanism, Some(user)),
+                create_user(cx, call.node, mechanism, Some(user)),
             ),
         };
     let finding = Finding::at(Code::KL710, login.place, message)
         .label("the login of the node")
         .related(command, label)
         .help("The nodes cannot log in to each other at the first start.")
-        .advise(advice);
+        .advise(advice)
+        .precaution(precaution);
     Some(finding.node(call.node).key(login.key.unwrap_or("sasl.jaas.config")))
 }
 
-fn create_user(tools: &Tools, mechanism: &str, user: Option<&str>) -> Advice {
+fn format_with_user(mechanism: &str, user: Option<&str>) -> String {
+    let name = user.unwrap_or("USER");
+    format!(
+        "For a new cluster, add --add-scram '{mechanism}=[name={name},password=…]' to each format command."
+    )
+}
+
+fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&str>) -> Caution {
     let lead =
         "If the cluster has data, first create the user: while the nodes still have their earlier login,";
-    let name = user.unwrap_or("USER");
-    tools.run_after(lead, scram_users::create(Some(mechanism), user)).then(format!(
-        "For a new cluster, add --add-scram '{mechanism}=[name={name},password=…]' to each format command."
-    ))
+    let steps = Tools::of_cluster(cx, node).run_after(lead, scram_users::create(Some(mechanism), user));
+    Caution::Procedure { stake: "If the cluster has data, reformatting would erase it", page: None, steps }
 }
 
 /// Does the image format the directory, without any users?

@@ -9,7 +9,7 @@ mod matching;
 mod repair;
 mod wrong_file;
 
-use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS, OLD_FIRST_VOTERS};
+use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS, NO_FIX_FOR_VOTERS, OLD_FIRST_VOTERS};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::traits::{Mistake, Precaution};
 use crate::base::finding::Blame;
@@ -98,7 +98,7 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
 
     finding.fixes = Vec::from_iter(repair::fix(repairs));
     let is_undo = repairs.iter().all(|repair| restores_stored_id(repair.outlier));
-    finding.precaution = if is_undo { Some("") } else { precaution(first.outlier, finding) };
+    finding.precaution = if is_undo { Some(Caution::NONE) } else { precaution(first.outlier, finding) };
     finding.summary.get_or_insert_with(|| summary(first.outlier));
     finding.blame = Some(Box::new(Blame {
         causes: repairs.iter().map(|repair| repair.cause()).collect(),
@@ -112,19 +112,19 @@ fn restores_stored_id(outlier: &Outlier<'_>) -> bool {
     outlier.is(Mistake::Id) && !outlier.changes_voters && id_on_disk(outlier.node).is_some()
 }
 
-fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<&'static str> {
+fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<Caution> {
     // That of its page says more.
     if matches!(finding.code.meta().precaution, Precaution::SharedNodeId) {
         return None;
     }
     if outlier.changes_voters {
-        return Some(KEEP_VOTERS);
+        return Some(if finding.fixes.is_empty() { NO_FIX_FOR_VOTERS } else { KEEP_VOTERS });
     }
     if outlier.is(Mistake::Id) {
-        return Some(KEEP_NODE_ID);
+        return Some(KEEP_NODE_ID.into());
     }
     // No outlier changes the list on the disks.
-    finding.precaution.filter(|own| *own != OLD_FIRST_VOTERS)
+    finding.precaution.clone().filter(|own| *own != OLD_FIRST_VOTERS)
 }
 
 fn summary(outlier: &Outlier<'_>) -> String {

@@ -81,12 +81,10 @@ impl<'m> Repair<'m> {
         let Outlier { node, reasons, changes_voters, .. } = self.outlier;
         let reason = reasons.join(". ");
         let on_node = if names_node && !self.is_shared { format!(" on {node},") } else { String::new() };
-        let lead = match changes_voters {
-            true if self.outlier.is(Mistake::Id) => {
-                format!("{reason}. The voter list is made of the ids, and needs no edit:{on_node} just")
-            }
-            true => format!("{reason}. If the cluster is new, or runs with these voters,{on_node}"),
-            false => format!("{reason}, so{on_node}"),
+        let lead = if *changes_voters && self.outlier.is(Mistake::Id) {
+            format!("{reason}. The voter list is made of the ids, and needs no edit:{on_node} just")
+        } else {
+            format!("{reason}, so{on_node}")
         };
 
         let advice = match &self.action {

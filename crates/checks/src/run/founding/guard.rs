@@ -58,7 +58,9 @@ impl Guard<'_> {
         let port = || Some(format!("port {} on {node}", self.port?));
 
         match (aspect, doubt.subject.as_deref()) {
-            (Aspect::Count, _) if self.counts(node) => Some(format!("the number of copies of {node}")),
+            (Aspect::Count, _) if self.counts(node) => {
+                Some(format!("the replicas of {}", mention(self.cx.model.workload_name(node))))
+            }
             // A key in code is for a client.
             (Aspect::Settings, Some(key)) if doubt.cause != Cause::Code && relies_on(key) => {
                 Some(format!("{key} of {node}"))
@@ -138,7 +140,7 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
             (format!("other names may not lead to {thing}"), RENDER.into())
         }
         Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER.into()),
-        Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
+        Cause::EachMachine => (format!("the number of machines decides {thing}"), supply::FINISHED_FILE),
         Cause::Computed => (
             format!("{thing} is only computed when it starts, so it could not be compared"),
             supply::META_FILE,

@@ -3,6 +3,7 @@
 use super::roster::{Roster, may_be_broker};
 use super::wiring::{State, Wire};
 use crate::base::lookups::{formats, founders};
+use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Reason, Status};
 use crate::base::wording::supply::{self, is_left_to_operator};
@@ -104,6 +105,9 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
             );
         }
     }
+    if let Some((why, place)) = supply::missing_mount(cx, node) {
+        return (why, place, supply::MISSING_FILE);
+    }
     let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (
         "the final server.properties is not in these files".to_owned(),
@@ -130,7 +134,8 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 
 /// What must also be true, and is usually in no file.
 pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
-    let mut conditions = Vec::new();
+    let mut conditions =
+        distinct(roster.nodes.iter().filter_map(|node| assumed_image(roster.cx.model, node)));
     if open(answers, FoundingCheck::ClusterId).is_some() {
         conditions.push("all nodes were formatted with one cluster id");
     }
@@ -220,6 +225,21 @@ fn has_hole(node: &Node, key: &str) -> bool {
     node.settings.get(key).is_some_and(|setting| setting.value.known().is_none())
 }
 
+/// The condition for a node that only lacks a known image, but lists its quorum in the variables of one.
+fn assumed_image(model: &Model, node: &Node) -> Option<&'static str> {
+    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
+    let lists_quorum = [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
+    if !is_only_gap || !lists_quorum || is_finished(model, node) {
+        return None;
+    }
+    match image_facts(node).name()? {
+        "bitnami" => Some("the image works like Bitnami's"),
+        "confluent" => Some("the image works like Confluent's"),
+        "apache" => Some("the image works like apache/kafka"),
+        _ => None,
+    }
+}
+
 fn has_hidden_settings(model: &Model, node: &Node) -> bool {
     let is_built = model.process_of(node).is_some_and(|process| process.build.is_some());
     let is_hidden = |key: &&str| match node.lookup(key) {
@@ -227,6 +247,8 @@ fn has_hidden_settings(model: &Model, node: &Node) -> bool {
         Lookup::Set(setting) => setting.value.known().is_none(),
         // A private image may set variables that its script reads.
         _ if is_built && shows_all_settings(node) => false,
+        // The other one of these two is set.
+        _ if [VOTERS, SERVERS].contains(key) && assumed_image(model, node).is_some() => false,
         _ => !node.is_complete() && !is_finished(model, node),
     };
     let lacks_id = node.id().is_none() && !is_left_to_operator(node, "node.id");

@@ -67,7 +67,7 @@ impl<'m> Transfer<'m> {
             program: program.cloned(),
             advice: layout::advice(&printed).into_iter().map(advice).collect(),
             // The help already has it.
-            precaution: Some(""),
+            precaution: Some(Caution::NONE),
             severity: printed.severity,
             effect: printed.effect,
             refused_by: printed.refused_by,

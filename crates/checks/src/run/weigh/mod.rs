@@ -57,9 +57,6 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         return;
     }
 
-    if matches!(doubt.about, About::AllNodes { .. }) {
-        finding.options.push(ProgramOption::OneCluster);
-    }
     finding.severity = ceiling;
     finding.advice.push(text.clone().into());
 }

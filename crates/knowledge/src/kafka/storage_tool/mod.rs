@@ -477,7 +477,7 @@ impl<'a> Command<'a> {
                 Some(first.word.slice()),
                 "the command sets up a dynamic quorum, but controller.quorum.voters sets up a static one",
                 "For a dynamic quorum, replace controller.quorum.voters with controller.quorum.bootstrap.servers; for a static one, format \
-                 without --standalone and --initial-controllers. If a directory is already formatted and holds no data, empty it first.",
+                 without --standalone and --initial-controllers.",
             )),
             (None, Some(false))
                 if self.is((3, 9, 0)) && controller == Some(true) && self.has(&NO_INITIAL).is_none() =>

@@ -5,7 +5,7 @@ use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
 
-const TEXT: &str = "This assumes that no broker runs elsewhere. To confirm that, list this cluster's files under [[cluster]] in kraftlint.toml, or add --one-cluster if the folder has no other cluster.";
+const TEXT: &str = "If there are more brokers, check their files in the same run.";
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;

@@ -24,7 +24,7 @@ pub(crate) struct Terms {
     /// Where it is if only the image asks for a volume.
     pub(crate) unnamed: &'static str,
     /// How to save it before the change.
-    pub(crate) precaution: &'static str,
+    pub(crate) precaution: Caution,
 }
 
 pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
@@ -43,11 +43,11 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
         loss: "replacing the container",
         volume: "a named volume",
         unnamed: "in an unnamed volume",
-        precaution: if is_removed || is_in_memory { COPY_TOPICS } else { COPY_DATA },
+        precaution: if is_removed || is_in_memory { COPY_TOPICS.into() } else { COPY_DATA },
     };
     match Form::in_revision(model, node) {
         Form::Compose => Terms { loss: "`docker compose down`", ..container },
-        Form::Workflow => Terms { loss: "the end of the job", precaution: "", ..container },
+        Form::Workflow => Terms { loss: "the end of the job", precaution: Caution::NONE, ..container },
         Form::DockerRun | Form::Host | Form::Ansible | Form::CpAnsible => container,
         Form::Manifests
         | Form::Overlay
@@ -58,7 +58,7 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
             loss: "replacing the pod",
             volume: "a claim",
             unnamed: "in the container itself",
-            precaution: COPY_TOPICS,
+            precaution: COPY_TOPICS.into(),
         },
     }
 }

@@ -7,7 +7,6 @@ pub(super) mod saved_output;
 pub(super) mod set_aside;
 mod values;
 
-use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
@@ -79,7 +78,8 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }
-            let why = if gap.span == node.anchor && lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
+            let why =
+                if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
             let exact =
                 placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"));
             let message =
@@ -92,13 +92,6 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
     for ((why, ..), nodes) in implied {
         out.extend(of_nodes(cx, &nodes, |names| may_have_more(&names, why)));
     }
-}
-
-/// A pasted text may just not show it.
-fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
-    !operator_chooses_image(node)
-        && !cx.is_picked(node.anchor.file)
-        && cx.process_of(node).is_some_and(|process| process.image.is_none() && process.build.is_none())
 }
 
 /// The placeholder at `gap`, if it is only a name in brackets. Anything more, such as a default, may be a secret.
@@ -136,7 +129,8 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
             reason: reason @ (ReadError::Outside | ReadError::NotRegular),
         } => (*span, format!("{path} was not read: {reason}")),
         Problem::MissingReference { span, path, what } if !reported.contains(span) => {
-            (*span, format!("the {what} {path} does not exist, so its settings are unknown"))
+            let message = format!("the {what} {path} does not exist, so its settings are unknown");
+            return Some(skipped(*span, message, supply::MISSING_FILE));
         }
         _ => return None,
     };

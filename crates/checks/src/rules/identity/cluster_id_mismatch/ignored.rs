@@ -3,6 +3,7 @@
 //! They change nothing by themselves, but show with which id each node is meant to be formatted.
 
 use super::given::Given;
+use super::likeness::where_ids_differ;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{as_stored, effective, source};
 use crate::rules::identity::missing_cluster_id::variable;
@@ -53,7 +54,7 @@ fn against_id_in_effect(cx: &OneCluster<'_>, all: &[Written<'_>], ids: &[Given<'
         .label(format!("the id of {}", odd.node))
         .related(given.id.span, format!("the id of {other}, from {}", source(given.id)))
         .key("cluster.id")
-        .help(WHY)
+        .help(why(odd, id))
         .advise(where_it_belongs(odd))
         .precaution(KEEP_DATA);
     Some(finding.node(odd.node).node(other))
@@ -80,7 +81,7 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
         .label(format!("the id of {}", odd.node))
         .node(odd.node)
         .key("cluster.id")
-        .help(WHY)
+        .help(why(odd, usual.value.as_str()))
         .advise(where_it_belongs(odd))
         .precaution(KEEP_DATA);
 
@@ -89,6 +90,10 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     }
     let has_majority = right.len() > wrong.len() && !is_ignored_by_image(odd.node);
     Some(finding.fix_if(same_id(usual, &wrong).filter(|_| has_majority)))
+}
+
+fn why(odd: &Written<'_>, usual: &str) -> String {
+    where_ids_differ(odd.value.as_str(), usual).map_or(WHY.to_owned(), |place| format!("{WHY} {place}"))
 }
 
 fn same_id(usual: &Written<'_>, wrong: &[&Written<'_>]) -> Option<Fix> {
@@ -125,8 +130,5 @@ fn where_it_belongs(Written { node, name, .. }: &Written<'_>) -> String {
             variable(node)
         );
     }
-    format!(
-        "Use one id on every node, and pass it to `kafka-storage format` with --cluster-id. Kafka takes it \
-         from there and ignores {name}."
-    )
+    format!("Kafka ignores {name}, so pass the same --cluster-id to `kafka-storage format` on every node.")
 }

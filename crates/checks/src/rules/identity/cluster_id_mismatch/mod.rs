@@ -7,6 +7,7 @@ mod behind_disks;
 mod drawn;
 mod given;
 mod ignored;
+mod likeness;
 pub(super) mod running;
 mod secrets;
 mod values;
@@ -144,6 +145,18 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
             "cluster.id is the same in {all} files, but Kafka takes the id from `kafka-storage format`"
         );
         return Missing::beyond_files(what, node.anchor, supply::FORMAT_SCRIPT_FOR_ID);
+    }
+    if is_plain_file && cx.kraft_nodes().any(|other| effective(other).is_some()) {
+        let without_id = Vec::from_iter(cx.kraft_nodes().filter(|other| effective(other).is_none()));
+        let gets = if without_id.len() == 1 { "gets" } else { "get" };
+        let what = format!(
+            "the files do not show the id that {} {gets} from `kafka-storage format`",
+            join_nodes(without_id)
+        );
+        return Missing::beyond_files(what, node.anchor, supply::FORMAT_SCRIPT_FOR_ID);
+    }
+    if let Some((why, place)) = supply::missing_mount(cx, node) {
+        return Missing::beyond_files(why, place, supply::MISSING_FILE);
     }
 
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");

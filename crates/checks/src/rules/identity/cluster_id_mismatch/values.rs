@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::given::Given;
+use super::likeness::where_ids_differ;
 use crate::base::advice::existing_data::{OTHER_CLUSTER_ID, already_formatted};
 use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
 use crate::base::lookups::outliers::majority::have;
@@ -34,6 +35,9 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let deviating = groups.concat();
 
     let mut finding = finding(&by_id, expected, &deviating)?;
+    if let [one, other] = Vec::from_iter(by_id.keys()).as_slice() {
+        finding.advice.extend(where_ids_differ(one, other).map(Advice::from));
+    }
     let proven = by_id.values().filter(|group| !group.iter().all(Occurrence::is_assumed));
     if proven.count() < 2 {
         finding = finding

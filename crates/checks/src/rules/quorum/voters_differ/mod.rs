@@ -132,7 +132,7 @@ fn with_help(
         }
         Outcome::MissesLeader => {
             let finding = finding.help(
-                "If the elected leader is not in a node's own list, that node shuts down or never registers.",
+                "A node that does not list the leader never joins.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }

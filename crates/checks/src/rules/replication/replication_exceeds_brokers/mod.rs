@@ -271,11 +271,10 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
 /// A cluster counts as usable without transactions or share groups. The broker that a client asks creates the topic.
 fn with_harm(finding: Finding) -> Finding {
     if finding.has_key(OFFSETS) {
-        return finding
-            .harm(Damage::UnusableIfOnAll("consumer groups need more brokers than these files have"));
+        return finding.harm(Damage::UnusableIfOnAll("consumer groups hang without more brokers"));
     }
     if finding.has_key(DEFAULT) {
-        return finding.harm(Damage::UnusableIfOnAll("new topics need more brokers than these files have"));
+        return finding.harm(Damage::UnusableIfOnAll("new topics cannot be created without more brokers"));
     }
     finding
 }

@@ -116,7 +116,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
         .summary(message)
         .label("the higher limit")
         .related_value(accepted.setting.place(), "the lower limit")
-        .help("Producers keep their own limit, and would exceed the lower one with this value.");
+        .help("max.request.size is a setting of producers, so the broker ignores it.");
     // Baselines know the finding by the higher limit, so only the blame moves.
     finding.blame = is_lower_odd.then(|| Box::new(blame_lower(accepted)));
     Some((finding.node(sent.node), sent.bytes))

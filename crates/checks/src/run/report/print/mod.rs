@@ -51,10 +51,11 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
     let former_names = FormerNames::new(cx.model);
     let host_variables = HostVariables::default();
     let clients = Clients::default();
+    let earlier_nodes = help::EarlierNodes::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
         let has_same_help = help::is_same_for_all(cx, &fault);
-        help::complete(cx, &mut fault, has_same_help);
+        help::complete(cx, &mut fault, has_same_help, &earlier_nodes);
 
         let finding = &mut fault.first;
         if finding.blame.is_some() || finding.is_founding() {

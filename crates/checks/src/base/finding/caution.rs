@@ -1,0 +1,45 @@
+//! The end of a help: what to mind if the cluster has data.
+
+use super::advice::Advice;
+use crate::base::diagnostic::Code;
+
+/// A warning about existing data. A plain check cannot know whether there is any, so it only prints one sentence.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Caution {
+    /// The whole step fits into the sentence. It is empty if the advice puts no data at risk.
+    Sentence(&'static str),
+    /// The steps are on a page, and are only printed for a cluster that is known to run.
+    Procedure {
+        /// What may be lost, as a sentence without its full stop.
+        stake: &'static str,
+        /// The rule whose page has the steps, if it is not the finding's own.
+        page: Option<Code>,
+        steps: Advice,
+    },
+}
+
+impl Caution {
+    pub(crate) const NONE: Caution = Caution::Sentence("");
+
+    /// For steps that are the same on every platform.
+    pub(crate) const fn procedure(stake: &'static str, page: Option<Code>, steps: &'static str) -> Caution {
+        Caution::Procedure { stake, page, steps: Advice::Text(std::borrow::Cow::Borrowed(steps)) }
+    }
+
+    /// What the help of a finding of `rule` ends with.
+    pub(crate) fn advice(&self, rule: Code, cluster_runs: bool) -> Advice {
+        match self {
+            Caution::Sentence(sentence) => (*sentence).into(),
+            Caution::Procedure { steps, .. } if cluster_runs => steps.clone(),
+            Caution::Procedure { stake, page, .. } => {
+                format!("{stake}: first read `kraftlint explain {}`.", page.unwrap_or(rule).id()).into()
+            }
+        }
+    }
+}
+
+impl From<&'static str> for Caution {
+    fn from(sentence: &'static str) -> Caution {
+        Caution::Sentence(sentence)
+    }
+}
