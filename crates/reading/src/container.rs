@@ -6,6 +6,9 @@ use crate::text::Text;
 /// Why a file with placeholders is a [`Gap`]. The advice depends on it.
 pub const UNFILLED_TEMPLATE: &str = "kraftlint could not fill in the placeholders of this template";
 
+/// How the reason of a [`Gap`] ends if a mounted file is missing. The advice depends on it.
+pub const DOES_NOT_EXIST: &str = ", which does not exist";
+
 /// Something that kraftlint could not read.
 #[derive(Debug, Clone)]
 pub struct Gap {

@@ -3,7 +3,7 @@
 use crate::members::Members;
 use crate::names::own_name;
 use engine::diagnostic::{Diagnostic, HelpPart, layout};
-use engine::mention::{Mention, renamed};
+use engine::mention::{Mention, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
 
@@ -30,13 +30,37 @@ pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> 
     own
 }
 
-/// The values in the `own` help of another node, if it only repeats a sentence of `first` with these.
+/// The values in the `own` help of another node, if it only repeats advice of `first` with these.
 pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String> {
-    let [HelpPart::Text(text)] = own else { return None };
-    layout::advice(first).iter().find_map(|part| match part {
-        HelpPart::Text(model) => differing_values(model, text),
+    let known = layout::advice(first);
+    match own {
+        [HelpPart::Text(text)] => known.iter().find_map(|part| match part {
+            HelpPart::Text(model) => differing_values(model, text),
+            _ => None,
+        }),
+        // A single line is as short as saying how it differs.
+        [HelpPart::Text(_), HelpPart::Lines(lines)] if lines.len() > 1 => {
+            let text = HelpPart::join(own);
+            known
+                .windows(2)
+                .find_map(|model| replacements(&unmarked(&HelpPart::join(model)), &unmarked(&text)))
+        }
         _ => None,
-    })
+    }
+}
+
+/// `b2 and 9094 in place of b1 and 9093`, if replacing these everywhere in `model` gives `text`.
+fn replacements(model: &str, text: &str) -> Option<String> {
+    let is_in_value = |c: char| c.is_alphanumeric() || "._-".contains(c);
+    if !model.matches(|c| !is_in_value(c)).eq(text.matches(|c| !is_in_value(c))) {
+        return None;
+    }
+
+    let pairs = distinct(model.split(|c| !is_in_value(c)).zip(text.split(|c| !is_in_value(c))));
+    let is_ambiguous = distinct(pairs.iter().map(|(old, _)| old)).len() < pairs.len();
+    let (old, new): (Vec<&str>, Vec<&str>) = pairs.iter().copied().filter(|(old, new)| old != new).unzip();
+    (!is_ambiguous && (1..=MOST_VALUES).contains(&old.len()))
+        .then(|| format!("{} in place of {}", new.join(" and "), old.join(" and ")))
 }
 
 /// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
@@ -101,5 +125,24 @@ impl Members<'_> {
     pub(super) fn without_names(&self, text: &str) -> String {
         let is_member = |name: &str| name.is_empty() || self.names.contains_key(name);
         renamed(text, |one| if is_member(one.name) { Mention::default() } else { one })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plain_replacement_stands_for_lines() {
+        let of_second = replacements("A://b1:9092,B://localhost:19092", "A://b2:9092,B://localhost:29092");
+        assert_eq!(of_second.as_deref(), Some("b2 and 29092 in place of b1 and 19092"));
+        assert_eq!(replacements("A://b1:9092,B://localhost:9092", "A://b2:9092,B://localhost:9094"), None);
+        assert_eq!(replacements("A://b1:9092", "A://b2:9092,B://:9094"), None);
+    }
+
+    #[test]
+    fn only_values_stand_for_a_sentence() {
+        assert_eq!(differing_values("Advertise b1:9092.", "Advertise b2:9093.").as_deref(), Some("b2:9093"));
+        assert_eq!(differing_values("Add port 1.", "Remove port 2."), None);
     }
 }

@@ -50,13 +50,11 @@ impl<'d> Places<'d> {
         };
         let (_, agreeing) = groups.remove(0);
 
-        // A further label in the lines of those nodes only names them again.
-        let compared =
-            HashSet::from_iter(agreeing.iter().chain([&evidence]).map(|label| sources.line(label.span)));
-        let repeats = |label: &&Label| {
-            compared.contains(&sources.line(label.span))
-                && names_in(layout::marked(finding, &label.message)).next().is_some()
-        };
+        // If the line to compare with names its node, a further label in such a line only names it again.
+        let names_node = |label: &Label| names_in(layout::marked(finding, &label.message)).next().is_some();
+        let compared = agreeing.iter().chain([&evidence]).filter(|label| names_node(label));
+        let lines = HashSet::from_iter(compared.map(|label| sources.line(label.span)));
+        let repeats = |label: &&Label| lines.contains(&sources.line(label.span)) && names_node(label);
         groups.retain(|(first, same)| !same.iter().chain([first]).all(repeats));
 
         // Several nodes may share a wrong value.

@@ -122,7 +122,9 @@ impl Writer<'_, '_> {
                 continue;
             };
             // Only running nodes have the answer, and these do not run yet.
-            if supply.first.is_none() && self.standing.fate() == Some(Fate::Fails) {
+            if supply.first.is_none()
+                && matches!(self.standing.fate(), Some(Fate::Fails | Fate::NodesDoNotStart))
+            {
                 continue;
             }
             let gap =
@@ -251,8 +253,8 @@ impl Writer<'_, '_> {
         if self.depth == Depth::Glance {
             gaps.truncate(MOST_GAPS);
         }
-        let files = distinct(gaps.iter().filter_map(|gap| Some(self.gaps.all.get(*gap)?.file().to_owned())));
-        (!gaps.is_empty()).then(|| gap_row(format!("parts of {} were not checked", all_of(files)), gaps))
+        let subjects = distinct(gaps.iter().filter_map(|gap| self.gaps.all.get(*gap)).map(Gap::subject));
+        (!gaps.is_empty()).then(|| gap_row(format!("kraftlint did not check {}", all_of(subjects)), gaps))
     }
 
     /// Gives an unknown verdict its cause. A file outside the cluster has a row of its own.

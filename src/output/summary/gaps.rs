@@ -105,12 +105,15 @@ impl Gap {
         self.advice.step()
     }
 
-    /// The file of its first place.
-    pub(super) fn file(&self) -> &str {
-        self.place
-            .rsplit_once(':')
-            .filter(|(_, line)| line.parse::<u32>().is_ok())
-            .map_or(&self.place, |(file, _)| file)
+    /// What was not checked: `the image`, `parts of compose.yml`.
+    pub(super) fn subject(&self) -> String {
+        if matches!(self.step(), Some(Step::DescribeImage | Step::NameDockerfile)) {
+            return "the image".to_owned();
+        }
+        match self.place.rsplit_once(':') {
+            Some((file, line)) if line.parse::<u32>().is_ok() => format!("parts of {file}"),
+            _ => self.place.clone(),
+        }
     }
 
     /// Its places and its cause, in sentences.

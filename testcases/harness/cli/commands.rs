@@ -78,6 +78,7 @@ fn mistyped(c: &mut Complaints) {
         (&["rule", "KL101"], "`kraftlint explain KL101`"),
         (&["rule"], "`kraftlint rules`"),
         (&["--exit-zero"], "--fail-on never"),
+        (&["--json"], "`--format json`"),
         (&["fix"], "kraftlint --fix"),
         (&["baseline", "craete"], "create"),
         (&["baseline"], "create, update or prune"),

@@ -2,6 +2,7 @@
 
 mod names;
 mod once;
+mod reasons;
 mod scenes;
 
 use std::fmt::Write as _;
@@ -35,6 +36,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials.push(trial("summaries::every format has the same rows", formats));
     trials.extend(once::trials(subjects));
     trials.extend(names::trials());
+    trials.extend(reasons::trials());
     trials
 }
 

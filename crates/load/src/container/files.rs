@@ -13,7 +13,7 @@ use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
 use model::JaasFile;
 use reading::compose::Problem;
-use reading::container::UNFILLED_TEMPLATE;
+use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja::{self, Syntax};
 use reading::properties;
 use reading::source::ReadError;
@@ -40,7 +40,7 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                         });
                     }
                     let why = match reason {
-                        ReadError::Missing => format!("it mounts {source}, which does not exist"),
+                        ReadError::Missing => format!("the container mounts {source}{DOES_NOT_EXIST}"),
                         _ => format!("{source} could not be read: {reason}"),
                     };
                     file.incomplete = Some(gap(mount.target.span(), why));

@@ -221,7 +221,10 @@ pub(crate) fn second_listener<'m>(
         "Add a second listener for them that advertises localhost:{port}, and publish that one instead."
     );
     let Some(mut plan) = ListenerPlan::of(cx, node) else { return text.into() };
-    if plan.add_for_host(name, published, "localhost", port).is_none() {
+    // A listener that advertises the published port needs that port to lead to it.
+    let mut advertised = plan.advertised.iter().flatten();
+    let keeps_working = advertised.any(|entry| entry.name == name && entry.port == published.target.start);
+    if !keeps_working || plan.add_for_host(name, published, "localhost", port).is_none() {
         return text.into();
     }
 

@@ -8,7 +8,7 @@ use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
 use model::{Lack, is_finished};
 use reading::compose::Problem;
-use reading::container::UNFILLED_TEMPLATE;
+use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja;
 
 /// Why a setting is not known.
@@ -75,9 +75,9 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> Supply {
         Some(_) if node.settings.get("process.roles").is_some() => {
             Step::DescribeImage.or_copy(NodeFiles::All)
         }
-        _ if missing_mount(cx, node).is_some() => MISSING_FILE,
         _ if lacks_image(cx, node) && Form::of(cx, node) == Form::Compose => MISSING_IMAGE,
         _ if lacks_dockerfile(cx, node) => DOCKERFILE,
+        _ if missing_mount(cx, node).is_some() => MISSING_FILE,
         _ => at(cx, node.anchor, finished_file(cx, node)),
     }
 }
@@ -85,23 +85,29 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> Supply {
 /// The reason and the place, if a node starts with a mounted script or property file that does not exist.
 pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<(String, Span)> {
     let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
-    process.mounts.iter().find_map(|mount| {
-        let MountSource::Bind(written, Some(source)) = &mount.source else { return None };
-        let absent = cx.model.paths.absent.get(source)?;
-        // Those files are only missing here, so a copy from the running node is the way to see them.
-        let is_elsewhere = absent.written || absent.is_outside;
-        (!is_elsewhere && is_needed_at_start(node, process, mount))
-            .then(|| (format!("{node} mounts {source}, which does not exist"), written.span()))
-    })
+    let of_settings = node.incomplete.as_ref().filter(|gap| gap.why.ends_with(DOES_NOT_EXIST));
+    for mount in &process.mounts {
+        let Some(source) = mount.beside() else { continue };
+        let absent = cx.model.paths.absent.get(source);
+        // Such a file is only missing here, so a copy from the running node is the way to see it.
+        if absent.is_some_and(|absent| absent.written || absent.is_outside) {
+            continue;
+        }
+
+        let place = mount.target.span();
+        if let Some(gap) = of_settings.filter(|gap| gap.span == place) {
+            return Some((gap.why.clone(), place));
+        }
+        if absent.is_some() && is_start_script(process, mount.target.as_str()) {
+            return Some((format!("the container mounts {source}{DOES_NOT_EXIST}"), place));
+        }
+    }
+    None
 }
 
-fn is_needed_at_start(node: &Node, process: &Process, mount: &Mount) -> bool {
-    let target = mount.target.as_str();
-    let names_target = |command: &Command| command.texts().any(|word| word == target);
-    node.incomplete.as_ref().is_some_and(|gap| gap.span == mount.target.span())
-        || target.ends_with(".sh")
-            && (target.starts_with("/docker-entrypoint")
-                || process.actions().commands.iter().any(names_target))
+/// The entrypoints of images run what is in `/docker-entrypoint-initdb.d`.
+fn is_start_script(process: &Process, path: &str) -> bool {
+    path.ends_with(".sh") && (path.starts_with("/docker-entrypoint") || process.actions().mentions(path))
 }
 
 /// Has a container neither `image` nor `build`? A pasted text may just not show it.

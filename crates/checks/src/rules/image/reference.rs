@@ -156,7 +156,7 @@ const LAST_OF_BITNAMI: &str = "4.0.0";
 const LAST_WITH_ZOOKEEPER: &str = "3.9.0";
 
 const MOVE_NODE: &str = "rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
-                         data, the move can lose it: first read `kraftlint explain KL606`.";
+                         data, moving to that image can lose it: first read `kraftlint explain KL606`.";
 
 fn unavailable(
     cx: &Context<'_>,

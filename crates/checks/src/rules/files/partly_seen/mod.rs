@@ -80,11 +80,16 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             }
             let why =
                 if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
-            let exact =
-                placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"));
+            let supply = supply::settings(cx, node);
+            let exact = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
+                Some((why, _)) => Some(why),
+                None => {
+                    placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"))
+                }
+            };
             let message =
                 may_have_more(&mention(cx.model.workload_name(node)), exact.as_deref().unwrap_or(why));
-            out.push(skipped(gap.span, message, supply::settings(cx, node)).node(node).cluster(at));
+            out.push(skipped(gap.span, message, supply).node(node).cluster(at));
         }
     }
 

@@ -6,7 +6,6 @@ use super::given::Given;
 use super::likeness::where_ids_differ;
 use crate::base::advice::existing_data::{OTHER_CLUSTER_ID, already_formatted};
 use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
-use crate::base::lookups::outliers::majority::have;
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
@@ -220,7 +219,7 @@ fn advice(id: &str, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -
     if right.is_empty() || wrong.len() < deviating.len() {
         return format!("Give every node the id {id}.");
     }
-    format!("{}, so give it to {} too.", have(&right, format!("the id {id}")), join_nodes(wrong))
+    format!("Give {} the id {id}.", join_nodes(wrong))
 }
 
 fn fix(id: &str, deviating: &[Occurrence<'_>]) -> Option<Fix> {
