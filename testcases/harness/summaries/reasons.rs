@@ -73,6 +73,7 @@ fn too_few_brokers(c: &mut Complaints) {
 fn private_image(c: &mut Complaints) {
     let private =
         compose(&[]).replace("apache/kafka", "hub.example.com/kafka").replace("KAFKA_", "KAFKA_CFG_");
+    let private = private.replace("CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
     c.has(&said(&[("compose.yml", &private)], &[]), &["should form if the image works like Bitnami's"]);
 
     let without_voters = private.replace("CONTROLLER_QUORUM_VOTERS", "BROKER_RACK");
@@ -133,7 +134,7 @@ fn copied_fault(c: &mut Complaints) {
     write(&[("fir", 4)]);
 
     let options = "--no-baseline --select KL501 --fix --unsafe-fixes";
-    c.has(&in_one_line(&run::run(folder.path(), &[])), &["The baseline hides the same fault on", options]);
+    c.has(&in_one_line(&run::run(folder.path(), &["."])), &["The baseline hides the same fault on", options]);
     run::run(folder.path(), &Vec::from_iter(options.split(' ')));
     c.lacks(&in_one_line(&run::run(folder.path(), &["--no-baseline"])), &["KL501", "KL314"]);
 }

@@ -249,7 +249,7 @@ fn no_zookeeper(family: Family) -> String {
     let older = if family == Family::Bitnami { "bitnamilegacy/kafka:3.9.0" } else { "the tag 7.9.0" };
     format!(
         "The container exits without the settings for KRaft. To keep ZooKeeper, use an image with Kafka 3.9, such as {older}. If the \
-         broker has data, it loses all topics without a migration: first read `kraftlint explain KL603`."
+         broker has data, migrate it, or it loses all topics: first read `kraftlint explain KL603`."
     )
 }
 

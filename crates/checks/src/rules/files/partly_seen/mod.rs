@@ -80,15 +80,13 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             }
             let why =
                 if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
-            let supply = supply::settings(cx, node);
-            let exact = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
-                Some((why, _)) => Some(why),
-                None => {
-                    placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"))
-                }
+            let exact =
+                placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"));
+            let (name, supply) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
+            let message = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
+                Some((missing, _)) => format!("{missing}, so some settings of {name} are not known"),
+                None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
             };
-            let message =
-                may_have_more(&mention(cx.model.workload_name(node)), exact.as_deref().unwrap_or(why));
             out.push(skipped(gap.span, message, supply).node(node).cluster(at));
         }
     }
