@@ -49,7 +49,7 @@ pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String>
     }
 }
 
-/// `b2 and 9094 in place of b1 and 9093`, if replacing these everywhere in `model` gives `text`.
+/// `9094 and b2 in place of 9093 and b1`, if replacing these everywhere in `model` gives `text`.
 fn replacements(model: &str, text: &str) -> Option<String> {
     let is_in_value = |c: char| c.is_alphanumeric() || "._-".contains(c);
     if !model.matches(|c| !is_in_value(c)).eq(text.matches(|c| !is_in_value(c))) {
@@ -71,8 +71,9 @@ fn differing_values(model: &str, text: &str) -> Option<String> {
     }
     let differing = text.split(' ').zip(model.split(' ')).filter(|(own, models)| own != models);
     let values = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
-    let is_value =
-        |word: &&str| word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count() % 2 == 0;
+    let is_value = |word: &&str| {
+        word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count().is_multiple_of(2)
+    };
     ((1..=MOST_VALUES).contains(&values.len()) && values.iter().all(is_value)).then(|| values.join(", "))
 }
 
@@ -135,7 +136,7 @@ mod tests {
     #[test]
     fn only_a_plain_replacement_stands_for_lines() {
         let of_second = replacements("A://b1:9092,B://localhost:19092", "A://b2:9092,B://localhost:29092");
-        assert_eq!(of_second.as_deref(), Some("b2 and 29092 in place of b1 and 19092"));
+        assert_eq!(of_second.as_deref(), Some("29092 and b2 in place of 19092 and b1"));
         assert_eq!(replacements("A://b1:9092,B://localhost:9092", "A://b2:9092,B://localhost:9094"), None);
         assert_eq!(replacements("A://b1:9092", "A://b2:9092,B://:9094"), None);
     }
