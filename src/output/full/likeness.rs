@@ -3,11 +3,14 @@
 use crate::members::Members;
 use crate::names::own_name;
 use engine::diagnostic::{Diagnostic, HelpPart, layout};
-use engine::mention::{Mention, renamed};
+use engine::mention::{Mention, renamed, unmarked};
 use engine::report::Report;
+use reading::sort::distinct;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
+/// With more, the reader could not tell which value replaces which.
+const MOST_VALUES: usize = 2;
 
 /// The pieces of advice in the help of `other` that `first` does not have.
 pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> {
@@ -25,6 +28,53 @@ pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> 
         }
     }
     own
+}
+
+/// The values in the `own` help of another node, if it only repeats advice of `first` with these.
+pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String> {
+    let known = layout::advice(first);
+    match own {
+        [HelpPart::Text(text)] => known.iter().find_map(|part| match part {
+            HelpPart::Text(model) => differing_values(model, text),
+            _ => None,
+        }),
+        // A single line is as short as saying how it differs.
+        [HelpPart::Text(_), HelpPart::Lines(lines)] if lines.len() > 1 => {
+            let text = HelpPart::join(own);
+            known
+                .windows(2)
+                .find_map(|model| replacements(&unmarked(&HelpPart::join(model)), &unmarked(&text)))
+        }
+        _ => None,
+    }
+}
+
+/// `9094 and b2 in place of 9093 and b1`, if replacing these everywhere in `model` gives `text`.
+fn replacements(model: &str, text: &str) -> Option<String> {
+    let is_in_value = |c: char| c.is_alphanumeric() || "._-".contains(c);
+    if !model.matches(|c| !is_in_value(c)).eq(text.matches(|c| !is_in_value(c))) {
+        return None;
+    }
+
+    let pairs = distinct(model.split(|c| !is_in_value(c)).zip(text.split(|c| !is_in_value(c))));
+    let is_ambiguous = distinct(pairs.iter().map(|(old, _)| old)).len() < pairs.len();
+    let (old, new): (Vec<&str>, Vec<&str>) = pairs.iter().copied().filter(|(old, new)| old != new).unzip();
+    (!is_ambiguous && (1..=MOST_VALUES).contains(&old.len()))
+        .then(|| format!("{} in place of {}", new.join(" and "), old.join(" and ")))
+}
+
+/// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
+fn differing_values(model: &str, text: &str) -> Option<String> {
+    // A command gets a line of its own, from which it is copied.
+    if model.split(' ').count() != text.split(' ').count() || text.contains("un `") {
+        return None;
+    }
+    let differing = text.split(' ').zip(model.split(' ')).filter(|(own, models)| own != models);
+    let values = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
+    let is_value = |word: &&str| {
+        word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count().is_multiple_of(2)
+    };
+    ((1..=MOST_VALUES).contains(&values.len()) && values.iter().all(is_value)).then(|| values.join(", "))
 }
 
 /// A part of the help of `d`, without the name of its node.
@@ -76,5 +126,24 @@ impl Members<'_> {
     pub(super) fn without_names(&self, text: &str) -> String {
         let is_member = |name: &str| name.is_empty() || self.names.contains_key(name);
         renamed(text, |one| if is_member(one.name) { Mention::default() } else { one })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plain_replacement_stands_for_lines() {
+        let of_second = replacements("A://b1:9092,B://localhost:19092", "A://b2:9092,B://localhost:29092");
+        assert_eq!(of_second.as_deref(), Some("29092 and b2 in place of 19092 and b1"));
+        assert_eq!(replacements("A://b1:9092,B://localhost:9092", "A://b2:9092,B://localhost:9094"), None);
+        assert_eq!(replacements("A://b1:9092", "A://b2:9092,B://:9094"), None);
+    }
+
+    #[test]
+    fn only_values_stand_for_a_sentence() {
+        assert_eq!(differing_values("Advertise b1:9092.", "Advertise b2:9093.").as_deref(), Some("b2:9093"));
+        assert_eq!(differing_values("Add port 1.", "Remove port 2."), None);
     }
 }

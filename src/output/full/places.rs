@@ -4,6 +4,7 @@ use std::collections::hash_map::Entry;
 
 use crate::members::Members;
 use engine::diagnostic::{Diagnostic, Label, layout};
+use engine::mention::names_in;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, Span};
 
@@ -48,6 +49,13 @@ impl<'d> Places<'d> {
             return Places { drawn: vec![(primary, true)], agreeing: Vec::new(), notes: groups };
         };
         let (_, agreeing) = groups.remove(0);
+
+        // If the line to compare with names its node, a further label in such a line only names it again.
+        let names_node = |label: &Label| names_in(layout::marked(finding, &label.message)).next().is_some();
+        let compared = agreeing.iter().chain([&evidence]).filter(|label| names_node(label));
+        let lines = HashSet::from_iter(compared.map(|label| sources.line(label.span)));
+        let repeats = |label: &&Label| lines.contains(&sources.line(label.span)) && names_node(label);
+        groups.retain(|(first, same)| !same.iter().chain([first]).all(repeats));
 
         // Several nodes may share a wrong value.
         let is_wrong =

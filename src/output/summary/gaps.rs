@@ -105,6 +105,17 @@ impl Gap {
         self.advice.step()
     }
 
+    /// What was not checked: `the image`, `parts of compose.yml`.
+    pub(super) fn subject(&self) -> String {
+        if matches!(self.step(), Some(Step::DescribeImage | Step::NameDockerfile)) {
+            return "the image".to_owned();
+        }
+        match self.place.rsplit_once(':') {
+            Some((file, line)) if line.parse::<u32>().is_ok() => format!("parts of {file}"),
+            _ => self.place.clone(),
+        }
+    }
+
     /// Its places and its cause, in sentences.
     pub(super) fn describe(&self) -> String {
         format!("{}: {}.{}", self.first_place(), self.cause, self.further_places())
@@ -121,6 +132,7 @@ impl Gap {
         Some(match (&self.advice, self.step()) {
             (Advice::Values(Some(_)), _) => "a variable has no value",
             (Advice::Values(None), _) | (_, Some(Step::SetVariables)) => "some variables have no value",
+            (_, Some(Step::AddMissingFile)) => "a file is missing",
             (_, Some(Step::PinChartVersion)) => "the version of the chart is not known",
             (_, Some(Step::FillTemplate | Step::FillText)) => "the settings have placeholders",
             (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "the image is not known",

@@ -4,6 +4,7 @@
 
 mod names;
 mod once;
+mod reasons;
 mod scenes;
 
 use std::fmt::Write as _;
@@ -37,6 +38,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials.push(trial("summaries::every format has the same rows", formats));
     trials.extend(once::trials(subjects));
     trials.extend(names::trials());
+    trials.extend(reasons::trials());
     trials
 }
 
