@@ -46,8 +46,8 @@ pub(crate) struct Rollout {
     pub(crate) instructions: Vec<String>,
     /// The reasons for the verdict and the order, in sentences.
     pub(crate) notes: Vec<String>,
-    /// The note on nodes that may start empty. Even a brief plan prints it.
-    pub(crate) risk_to_data: Option<String>,
+    /// The notes on outages, and on nodes that may start empty. Even a brief plan prints them.
+    pub(crate) risks: Vec<String>,
     /// The files are right, and only nodes that have run with a fault need the manual steps.
     pub(crate) is_repair: bool,
 }
@@ -126,7 +126,7 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes = vec![why, "Clients are down until all nodes have started again.".to_owned()];
-        rollout.notes.extend(rollout.risk_to_data.clone());
+        rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
         rollout
     }
 
@@ -154,10 +154,11 @@ impl Planner<'_> {
         if self.instructions().are_by_hand(&steps) {
             rollout.notes.extend(notes::on_order(self.nodes, &steps));
         }
-        rollout.notes.extend(notes::on_outages(self.nodes, &outages));
-        rollout.notes.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
-        rollout.notes.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
-        rollout.notes.extend(rollout.risk_to_data.clone());
+        rollout.risks = notes::on_outages(self.nodes, &outages);
+        rollout.risks.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
+        rollout.risks.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
+        rollout.risks.extend(notes::on_temporary_data(self.cluster, &steps));
+        rollout.notes.extend_from_slice(&rollout.risks);
         if self.locks_out_clients() {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());
         }
@@ -201,7 +202,6 @@ impl Planner<'_> {
                 below_minimum: stopped.below_minimum().into_iter().map(str::to_owned).collect(),
             });
         }
-        rollout.risk_to_data = notes::on_temporary_data(self.cluster, steps);
         rollout.instructions = self.instructions().of(self.cluster, steps);
         rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
         rollout
@@ -253,7 +253,7 @@ fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
         steps: Vec::new(),
         instructions: Vec::new(),
         notes,
-        risk_to_data: None,
+        risks: Vec::new(),
         is_repair: false,
     }
 }

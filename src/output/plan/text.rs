@@ -95,11 +95,7 @@ impl<'r> Screen<'_, 'r> {
         self.list("Unknown", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
         if self.is_short() {
-            return cluster
-                .rollout
-                .risk_to_data
-                .iter()
-                .try_for_each(|risk| self.lines(2, &names.shorten(risk)));
+            return cluster.rollout.risks.iter().try_for_each(|risk| self.lines(2, &names.shorten(risk)));
         }
         self.steps(cluster, names)
     }

@@ -20,7 +20,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("hooks, a fault of all hosts counts once", counted_once),
     ("hooks, --tracked needs git", without_git),
     ("hooks, a repair is shown and nothing else", repair),
-    ("hooks, a short plan still warns of lost data", risk_to_data),
+    ("hooks, a short plan still warns of an outage and of lost data", risk_to_data),
     ("hooks, what a merge brings is known", merge),
     ("hooks, what a merge breaks is new", harmful_merge),
     ("hooks, a file that is only announced blocks nothing", announced),
@@ -219,7 +219,10 @@ fn risk_to_data(c: &mut Complaints) {
     git(&folder, &["init", "--quiet"]);
     commit(&folder);
     edit(&folder.join("compose.yml"), "3.9.0", "3.9.1");
-    c.has(&run_hook(&folder, CHANGES).out, &["No persistent disk has the data", "To see the steps"]);
+    c.has(
+        &run_hook(&folder, CHANGES).out,
+        &["clients are down", "No persistent disk has the data", "To see the steps"],
+    );
 }
 
 /// Makes one commit on `main` and one on `topic`, and merges `main` without committing.

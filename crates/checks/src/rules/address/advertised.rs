@@ -254,6 +254,17 @@ impl<'m> Look<'_, 'm> {
         if between { on_each_machine(self.cx, node, advertised.listener) } else { None }
     }
 
+    /// The lines with which `node` advertises the name that `peer` knows it by.
+    fn lines_for(
+        &self,
+        peer: &'m Node,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+    ) -> Option<Advice> {
+        let (lines, _) = for_others::advice(self.cx, node, advertised, self.known_as(node, peer)?)?;
+        Some(lines)
+    }
+
     /// The name under which `peer` reaches `node`: that of its container, or for a machine its host in the voter list.
     fn known_as(&self, node: &'m Node, peer: &'m Node) -> Option<&'m str> {
         match self.cx.process_of(node) {
@@ -637,7 +648,9 @@ impl<'m> Look<'_, 'm> {
                     "The brokers register, but no other broker can fetch from this one \
              (UnknownHostException), so the partitions that it leads are not replicated.",
                 )
-                .advise(format!("Advertise {own_name}.")),
+                .advise(
+                    self.lines_for(peer, node, advertised).unwrap_or(format!("Advertise {own_name}.").into()),
+                ),
             None => finding
                 .label("no container can resolve this name")
                 .help(

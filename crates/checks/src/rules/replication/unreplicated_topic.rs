@@ -13,6 +13,8 @@ const IN_SYNC: &str = "min.insync.replicas";
 
 const LOST: &str = "A partition is offline while its broker is down, and lost with that broker's disk.";
 
+const EXISTING: &str = "If the cluster has data, its topics keep one replica, and writes to them may fail";
+
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if replaces_replicas(cx) {
         return;
@@ -60,9 +62,9 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
     };
     let add_replicas = Task::SetReplicas(if factor == 2 { 2 } else { 3 });
     let who = if factor == 1 { "Run three brokers, and on every node" } else { "On every node" };
-    let help = Advice::from(LOST)
-        .then(raised(first).advice_after(format!("{who},")))
-        .then(Tools::of_cluster(cx, first).run_after("If the cluster has data, first", add_replicas));
+    let help = Advice::from(LOST).then(raised(first).advice_after(format!("{who},")));
+    let steps = Tools::of_cluster(cx, first).run_after("If the cluster has data, first", add_replicas);
+    let finding = finding.precaution(Caution::Procedure { stake: EXISTING, page: None, steps });
     let fix = || Assignments::fix_all(cx, &Vec::from_iter(cx.members().map(raised)));
     Some(finding.help(help).fix_if(count.filter(|count| *count > 1).and_then(|_| fix())))
 }
