@@ -16,6 +16,8 @@ const REVISIONS: [&str; 4] = ["--isolated", "--before", "before", "after"];
 const PAGE: &str = "rules/KL975-repair-needs-format.md";
 const IN_PLACE: &str = "back in place";
 const AFTER_COPY: &str = "back after a copy";
+/// These edits only concern a cluster with data, so a plain help leaves them to its page.
+const ASKED_ON_PAGE: [&str; 2] = ["keep the voters", "meta.properties"];
 
 /// A line of the recording.
 #[derive(Deserialize)]
@@ -143,11 +145,15 @@ fn copy_command(c: &mut Complaints) {
 /// The finding asks for the edit that was made, and its fix makes the same.
 fn check_edit(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
     let found = findings(folder, &["before"]);
-    let Some(slip) = found.iter().find(|one| text(&one["help"]).contains(&recovery.asks)) else {
+    let asks_for_edit = |slip: &&Value| match ASKED_ON_PAGE.contains(&recovery.asks.as_str()) {
+        true => with_its_page(slip, folder).contains(&recovery.asks),
+        false => text(&slip["help"]).contains(&recovery.asks),
+    };
+    let Some(slip) = found.iter().find(asks_for_edit) else {
         return c.add(format!("no help has {:?}", recovery.asks));
     };
     if !recovery.outcome.moved_aside.is_empty() {
-        c.has(text(&slip["help"]), &["aside", "kraftlint explain KL975"]);
+        c.has(&with_its_page(slip, folder), &["aside", "kraftlint explain KL975"]);
     }
     // No fix knows what a disk has that is not among the files.
     if slip["fixes"].as_array().unwrap().is_empty() || recovery.asks == "meta.properties" {
@@ -159,6 +165,14 @@ fn check_edit(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
         let fixed = std::fs::read_to_string(folder.join("before").join(path)).unwrap();
         c.check(fixed == *booted, || format!("the fix makes another {path}:\n{fixed}"));
     }
+}
+
+/// The help of a finding, and the page that it says to read first.
+fn with_its_page(finding: &Value, folder: &Path) -> String {
+    let help = text(&finding["help"]);
+    let code = help.split_once("first read `kraftlint explain ").and_then(|(_, rest)| rest.split('`').next());
+    let page = code.map(|code| run::run(folder, &["explain", code]).out).unwrap_or_default();
+    format!("{help} {}", Vec::from_iter(page.split_whitespace()).join(" "))
 }
 
 fn findings(folder: &Path, args: &[&str]) -> Vec<Value> {

@@ -23,6 +23,7 @@ mod setup_scripts;
 mod project_names;
 mod release;
 mod start_environments;
+mod unknown_variables;
 
 mod application;
 

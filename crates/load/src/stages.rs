@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use crate::{
     account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs,
     paths, project_names, release, select, setup_scripts, size_limits, start_environments, state, test_data,
-    unread,
+    unknown_variables, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -111,6 +111,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     }
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(&reader, &mut model);
+    unknown_variables::add_unknown_variables(&reader.sources, &mut model);
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
         // No rule reads the inputs, and no file that is only among them becomes a source.

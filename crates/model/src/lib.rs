@@ -74,6 +74,7 @@ pub mod subject;
 mod table;
 mod tables;
 pub mod unfollowed;
+pub mod unknown_variable;
 mod unread;
 mod unread_files;
 mod variant;

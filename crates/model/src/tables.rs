@@ -30,6 +30,7 @@ use crate::stage::{Stage, Stages};
 use crate::start_environment::StartEnvironment;
 use crate::strimzi_details::StrimziDetails;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
+use crate::unknown_variable::UnknownVariable;
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::script::{DynamicSetting, Format, ScramUser};
@@ -73,6 +74,8 @@ pub struct Model {
     handling: HashMap<NodeRef, Handling>,
     /// What each start gives to a Compose project with nodes.
     start_environments: HashMap<DeploymentRef, Vec<StartEnvironment>>,
+    /// By the places that use them for the ids or the voters of a node.
+    unknown_variables: HashMap<Span, UnknownVariable>,
     /// What is likely, but not proven.
     pub(crate) inferred: Inferred,
     /// What the saved files of running nodes have added.
@@ -262,6 +265,18 @@ impl StartEnvironment {
     /// Keeps those of all projects.
     pub fn record(model: &mut Model, all: HashMap<DeploymentRef, Vec<StartEnvironment>>) {
         model.start_environments = all;
+    }
+}
+
+impl UnknownVariable {
+    /// The one that Compose puts in at `place`, in a node id, a cluster id or a list of controllers.
+    pub fn used_at(model: &Model, place: Span) -> Option<&UnknownVariable> {
+        model.unknown_variables.get(&place)
+    }
+
+    /// Stores all of them in the model.
+    pub fn store_uses(model: &mut Model, all: HashMap<Span, UnknownVariable>) {
+        model.unknown_variables = all;
     }
 }
 

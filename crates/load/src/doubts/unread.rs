@@ -53,8 +53,8 @@ fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
 
 fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
     let (model, file) = (notes.model, unread.span.file);
-    if is_for_kubernetes(notes, unread) && !model.is_pod(node) {
-        // It cannot change the node, but its pods may join the cluster.
+    if is_for_kubernetes(notes, unread) && Whom::Containers.includes(model, node) {
+        // It cannot change the container, but its pods may join the cluster.
         return !has_controllers_in_containers(model, node) && names_controller(notes.reader, file, node);
     }
 
@@ -84,8 +84,7 @@ fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
     let is_container = |host: &str| {
         !host.contains('.') || matches!(model.resolve(node, host), Resolved::Own | Resolved::Node(_))
     };
-    node.process.is_some()
-        && quorum::addresses(node).unwrap_or_default().iter().all(|one| is_container(&one.host))
+    quorum::addresses(node).unwrap_or_default().iter().all(|one| is_container(&one.host))
 }
 
 fn names_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {

@@ -1,36 +1,11 @@
 //! Variables of Compose whose values are unknown. Within one start of a project, each of them still has only one value.
 
 use crate::base::prelude::*;
-use model::Platform;
 use model::stage::Stages;
-
-/// A variable as the compose files of one folder see it. An included file in another folder has a `.env` of its own.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct UnknownVariable {
-    pub(crate) name: String,
-    folder: String,
-}
-
-/// The variable that Compose puts in at `place`, if that is `${NAME}`, `$NAME` or `${NAME:?…}` in a compose file of the node.
-pub(crate) fn variable_at(cx: &Context<'_>, node: &Node, place: Span) -> Option<UnknownVariable> {
-    let project = cx.model.deployment_of(node.process)?;
-    if !matches!(project.platform, Platform::Compose) || !project.files.contains(&place.file) {
-        return None;
-    }
-    let written = cx.sources.text(place);
-    let reference = written.trim_matches(['"', '\'']).strip_prefix('$')?;
-    let name = match reference.strip_prefix('{') {
-        Some(braced) => braced.strip_suffix('}')?.split('?').next()?.trim_end_matches(':'),
-        None => reference,
-    };
-
-    let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    let folder = path::parent(cx.sources.name(place.file)).to_owned();
-    is_name.then(|| UnknownVariable { name: name.to_owned(), folder })
-}
+use model::unknown_variable::UnknownVariable;
 
 /// A value with the name of its variable in place of each hole. `None` if a hole has another cause.
-pub(crate) fn with_variables(cx: &Context<'_>, node: &Node, value: Slice<'_>) -> Option<String> {
+pub(crate) fn with_variables(model: &Model, value: Slice<'_>) -> Option<String> {
     let mut spelt = String::new();
     for (at, character) in value.as_str().char_indices() {
         if character != HOLE {
@@ -38,7 +13,7 @@ pub(crate) fn with_variables(cx: &Context<'_>, node: &Node, value: Slice<'_>) ->
             continue;
         }
         let UnknownVariable { name, folder } =
-            variable_at(cx, node, value.range(at..at + HOLE.len_utf8()).span())?;
+            UnknownVariable::used_at(model, value.range(at..at + HOLE.len_utf8()).span())?;
         spelt.push_str(&format!("${{{folder}/{name}}}"));
     }
     Some(spelt)
@@ -77,7 +52,7 @@ fn names_several_hosts(cx: &OneCluster<'_>) -> bool {
         let is_container =
             |name| matches!(cx.model.resolve(link.from, name), Resolved::Own | Resolved::Node(_));
         if !host.known().is_some_and(is_container) {
-            hosts.insert(with_variables(cx, link.from, host));
+            hosts.insert(with_variables(cx.model, host));
         }
     }
     hosts.len() > 1 || hosts.contains(&None)

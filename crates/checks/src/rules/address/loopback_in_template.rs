@@ -25,7 +25,9 @@ fn quorum_of_machines<'m>(cx: &Context<'_>, node: &'m Node, listener: Listener<'
 
 /// Whether the template itself has this host. The inventory, which is missing, may replace the default of a variable.
 fn is_written_out(cx: &Context<'_>, node: &Node, host: Slice<'_>) -> bool {
-    let place = cx.sources.origin(host.span());
-    let before = cx.sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
-    place.file == cx.sources.template_of(node.anchor.file) && before.ends_with(b"://")
+    let start = host.bounds().start;
+    let slashes = host.text().slice().range(start.saturating_sub("://".len())..start);
+    let [before, place] = [slashes, host].map(|part| cx.sources.origin(part.span()));
+    place.file == cx.sources.template_of(node.anchor.file)
+        && (before.file, before.end) == (place.file, place.start)
 }

@@ -48,7 +48,7 @@ fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
             .severity(Severity::Warning)
             .label("already in use")
             .related(*place, "in the running cluster")
-            .help("Only one node with this id can join.")
+            .help("Two nodes with the same id cannot both join.")
             .advise("Unless this is the node that runs there, give it an id that the state does not have.");
         out.push(finding.keeps_data().node(node).key(setting.key()));
     }

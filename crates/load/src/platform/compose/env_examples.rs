@@ -76,6 +76,13 @@ impl EnvExamples {
         if self.by_real_file.is_empty() {
             return;
         }
+        // Compose also fills in the compose file from a copy of this one.
+        if let Some(example) = self.by_real_file.get(&path::child(&project.folder, ".env")) {
+            project
+                .problems
+                .retain(|problem| !matches!(problem, Problem::Unset { name, .. } if example.has(name)));
+        }
+
         for (process, service) in
             project.services.iter_mut().enumerate().filter(|(_, one)| nodes::is_node(one))
         {
@@ -96,6 +103,10 @@ impl EnvExamples {
 }
 
 impl Example {
+    fn has(&self, name: &str) -> bool {
+        self.parsed.entries.iter().any(|entry| entry.key.as_str() == name)
+    }
+
     /// Adds the variables for Kafka that the service does not have yet.
     fn add_variables(&self, service: &mut Service) {
         let resolved = dotenv::resolve(&self.parsed, &|_| Value::Unset, &|_| Value::Unset, Unset::Hole);

@@ -75,7 +75,7 @@ fn fixed_id(Excerpt { node, is_shared, .. }: &Excerpt) -> Option<Finding> {
     let finding = Finding::at(Code::KL101, setting.place(), message)
         .label("the same on each host")
         .related_value(quorum.place(), "several voters")
-        .help("Only one node with this id can join.")
+        .help("Two nodes with the same id cannot both join.")
         .advise(
             "Unless this file is for one host only, fill in the id that the voter list has for each host.",
         );

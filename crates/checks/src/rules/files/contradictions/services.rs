@@ -39,7 +39,7 @@ fn named_voters(node: &Node) -> BTreeSet<&str> {
 fn same_id(node: &Node, other: &Node) -> Option<Finding> {
     let id = node.id().filter(|id| other.id() == Some(*id))?;
     let message = format!("node id {id} is used by two services of one cluster");
-    let help = "Only one node with this id can join. Give each node its own id.";
+    let help = "Two nodes with the same id cannot both join. Give each node its own id.";
     Some(at_both(Code::KL101, "node.id", [node, other], message)?.help(help))
 }
 

@@ -2,11 +2,12 @@
 
 use std::cell::LazyCell;
 
-use crate::base::lookups::one_start::{UnknownVariable, is_one_start, variable_at};
+use crate::base::lookups::one_start::is_one_start;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use model::unknown_variable::UnknownVariable;
 use reading::jinja::StandIn;
 
 /// The id of one node, or of one format command.
@@ -72,7 +73,11 @@ pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId
 
 fn variable_of(cx: &Context<'_>, node: &Node, id: &ClusterId) -> Option<UnknownVariable> {
     let is_open = matches!(id.value, IdValue::Unknown) && id.source == IdSource::Variable;
-    if is_open && node.first_id().is_none() { variable_at(cx, node, id.span) } else { None }
+    if is_open && node.first_id().is_none() {
+        UnknownVariable::used_at(cx.model, id.span).cloned()
+    } else {
+        None
+    }
 }
 
 /// For an id whose value is not in the files.

@@ -10,7 +10,7 @@ use model::inferred::Inferred;
 use model::quorum::{is_meant_as_controller, may_be_controller};
 use model::state::{address_in_files, address_of};
 
-pub(super) const WHY: &str = "Only one node with this id can join.";
+pub(super) const WHY: &str = "Two nodes with the same id cannot both join.";
 
 pub(super) fn report_duplicates(
     cx: &OneCluster<'_>,

@@ -43,7 +43,7 @@ fn share_unknown_hosts(cx: &Subject<'_>) -> bool {
     let spelt = |node: &Node| {
         let list =
             cx.quorum(node).ok().filter(|list| list.key() == VOTERS && list.value.known().is_none())?;
-        with_variables(cx, node, list.value.slice())
+        with_variables(cx.model, list.value.slice())
     };
     let mut lists = cx.quorum_users().map(spelt);
     let Some(first) = lists.next().flatten() else { return false };

@@ -1,0 +1,10 @@
+//! Variables of Compose whose values are not in the files.
+
+/// A variable as the compose files of one folder see it. An included file in another folder has a `.env` of its own.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct UnknownVariable {
+    /// Its name.
+    pub name: String,
+    /// The folder of the compose file that uses it.
+    pub folder: String,
+}

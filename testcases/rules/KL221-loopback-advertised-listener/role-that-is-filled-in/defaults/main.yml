@@ -1,0 +1,2 @@
+kafka_host: localhost
+kafka_port: 9092
