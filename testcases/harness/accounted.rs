@@ -31,6 +31,8 @@ const EXCEPTIONS: &[&str] = &[
     // Only the step that formats the storage reads them.
     "near-init-heredoc",
     "near-init-container-formats",
+    // The env file that it is an example of is there.
+    "near-example-beside-the-env-file",
     // KL604 says that the node does not get them.
     "gitlab-variables-not-inherited",
 ];

@@ -25,9 +25,12 @@ const COMPARED: [(&str, &[&str]); 6] = [
 ];
 
 const TWO_SERIES: &str = "only its name says to which of two clusters a file belongs";
+const DEFAULT_NAME: &str = "its command names no compose file, so Compose only finds the usual name";
 
 /// The cases that need their names, and why.
 const NEED_NAMES: &[(&str, &str)] = &[
+    ("KL101-duplicate-node-id/earlier-env-file-is-missing", DEFAULT_NAME),
+    ("KL101-duplicate-node-id/later-env-file-is-missing", DEFAULT_NAME),
     ("KL116-voters-differ/list-of-other-series", TWO_SERIES),
     ("KL116-voters-differ/list-of-other-compose-series", TWO_SERIES),
     (
@@ -48,6 +51,14 @@ const NO_ADDRESS: &str = "the address of the program or command no longer leads 
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    (
+        "KL101-duplicate-node-id/config-folder-of-the-host",
+        "with fewer variables, the mounted folder must have the settings",
+    ),
+    (
+        "KL101-duplicate-node-id/one-unknown-variable",
+        "without voters and known ids, nothing joins the services",
+    ),
     ("KL101-duplicate-node-id/cluster-written-twice", BY_CONTENT),
     ("KL101-duplicate-node-id/file-beside-containers", BY_CONTENT),
     ("KL116-voters-differ/started-sample-with-own-data", BY_CONTENT),

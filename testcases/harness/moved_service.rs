@@ -17,7 +17,11 @@ use super::unrelated::{changed, invariant};
 const FAULTS: [&[&str]; 5] = [&["KL101", "KL114", "KL115"], &["KL116"], &["KL130"], &["KL216"], &["KL401"]];
 
 /// The cases in which the move takes the fault away, and why.
-const EXCEPTIONS: [(&str, &str); 3] = [
+const EXCEPTIONS: [(&str, &str); 4] = [
+    (
+        "KL101-duplicate-node-id/one-unknown-variable",
+        "no single command then starts all nodes, so each may get its own value",
+    ),
     ("KL101-duplicate-node-id/content-profile-of-the-voter", "only the voter's profile starts both twins"),
     ("KL101-duplicate-node-id/env-file-and-own-id", "each twin is then the only voter of its own cluster"),
     (

@@ -80,9 +80,12 @@ fn steps_after_commit(c: &mut Complaints) {
     let hook = run_hook(&folder, CHANGES);
     c.has(
         &hook.out,
-        &["\n  restart: not set -> always\n\nVerdict: rolling restart\nTo see the steps, run:\n"],
+        &[
+            "\n  restart: not set -> always\n\nVerdict: rolling restart\n",
+            "are offline while their broker restarts.\nTo see the steps, run:\n",
+        ],
     );
-    c.equal("lines", &6, &hook.out.lines().count());
+    c.equal("lines", &7, &hook.out.lines().count());
 
     // Most people only read the hook's output once the commit is made.
     commit(&folder);

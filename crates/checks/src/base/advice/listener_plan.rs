@@ -220,17 +220,49 @@ pub(crate) fn second_listener<'m>(
     let text = format!(
         "Add a second listener for them that advertises localhost:{port}, and publish that one instead."
     );
-    let Some(mut plan) = ListenerPlan::of(cx, node) else { return text.into() };
+    let plan = ListenerPlan::of(cx, node).filter(|_| all_brokers_publish_alike(cx, node));
+    let Some(mut plan) = plan else { return text.into() };
     // A listener that advertises the published port needs that port to lead to it.
     let mut advertised = plan.advertised.iter().flatten();
     let keeps_working = advertised.any(|entry| entry.name == name && entry.port == published.target.start);
     if !keeps_working || plan.add_for_host(name, published, "localhost", port).is_none() {
         return text.into();
     }
+    if plan.moved.is_some_and(|(_, new_port)| is_asked_for(cx, node, new_port)) {
+        return text.into();
+    }
 
     let mut all = Assignments::of(node);
     plan.assign(&mut all);
     Advice::from("Give them a second listener.").then(all.advice())
+}
+
+/// Whether each broker of the cluster can get the same kind of lines. Clients need the new listener on all of them, each at its own port.
+fn all_brokers_publish_alike(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(cluster) = cx.cluster_of(node).and_then(|at| cx.cluster_at(at)) else { return false };
+    let mut ports = Vec::new();
+    for broker in cx.nodes(cluster).filter(|one| one.serves_clients()) {
+        let Some(port) = first_published_port(cx, broker) else { return false };
+        ports.push(port);
+    }
+    let are_moved = distinct(ports.iter().map(|(outer, inner)| outer != inner));
+    are_moved.len() == 1 && distinct(ports.iter().map(|(outer, _)| outer)).len() == ports.len()
+}
+
+/// The first port that a node's container publishes: its number on the host, and in the container.
+fn first_published_port(cx: &Context<'_>, node: &Node) -> Option<(u16, u16)> {
+    let process = cx.process_of(node).filter(|own| own.workload().swarm.is_none())?;
+    let port = process.instance.ports.first()?;
+    let outer = port.published.filter(|range| range.start == range.end)?;
+    Some((outer.start, port.target.start))
+}
+
+/// Whether another container already asks for this port, and would then be sent to `localhost`.
+fn is_asked_for(cx: &Context<'_>, node: &Node, port: u16) -> bool {
+    let suffix = format!(":{port}");
+    let processes = cx.model.deployment_of(node.process).into_iter().flat_map(|own| &own.processes);
+    let mut values = processes.flat_map(|process| &process.environment).filter_map(|one| one.value.as_ref());
+    values.any(|value| value.as_str().contains(&suffix))
 }
 
 /// The port in the container to which `host:port` leads.
