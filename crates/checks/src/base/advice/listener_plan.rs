@@ -3,6 +3,7 @@
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::protocols::{self, MAP};
 use crate::base::prelude::*;
+use crate::base::wording::form::is_compose_service;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 
 /// One entry of `listeners` or `advertised.listeners`.
@@ -251,7 +252,8 @@ fn all_brokers_publish_alike(cx: &Context<'_>, node: &Node) -> bool {
 
 /// The first port that a node's container publishes: its number on the host, and in the container.
 fn first_published_port(cx: &Context<'_>, node: &Node) -> Option<(u16, u16)> {
-    let process = cx.process_of(node).filter(|own| own.workload().swarm.is_none())?;
+    let process =
+        cx.process_of(node).filter(|own| is_compose_service(cx, node) && own.workload().swarm.is_none())?;
     let port = process.instance.ports.first()?;
     let outer = port.published.filter(|range| range.start == range.end)?;
     Some((outer.start, port.target.start))

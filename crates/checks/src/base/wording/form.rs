@@ -24,6 +24,11 @@ pub(crate) enum Form {
     ConfluentOperator,
 }
 
+/// Whether the user changes this node, and its published ports, in a compose file.
+pub(crate) fn is_compose_service(cx: &Context<'_>, node: &Node) -> bool {
+    Form::of(cx, node) == Form::Compose
+}
+
 impl Form {
     pub(crate) fn of(cx: &Context<'_>, node: &Node) -> Form {
         Form::in_revision(cx.model, node)
