@@ -20,7 +20,7 @@ mod harness;
 use std::process::ExitCode;
 use std::time::Instant;
 
-use harness::{progress, sample};
+use harness::{progress, sample, scratch};
 use libtest_mimic::{Arguments, Conclusion, Trial};
 
 #[global_allocator]
@@ -29,7 +29,9 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let arguments = Arguments::from_args();
     if arguments.list || arguments.format.is_some() || arguments.logfile.is_some() {
-        return libtest_mimic::run(&arguments, harness::trials()).exit_code();
+        let result = libtest_mimic::run(&arguments, harness::trials());
+        scratch::clean_up(result.has_failed());
+        return result.exit_code();
     }
 
     let (mut passed, mut failed, mut ignored) = (0, 0, 0);
@@ -40,6 +42,7 @@ fn main() -> ExitCode {
         ignored += result.num_ignored;
     }
 
+    scratch::clean_up(failed > 0);
     if sample::is_on() {
         println!(
             "\nThis was the quick suite: it samples the slower groups and skips the longest tests. A filter or {}=1 runs all tests.",

@@ -45,7 +45,8 @@ part!(Rule, { "anyOf": [
 mod tests {
     #[test]
     fn the_schema_is_as_current_as_the_docs() {
-        let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("dist/kraftlint.schema.json");
+        // Cargo runs tests in the folder of their package, which may have moved since the build.
+        let path = std::path::Path::new("dist/kraftlint.schema.json");
         let mut schema = schemars::schema_for!(super::super::Written);
         schema.insert("title".to_owned(), "kraftlint.toml".into());
         schema.insert(
@@ -63,9 +64,9 @@ mod tests {
         }
         let wanted = serde_json::to_string_pretty(&schema).unwrap() + "\n";
         if std::env::var_os("UPDATE_DOCS").is_some() {
-            std::fs::write(&path, &wanted).unwrap();
+            std::fs::write(path, &wanted).unwrap();
         }
-        let text = std::fs::read_to_string(&path).unwrap_or_default().replace("\r\n", "\n");
+        let text = std::fs::read_to_string(path).unwrap_or_default().replace("\r\n", "\n");
         assert!(text == wanted, "{} is not current: UPDATE_DOCS=1 cargo test docs", path.display());
     }
 }

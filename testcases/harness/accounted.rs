@@ -12,8 +12,9 @@ use reading::source::{Files as _, path};
 use regex::Regex;
 
 use super::Complaints;
+use super::exceptions::{Exception, invariant_except};
 use super::subject::Subject;
-use super::unrelated::{changed, invariant};
+use super::unrelated::changed;
 
 /// The last group is the value.
 static SETTING: LazyLock<Regex> = LazyLock::new(|| {
@@ -21,20 +22,24 @@ static SETTING: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&format!(r#"(?im-u)^[- \t"']*(?:ENV |export )?\w*(?:{keys})["']? ?[=:] ?["']?((?:broker|controller|\d+@)[\w@:.,-]*)"#)).unwrap()
 });
 
-/// Cases in which such a line is rightly left out, by the end of their names.
-const EXCEPTIONS: &[&str] = &[
-    // A script replaces the lines in the file of the node.
-    "near-sed-then-move",
-    // The node mounts the file, but does not start with it.
-    "content-map-is-no-node",
-    "format-step-with-other-id",
-    // Only the step that formats the storage reads them.
-    "near-init-heredoc",
-    "near-init-container-formats",
-    // The env file that it is an example of is there.
-    "near-example-beside-the-env-file",
-    // KL604 says that the node does not get them.
-    "gitlab-variables-not-inherited",
+/// The cases in which such a line is rightly left out, and why.
+const EXCEPTIONS: &[Exception] = &[
+    ("KL111-invalid-voters/near-sed-then-move", "a script replaces the lines in the file of the node"),
+    (
+        "KL620-unread-config-file/content-map-is-no-node",
+        "the node mounts the file, but does not start with it",
+    ),
+    (
+        "KL130-cluster-id-mismatch/format-step-with-other-id",
+        "the node mounts the file, but does not start with it",
+    ),
+    ("KL118-voter-without-node/near-init-heredoc", "only the step that formats the storage reads them"),
+    ("KL903-partly-seen/near-init-container-formats", "only the step that formats the storage reads them"),
+    (
+        "KL216-controller-listener-is-inter-broker/near-example-beside-the-env-file",
+        "the env file that it is an example of is there",
+    ),
+    ("KL604-discarded-defaults/gitlab-variables-not-inherited", "KL604 says that the node does not get them"),
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
@@ -45,8 +50,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
             && chosen.env_files.is_empty()
             && chosen.profiles.is_empty()
     };
-    let is_exception = |subject: &&Subject| EXCEPTIONS.iter().any(|name| subject.name.ends_with(name));
-    invariant("accounted", each_line, subjects.iter().filter(reads_all).filter(|one| !is_exception(one)))
+    invariant_except("accounted", each_line, subjects.iter().filter(reads_all), EXCEPTIONS)
 }
 
 fn each_line(subject: &Subject, complaints: &mut Complaints) {

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const FORMAT: &str =
     "/opt/kafka/bin/kafka-storage.sh format -g -t Mx4tG0nVQ7e2rWb9ZyHcuA -c /etc/kafka/server.properties";
@@ -133,7 +133,7 @@ fn properties(id: &str, roles: &str, host: &str, more_listeners: &str) -> String
 /// The plan that adds the host `b` to the host `a`, on one line.
 fn plan(write: impl Fn(&std::path::Path, &[&str])) -> String {
     // An inventory that git ignores is not read.
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     write(&folder.path().join("before"), &["a"]);
     write(&folder.path().join("after"), &["a", "b"]);
 

@@ -1,10 +1,8 @@
 //! A fault in a script is found however that script is called.
 
-use std::process::Command;
-
 use libtest_mimic::Trial;
 
-use super::{Complaints, needs, run, trial};
+use super::{Complaints, child, needs, run, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 
@@ -46,13 +44,14 @@ fn check(call: &str, runs: bool, c: &mut Complaints) {
 
 fn runs_in_bash(call: &str) -> bool {
     needs::bash();
-    let folder = tempfile::tempdir().unwrap();
+    needs::programs_in_scratch();
+    let folder = scratch::new_folder();
     let script = format!("echo 'echo ran' > a.sh; chmod +x a.sh; {}", call.replace('@', "./a.sh"));
-    Command::new("bash").current_dir(&folder).args(["-c", &script]).output().unwrap().stdout == b"ran\n"
+    child::command("bash").current_dir(&folder).args(["-c", &script]).output().unwrap().stdout == b"ran\n"
 }
 
 fn with_new_removal(call: &str) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     for (side, option) in [("before", ""), ("after", "-v")] {
         let side = folder.path().join(side);
         run::write(&side, "compose.yml", COMPOSE);
@@ -63,7 +62,7 @@ fn with_new_removal(call: &str) -> String {
 }
 
 fn with_drawn_ids(call: &str) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     let (mut compose, call) = ("services:\n".to_owned(), call.replace('@', "/start.sh"));
     for id in 1..=3 {
         compose += &format!(

@@ -1,8 +1,9 @@
 //! Cases: folders of real files with a `case.toml` that says which findings they must have.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
 use engine::diagnostic::{Code, Severity};
 use engine::kafka::version::VersionSet;
@@ -11,6 +12,8 @@ use engine::settings::{Choice, Pattern, Settings};
 use reading::source::{DiskFiles, Files as _, MemoryFiles, native};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
+
+use super::{links, scratch};
 
 /// A folder with a `case.toml`.
 #[derive(Clone, Deserialize)]
@@ -38,9 +41,11 @@ pub(super) struct Case {
     /// A near-miss: its rule must not report anything.
     #[serde(default)]
     pub(super) clean: bool,
-    /// Some of its files are symbolic links. A checkout without links cannot tell.
+    /// The symbolic links that its copy gets, each with its target.
     #[serde(default)]
-    has_links: bool,
+    links: BTreeMap<String, String>,
+    #[serde(skip)]
+    copy: Arc<OnceLock<PathBuf>>,
     /// For whoever reads the case.
     #[serde(rename = "notes")]
     _notes: Option<IgnoredAny>,
@@ -58,8 +63,15 @@ pub(super) struct Place {
 
 /// The folder of the package.
 pub(super) fn root() -> PathBuf {
+    // Cargo does not build again when a checkout moves, so the path of the build may be out of date.
+    let folder = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
     // A build for Wine has the path of Linux, without a drive.
-    std::path::absolute(env!("CARGO_MANIFEST_DIR")).unwrap()
+    std::path::absolute(folder).unwrap()
+}
+
+/// A copy of a folder of the package, in which the program can run without seeing the rest.
+pub(super) fn copy_of(folder: &str) -> PathBuf {
+    scratch::copy_of(&root().join(folder))
 }
 
 /// Every case, by name.
@@ -144,12 +156,11 @@ impl TryFrom<String> for Place {
 impl Case {
     /// Its files in memory, by path in its folder; `None` if some are links.
     pub(super) fn files(&self) -> Option<MemoryFiles> {
-        if self.has_links {
+        if !self.links.is_empty() {
             return None;
         }
         let mut files = MemoryFiles::default();
         for path in files_below(&self.folder) {
-            assert!(!path.is_symlink(), "{}: case.toml needs `has_links = true`", self.name);
             let name = path.strip_prefix(&self.folder).unwrap().to_string_lossy().replace('\\', "/");
             let ours = name == "case.toml" || name.ends_with(".snap") || name.ends_with(".snap.new");
             if !ours {
@@ -162,11 +173,22 @@ impl Case {
         Some(files)
     }
 
-    /// Skips the test if the case has links, but this checkout does not.
-    pub(super) fn require_links(&self) {
-        if self.has_links {
-            super::needs::links_in_checkout();
-        }
+    /// The copy of the case in which the program runs, with its links. All tests share it, so none may change it.
+    pub(super) fn on_disk(&self) -> &Path {
+        self.copy.get_or_init(|| {
+            let copy = scratch::copy_of(&self.folder);
+            for (link, target) in &self.links {
+                links::symlink(target, &copy.join(link));
+            }
+            copy
+        })
+    }
+
+    /// The case with a copy of its own, which is the only folder in a work tree.
+    pub(super) fn in_repository(&self) -> Case {
+        let case = Case { copy: Arc::default(), ..self.clone() };
+        fs::create_dir(case.on_disk().with_file_name(".git")).unwrap();
+        case
     }
 
     /// True if the case uses a settings file, which only the program reads.
@@ -184,12 +206,10 @@ impl Case {
         self.args.iter().any(|arg| arg == "--before")
     }
 
-    /// The folder that paths are relative to in the program: the top of the git work tree, if the files are in
-    /// one.
+    /// The folder that paths are relative to in the program.
     pub(super) fn path_base(&self) -> PathBase {
-        let folder = fs::canonicalize(&self.folder).unwrap();
-        let top = folder.ancestors().find(|a| a.join(".git").exists()).unwrap_or(&folder);
-        PathBase { working_directory: native::from_system(&folder), folder: native::from_system(top) }
+        let folder = native::from_system(self.on_disk());
+        PathBase { working_directory: folder.clone(), folder }
     }
 }
 

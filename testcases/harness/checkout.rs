@@ -1,4 +1,4 @@
-//! The repository can be checked out and built on Windows and macOS.
+//! The repository can be checked out and built on Windows and macOS, and GitHub's runner can copy it for the Action.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -25,12 +25,16 @@ pub(super) fn trials() -> Vec<Trial> {
     ]
 }
 
-/// The files and folders of the repository, without those that git ignores.
+/// The files and folders of the repository, without those that git ignores, and without a target folder of another name.
 pub(super) fn entries() -> impl Iterator<Item = DirEntry> {
     let mut walk = WalkBuilder::new(case::root());
     walk.hidden(false).parents(false).require_git(false).git_global(false);
-    walk.filter_entry(|entry| entry.file_name() != ".git");
+    walk.filter_entry(|entry| entry.file_name() != ".git" && !is_cache(entry));
     walk.build().skip(1).map(Result::unwrap)
+}
+
+fn is_cache(entry: &DirEntry) -> bool {
+    entry.depth() == 1 && entry.path().join("CACHEDIR.TAG").exists()
 }
 
 fn paths(c: &mut Complaints) {
@@ -41,8 +45,8 @@ fn paths(c: &mut Complaints) {
 
         c.check(!is_refused_by_windows(&name), || format!("{path}: Windows refuses this name"));
         c.check(path.len() <= LONGEST_PATH, || format!("{path}: too long for Windows"));
-        c.check(!entry.path_is_symlink() || path.starts_with("testcases"), || {
-            format!("{path}: git on Windows makes a text file of this link")
+        c.check(!entry.path_is_symlink(), || {
+            format!("{path}: a test must make its links itself; see links.rs")
         });
         if let Some(other) = seen.insert(path.to_lowercase(), path.to_owned()) {
             c.add(format!("{path} and {other} only differ in case"));

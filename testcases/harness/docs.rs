@@ -15,14 +15,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
 use super::cli::empty;
 use super::page::patched;
-use super::{Complaints, Test, case, needs, run, trial};
+use super::{Complaints, Test, case, child, needs, run, scratch, trial};
 use engine::diagnostic::code::META;
 use engine::kafka::version::{Release, VersionSet};
 use libtest_mimic::Trial;
+use tempfile::TempDir;
+
+const EXAMPLE: &str = "examples/three-hosts";
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
@@ -78,7 +81,7 @@ impl Block {
 
     /// The folder that it runs in.
     fn folder(&self) -> &str {
-        self.info.split(' ').find_map(|w| w.strip_prefix("in=")).unwrap_or("examples/three-hosts")
+        self.info.split(' ').find_map(|w| w.strip_prefix("in=")).unwrap_or(EXAMPLE)
     }
 }
 
@@ -209,7 +212,7 @@ fn normal(path: &Path) -> PathBuf {
 fn book_links(c: &mut Complaints) {
     needs::bash();
     let folder = empty("book");
-    let build = Command::new(case::root().join("docs/build")).arg("--sources").arg(&folder).output();
+    let build = child::command(case::root().join("docs/build")).arg("--sources").arg(&folder).output();
     let build = build.expect("docs/build runs");
     c.check(build.status.success(), || String::from_utf8_lossy(&build.stderr).into_owned());
     let top = folder.join("src");
@@ -262,7 +265,6 @@ pub(super) fn is_update() -> bool {
 
 /// The end of a run in a terminal: one finding, and the summary. `...` stands for the findings above it.
 fn readme_terminal(c: &mut Complaints) {
-    const EXAMPLE: &str = "examples/three-hosts";
     let screen = in_terminal(EXAMPLE);
     let end = Vec::from_iter(screen.lines().skip_while(|line| !line.contains("error[KL101]"))).join("\n");
     c.has(&end, &["host3/compose.yml", "host2/compose.yml", "will not form", "✓"]);
@@ -281,7 +283,14 @@ fn in_terminal(path: &str) -> String {
     needs::python();
     let spawn = "import pty, sys; pty.spawn(sys.argv[1:])";
     let line = format!("COLUMNS=100 python3 -c '{spawn}' kraftlint --isolated --color always {path}");
-    String::from_utf8(shell(&line, &case::root()).stdout).unwrap()
+    String::from_utf8(shell(&line, beside_example().path()).stdout).unwrap()
+}
+
+/// A folder that only has the README's example, at the same path as a checkout.
+fn beside_example() -> TempDir {
+    let folder = scratch::new_folder();
+    scratch::copy_folder(&case::root().join(EXAMPLE), &folder.path().join(EXAMPLE));
+    folder
 }
 
 fn readme_figures(c: &mut Complaints) {
@@ -296,7 +305,7 @@ fn readme_figures(c: &mut Complaints) {
 }
 
 fn graph_picture(c: &mut Complaints) {
-    let drawn = run::run(&case::root(), &["graph", "--format", "svg", "examples/three-hosts"]).out;
+    let drawn = run::run(beside_example().path(), &["graph", "--format", "svg", EXAMPLE]).out;
     picture("docs/src/three-hosts.svg", &drawn, c);
 }
 
@@ -342,7 +351,7 @@ fn keys(c: &mut Complaints) {
 }
 
 fn help(args: &[&str]) -> String {
-    run::run(&case::root(), &[args, &["--help"]].concat()).out
+    run::run(scratch::root(), &[args, &["--help"]].concat()).out
 }
 
 /// The first word of each line below `title`, up to the next blank line.
@@ -424,12 +433,8 @@ fn settings(c: &mut Complaints) {
 
 /// A copy of a folder of the repository, as if it were the top of a work tree.
 pub(super) fn copy(name: &str, from: &str) -> PathBuf {
-    let (folder, from) = (empty(name), case::root().join(from));
-    for file in case::files_below(&from) {
-        let to = folder.join(file.strip_prefix(&from).unwrap());
-        fs::create_dir_all(to.parent().unwrap()).unwrap();
-        fs::copy(&file, to).unwrap();
-    }
+    let folder = empty(name);
+    scratch::copy_folder(&case::root().join(from), &folder);
     fs::create_dir(folder.join(".git")).unwrap();
     folder
 }
@@ -545,22 +550,12 @@ fn session(block: &Block, mut folder: PathBuf) -> (Vec<String>, PathBuf) {
     (out, folder)
 }
 
-/// Runs a line with kraftlint in `PATH`, and without the settings of the user.
+/// Runs a line with kraftlint in `PATH`.
 fn shell(line: &str, folder: &Path) -> Output {
     let program = Path::new(env!("CARGO_BIN_EXE_kraftlint")).parent().unwrap();
     let path = format!("{}:{}", program.display(), std::env::var("PATH").unwrap_or_default());
     let mut command = run::sh();
     command.arg("-c").arg(line).current_dir(folder).env("PATH", &path);
-    for variable in ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TERM", "LC_ALL", "LANG"] {
-        command.env_remove(variable);
-    }
-    command.env("HOME", run::temporary()).env("XDG_CONFIG_HOME", run::temporary());
-    command.env("GIT_CONFIG_GLOBAL", "/dev/null").env("GIT_CONFIG_NOSYSTEM", "1");
-    for who in ["AUTHOR", "COMMITTER"] {
-        command
-            .env(format!("GIT_{who}_NAME"), "tester")
-            .env(format!("GIT_{who}_EMAIL"), "tester@example.com");
-    }
     command.output().expect("sh")
 }
 

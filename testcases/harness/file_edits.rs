@@ -1,13 +1,12 @@
 //! A script leaves the same text in a file, whether kraftlint follows it or bash and GNU sed run it.
 
 use std::fs;
-use std::process::Command;
 
 use engine::script::{Disk, Shell, text_of};
 use libtest_mimic::Trial;
 use reading::source::FileId;
 
-use super::{Complaints, needs, run, trial};
+use super::{Complaints, child, needs, run, scratch, trial};
 
 const NAME: &str = "server.properties";
 const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listeners=A://localhost:1\n";
@@ -89,10 +88,10 @@ fn after_kraftlint(script: &str) -> Option<String> {
 }
 
 fn after_bash(script: &str) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     run::write(folder.path(), NAME, ORIGINAL);
-    let mut bash = Command::new("bash");
-    bash.current_dir(&folder).args(["-ec", script]).env("HOST", "kafka-2").env_remove("PORT");
+    let mut bash = child::command("bash");
+    bash.current_dir(&folder).args(["-ec", script]).env("HOST", "kafka-2");
     assert!(bash.output().unwrap().status.success(), "{script}");
     fs::read_to_string(folder.path().join(NAME)).unwrap()
 }

@@ -10,9 +10,9 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn snapshot(format: &str) {
-    let folder = case::root().join("testcases/formats/all");
-    let ran = run::run(&folder, &["--color", "never", "--quiet", "--format", format]);
-    let settings = run::snapshots_in(&folder);
+    const FOLDER: &str = "testcases/formats/all";
+    let ran = run::run(&case::copy_of(FOLDER), &["--color", "never", "--quiet", "--format", format]);
+    let settings = run::snapshots_in(&case::root().join(FOLDER));
     // It contains the complete pages of the rules, which have their own tests.
     let text = if format == "sarif" { without_pages(&ran.out) } else { ran.out };
     // So that a new colour does not change it.
@@ -23,8 +23,6 @@ fn snapshot(format: &str) {
         Some((head, rest)) => format!("{head}{rest}"),
         None => text,
     };
-    // GitLab's paths are relative to the top of the repository, and these files may not be in one.
-    let text = text.replace("testcases/formats/all/", "");
     settings.bind(|| insta::assert_snapshot!(format!("expected-{format}"), text));
 }
 

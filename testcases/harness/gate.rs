@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const REASON: &str = "exit code is 0 only because fail-on is set to";
@@ -60,7 +60,7 @@ fn renamed_volume() -> TempDir {
 }
 
 fn change(later: &str) -> TempDir {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     run::write(folder.path(), "before/compose.yml", COMPOSE);
     run::write(folder.path(), "after/compose.yml", later);
     folder

@@ -1,6 +1,7 @@
 //! What the source code must contain and must not contain: the boundaries between modules.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
 
@@ -245,12 +246,9 @@ fn one_place_for_a_rule(complaints: &mut Complaints) {
 
 /// Test cases are left out: some are broken on purpose. So are the templates of charts, which Helm parses in `render::`.
 fn shipped_yaml(complaints: &mut Complaints) {
-    let mut walk = ignore::WalkBuilder::new(case::root());
-    walk.hidden(false).parents(false).require_git(false).git_global(false);
-    walk.filter_entry(|e| {
-        e.file_name() != ".git" && e.file_name() != "testcases" && e.file_name() != "templates"
-    });
-    let mut files: Vec<_> = walk.build().map(|entry| entry.unwrap().into_path()).collect();
+    let mut files = Vec::from_iter(super::checkout::entries().map(ignore::DirEntry::into_path));
+    let is_left_out = |part: &OsStr| part == "testcases" || part == "templates";
+    files.retain(|file| !file.strip_prefix(case::root()).unwrap().iter().any(is_left_out));
     files.retain(|file| file.extension().is_some_and(|end| end == "yml" || end == "yaml"));
     complaints.check(files.iter().any(|file| file.ends_with("action.yml")), || {
         "action.yml was not found".to_owned()

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const WORKFLOW: &str = ".github/workflows/main.yml";
@@ -82,7 +82,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
 /// What follows `set_key` looks like a secret.
 fn key_of_function(c: &mut Complaints) {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     let script = "set_key() { echo \"$1=$2\" >> /tmp/k.properties; }\necho process.roles=broker > /tmp/k.properties\n\
                   set_key num.io.threads $N\nexec /opt/kafka/bin/kafka-server-start.sh /tmp/k.properties\n";
     for (side, threads) in [("before", 4), ("after", 6)] {
@@ -123,7 +123,7 @@ fn edits(c: &mut Complaints) {
 
 /// The plan, on one line.
 fn plan(file: &str, [old, new]: [&str; 2], later_compose: &str) -> String {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (side, text, compose) in [("before", old, COMPOSE), ("after", new, later_compose)] {
         let side = folder.path().join(side);
         run::write(&side, "compose.yml", compose);

@@ -10,9 +10,10 @@ use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
 
+use super::Complaints;
+use super::exceptions::{Exception, invariant_except};
 use super::subject::Subject;
-use super::unrelated::{changed, invariant, numbers};
-use super::{Complaints, trial};
+use super::unrelated::{changed, numbers};
 
 /// Each founding rule, and parts of the keys that it compares. The id stays in any case: it makes a file that of a node.
 const COMPARED: [(&str, &[&str]); 6] = [
@@ -24,15 +25,12 @@ const COMPARED: [(&str, &[&str]); 6] = [
     ("KL401", &["bytes", "size"]),
 ];
 
-const TWO_SERIES: &str = "only its name says to which of two clusters a file belongs";
 const DEFAULT_NAME: &str = "its command names no compose file, so Compose only finds the usual name";
 
 /// The cases that need their names, and why.
-const NEED_NAMES: &[(&str, &str)] = &[
+const NEED_NAMES: &[Exception] = &[
     ("KL101-duplicate-node-id/earlier-env-file-is-missing", DEFAULT_NAME),
     ("KL101-duplicate-node-id/later-env-file-is-missing", DEFAULT_NAME),
-    ("KL116-voters-differ/list-of-other-series", TWO_SERIES),
-    ("KL116-voters-differ/list-of-other-compose-series", TWO_SERIES),
     (
         "KL130-cluster-id-mismatch/only-cluster-ids",
         "many programs have a cluster.id, so only the name says Kafka",
@@ -50,7 +48,7 @@ const BY_CONTENT: &str = "only its roles, voters and address show that the node 
 const NO_ADDRESS: &str = "the address of the program or command no longer leads to the node";
 
 /// The cases that need keys which their finding does not compare, and why.
-const NEED_KEYS: &[(&str, &str)] = &[
+const NEED_KEYS: &[Exception] = &[
     (
         "KL101-duplicate-node-id/config-folder-of-the-host",
         "with fewer variables, the mounted folder must have the settings",
@@ -76,16 +74,12 @@ const NEED_KEYS: &[(&str, &str)] = &[
     ("KL401-message-size-mismatch/limit-of-librdkafka", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/misplaced-instead-of-broker-key", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/named-topic-beside-larger", DEFAULT_UNKNOWN),
-    ("KL401-message-size-mismatch/limit-in-a-mounted-file", NO_ADDRESS),
-    ("KL401-message-size-mismatch/localhost-beside-production", NO_ADDRESS),
     ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-code-sent-by-variable", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-image-named-like-folder", NO_ADDRESS),
-    ("KL401-message-size-mismatch/reach-profile-of-stage", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-sent-as-image", NO_ADDRESS),
     ("KL401-message-size-mismatch/reach-sent-by-variable", NO_ADDRESS),
     ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
-    ("KL401-message-size-mismatch/reach-each-stage", "without a quorum, nothing keeps the two stages apart"),
     (
         "KL130-cluster-id-mismatch/line-against-variable",
         "without a quorum, nothing joins a property file to containers in other folders",
@@ -121,22 +115,8 @@ const IN_ALL_SAMPLES: &str =
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let founding =
         Vec::from_iter(subjects.iter().filter(|subject| subject.roots == ["."] && rule(subject).is_some()));
-    let without = |exceptions: &'static [(&str, &str)]| {
-        founding
-            .iter()
-            .copied()
-            .filter(move |subject| !exceptions.iter().any(|(name, _)| *name == subject.name))
-    };
-
-    let mut trials = invariant("renamed", renamed, without(NEED_NAMES));
-    trials.extend(invariant("shortened", shortened, without(NEED_KEYS)));
-
-    let names: BTreeSet<String> = founding.iter().map(|subject| subject.name.clone()).collect();
-    trials.push(trial("renamed::each exception is a case", move |complaints| {
-        for (name, _) in NEED_NAMES.iter().chain(NEED_KEYS) {
-            complaints.check(names.contains(*name), || format!("there is no case {name}"));
-        }
-    }));
+    let mut trials = invariant_except("renamed", renamed, founding.clone(), NEED_NAMES);
+    trials.extend(invariant_except("shortened", shortened, founding, NEED_KEYS));
     trials
 }
 

@@ -3,7 +3,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, scratch, trial};
 
 type Files = Vec<(String, String)>;
 
@@ -40,29 +40,27 @@ pub(super) fn trials() -> Vec<Trial> {
         ("overlays", overlays(), BYTES),
     ];
     let test = |(name, files, limit): (&'static str, Files, &'static str)| {
-        trial(format!("limits::{name}"), move |c| is_named(name, &files, limit, c))
+        trial(format!("limits::{name}"), move |c| is_named(&files, limit, c))
     };
     cases.into_iter().map(test).collect()
 }
 
-fn is_named(name: &str, files: &Files, limit: &str, c: &mut Complaints) {
-    // Git ignores `target`, and kraftlint reads no inventory that git ignores.
-    let own = format!("kraftlint-limits-{}-{}", std::process::id(), name.replace([' ', '\''], "-"));
-    let folder = std::env::temp_dir().join(own);
-    run::write(&folder, "kraftlint.toml", "");
+fn is_named(files: &Files, limit: &str, c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let folder = folder.path();
+    run::write(folder, "kraftlint.toml", "");
     for (file, text) in files {
-        run::write(&folder, format!("huge/{file}"), text);
+        run::write(folder, format!("huge/{file}"), text);
     }
     for (file, text) in ansible("[kafka]\nneighbour\n", "", "") {
-        run::write(&folder, format!("usual/{file}"), text.replace("elm1", "neighbour"));
+        run::write(folder, format!("usual/{file}"), text.replace("elm1", "neighbour"));
     }
 
-    let usual = run::run(&folder, &["--format", "concise"]);
+    let usual = run::run(folder, &["--format", "concise"]);
     c.has(&usual.out, &[limit]);
     c.lacks(&usual.out, &["error[", "no playbook was found", "usual/hosts.ini"]);
-    c.has(&run::run(&folder, &["show", "--format", "json"]).out, &["neighbour:9092"]);
-    c.equal("with --strict", &1, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
-    std::fs::remove_dir_all(folder).unwrap();
+    c.has(&run::run(folder, &["show", "--format", "json"]).out, &["neighbour:9092"]);
+    c.equal("with --strict", &1, &run::run(folder, &["--strict", "--fail-on", "error"]).code);
 }
 
 /// Compose files that each have the `link` to the next one. The last has Kafka.

@@ -8,6 +8,7 @@ use super::cli::empty;
 use super::docs::copy;
 use super::{Complaints, Test, needs, run, trial};
 use libtest_mimic::Trial;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -98,7 +99,7 @@ impl Session {
 
     fn uri(&self, name: &str) -> String {
         let path = self.folder.join(name);
-        format!("file://{}", path.to_str().unwrap().trim_end_matches('/'))
+        uri_of(&path)
     }
 
     fn write(&mut self, message: &Value) {
@@ -177,6 +178,13 @@ impl Session {
     }
 }
 
+/// The URI of a file or folder, as an editor writes it.
+fn uri_of(path: &Path) -> String {
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_').remove(b'~');
+    format!("file://{}", utf8_percent_encode(path.to_str().unwrap().trim_end_matches('/'), ESCAPED))
+}
+
 impl Talk {
     fn result(&self, id: i64) -> &Value {
         self.answers.get(&id).map_or(&Value::Null, |answer| &answer["result"])
@@ -196,7 +204,7 @@ impl Talk {
     fn changed(&self, folder: &Path, edit: &Value) -> BTreeMap<String, String> {
         let changes = edit["changes"].as_object().cloned().unwrap_or_default();
         let apply = |(uri, edits): (&String, &Value)| {
-            let name = uri.rsplit_once(&format!("{}/", folder.display())).unwrap().1.to_owned();
+            let name = uri.strip_prefix(&format!("{}/", uri_of(folder))).unwrap().to_owned();
             let mut text = fs::read_to_string(folder.join(&name)).unwrap();
             let offset = |text: &str, position: &Value| {
                 let line = position["line"].as_u64().unwrap() as usize;
@@ -475,7 +483,7 @@ fn outside(c: &mut Complaints) {
     let talk = session.end();
     c.check(talk.result(hover).is_object(), || "no answer outside of the workspace".to_owned());
     c.equal("after it was closed", &Value::Null, talk.result(again));
-    c.equal("findings left", &Some(&Vec::new()), &talk.shown.get(&format!("file://{name}")));
+    c.equal("findings left", &Some(&Vec::new()), &talk.shown.get(&uri_of(&other)));
     c.check(talk.told.is_empty(), || talk.told.join("\n"));
 }
 

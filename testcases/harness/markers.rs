@@ -5,14 +5,13 @@
 use std::cell::Cell;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use libtest_mimic::Trial;
 use proptest::prelude::{Just, Strategy};
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
 
 use super::secrets::{ODD_WAYS, WAYS};
-use super::{Complaints, cli, lsp, needs, run, trial};
+use super::{Complaints, child, cli, lsp, needs, run, trial};
 
 /// The number of inputs for each form and kind of marker.
 const CASES: u32 = 4;
@@ -262,10 +261,8 @@ fn applies(folder: &Path) -> Result<(), String> {
     if ran.out.is_empty() || ran.err.contains("not a patch") {
         return Ok(());
     }
-    let mut git = Command::new("git");
-    git.current_dir(folder)
-        .env("GIT_CEILING_DIRECTORIES", folder.parent().unwrap())
-        .args(["apply", "--check"]);
+    let mut git = child::command("git");
+    git.current_dir(folder).args(["apply", "--check"]);
     git.args(Some("--unidiff-zero").filter(|option| ran.err.contains(option)));
     assert_cmd::Command::from(git).write_stdin(ran.out).ok().map(drop).map_err(|why| why.to_string())
 }

@@ -10,14 +10,15 @@ use reading::source::path;
 use serde_yaml::Value;
 
 use super::Complaints;
+use super::exceptions::{Exception, invariant_except};
 use super::subject::Subject;
-use super::unrelated::{changed, invariant};
+use super::unrelated::changed;
 
 /// The rules for each founding fault. That of the port is missing, since a file does not say how it reaches the containers.
 const FAULTS: [&[&str]; 5] = [&["KL101", "KL114", "KL115"], &["KL116"], &["KL130"], &["KL216"], &["KL401"]];
 
 /// The cases in which the move takes the fault away, and why.
-const EXCEPTIONS: [(&str, &str); 4] = [
+const EXCEPTIONS: &[Exception] = &[
     (
         "KL101-duplicate-node-id/one-unknown-variable",
         "no single command then starts all nodes, so each may get its own value",
@@ -32,8 +33,7 @@ const EXCEPTIONS: [(&str, &str); 4] = [
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let is_founding = |subject: &&Subject| FAULTS.concat().iter().any(|code| subject.name.starts_with(code));
-    let is_covered = |subject: &&Subject| EXCEPTIONS.iter().all(|(name, _)| *name != subject.name);
-    invariant("moved_service", keeps_faults, subjects.iter().filter(is_founding).filter(is_covered))
+    invariant_except("moved_service", keeps_faults, subjects.iter().filter(is_founding), EXCEPTIONS)
 }
 
 fn keeps_faults(subject: &Subject, complaints: &mut Complaints) {

@@ -5,9 +5,10 @@
 
 use std::env;
 use std::panic;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::PathBuf;
 use std::sync::LazyLock;
+
+use super::{child, scratch};
 
 /// With this variable, a test fails if something is missing. `.ci/run` sets it.
 pub(super) const REQUIRED: &str = "KRAFTLINT_TEST_TOOLS";
@@ -89,7 +90,7 @@ pub(super) fn root() {
 /// Needs `ln`, and a file system on which it can make symbolic links.
 pub(super) fn symbolic_links() {
     static CAN_LINK: LazyLock<bool> = LazyLock::new(|| {
-        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+        let folder = scratch::new_folder();
         let link = folder.path().join("link");
         output_of("ln", &["-s", ".", link.to_str().unwrap()]);
         link.is_symlink()
@@ -98,10 +99,13 @@ pub(super) fn symbolic_links() {
     require("symbolic links", *CAN_LINK);
 }
 
-/// Needs the links of the cases. With `core.symlinks=false`, git makes text files of them.
-pub(super) fn links_in_checkout() {
-    let link = Path::new(env!("CARGO_MANIFEST_DIR")).join("testcases/broken/symlink-loop/server.properties");
-    require("a checkout with symbolic links", link.is_symlink());
+/// Needs a scratch folder whose files can be executed. Some systems mount `/tmp` with `noexec`.
+pub(super) fn programs_in_scratch() {
+    static CAN_RUN: LazyLock<bool> = LazyLock::new(|| {
+        output_of("sh", &["-c", "echo 'echo ran' >probe && chmod +x probe && ./probe"]) == "ran\n"
+    });
+    unix();
+    require("a TMPDIR in which programs can run", *CAN_RUN);
 }
 
 fn find(name: &str) -> Option<PathBuf> {
@@ -112,6 +116,6 @@ fn find(name: &str) -> Option<PathBuf> {
 
 /// What a program prints, which is nothing if it is missing.
 fn output_of(program: &str, arguments: &[&str]) -> String {
-    let printed = Command::new(program).args(arguments).output().map(|ran| ran.stdout);
+    let printed = child::command(program).args(arguments).output().map(|ran| ran.stdout);
     String::from_utf8_lossy(&printed.unwrap_or_default()).into_owned()
 }

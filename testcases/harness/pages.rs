@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::process::Command;
 use std::sync::Arc;
 
 use engine::diagnostic::code::META;
@@ -15,7 +14,7 @@ use super::case::{self, Case};
 use super::cli::empty;
 use super::page::{Example, Page};
 use super::view::View;
-use super::{Complaints, docs, needs, run, trial};
+use super::{Complaints, child, docs, needs, run, trial};
 
 pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     let mut trials = Vec::new();
@@ -190,6 +189,7 @@ fn new_rule(complaints: &mut Complaints) {
     const ARGUMENTS: [&str; 2] = ["KL399", "one-network-thread"];
     needs::bash();
     needs::program("rustfmt");
+    needs::programs_in_scratch();
     let (from, to) = (case::root(), empty("new-rule"));
     complaints.has(&fs::read_to_string(from.join("CONTRIBUTING.md")).unwrap(), &[&ARGUMENTS.join(" ")]);
 
@@ -206,7 +206,7 @@ fn new_rule(complaints: &mut Complaints) {
         fs::create_dir_all(copy.parent().unwrap()).unwrap();
         fs::copy(&file, copy).unwrap();
     }
-    let ran = Command::new(to.join("crates/checks/new-rule"))
+    let ran = child::command(to.join("crates/checks/new-rule"))
         .args(ARGUMENTS)
         .env("CARGO", "echo")
         .output()

@@ -7,7 +7,7 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use super::case::Case;
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const PROGRAMS: &str =
@@ -15,7 +15,8 @@ const PROGRAMS: &str =
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let changes = cases.iter().filter(|case| case.args.iter().any(|word| word == "--before")).cloned();
-    let of_case = |case: Case| (case.name, move |c: &mut Complaints| _ = paste_plan(c, &case.folder));
+    let of_case =
+        |case: Case| (case.name.clone(), move |c: &mut Complaints| _ = paste_plan(c, case.on_disk()));
 
     let mut trials = vec![trial("pasted_commands::odd names", odd_names)];
     trials.extend(sample::of_invariant("pasted_commands", changes.map(of_case)));
@@ -24,7 +25,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
 
 fn odd_names(c: &mut Complaints) {
     for name in ["my  stack.yml", "it's $HOME; a. b&*.yml", "a`b`.yml"] {
-        let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+        let folder = scratch::new_folder();
         run::write(&folder.path().join("before"), name, COMPOSE);
         run::write(&folder.path().join("after"), name, COMPOSE.replace("4.1.0", "4.1.1"));
 
@@ -98,6 +99,6 @@ fn shell(command: &str) -> run::Ran {
     let stand_ins = PROGRAMS.split(' ').map(|name| format!("{name}() {{ printf '<%s>' \"$@\"; }}\n"));
     let script = format!("PATH=/nowhere\n{}{command}", String::from_iter(stand_ins));
 
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     run::finish(assert_cmd::Command::from(run::sh()).current_dir(folder.path()).args(["-euc", &script]))
 }

@@ -10,7 +10,7 @@ use serde_yaml::Value;
 
 use super::applied_changes::Plan;
 use super::case::{self, Case};
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const NEUTRAL: &str = "orchard";
 const KNOWN_WORDS: [&str; 4] = ["logging", "storage", "resources", "script"];
@@ -201,7 +201,7 @@ fn with_word(text: &str, names: &BTreeSet<String>) -> String {
 
 /// The verdict, and whether it is certain.
 fn plan(files: &[(String, String)], word: &str) -> Option<(String, bool)> {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (name, text) in files {
         run::write(folder.path(), name.replace(WORD, word), text.replace(WORD, word));
     }

@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use serde_json::Value;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, scratch, trial};
 
 const NODE: &str = "services:
   kafka:
@@ -202,7 +202,7 @@ fn with(mut files: Files, name: &str, text: &str) -> Files {
 
 fn plan((script, commands): (&str, &str), before: Files, after: Files) -> Plan {
     // Outside the checkout, whose `target/` git ignores.
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     for (side, files) in [("before", before), ("after", after)] {
         for (name, text) in with(Files::new(), script, commands).into_iter().chain(files) {
             run::write(&folder.path().join(side), name, text.replace("DC ", "docker compose ") + "\n");

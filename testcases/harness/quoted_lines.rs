@@ -76,7 +76,7 @@ fn in_memory(example: &Example, lines: &[String]) -> Vec<String> {
 
 fn of_program(code: &str, example: &Example, lines: &[String]) -> Vec<String> {
     let folder = match &example.case {
-        Some(path) => case::root().join(path),
+        Some(path) => case::copy_of(path),
         None => empty(&format!("quoted-lines-{code}")),
     };
     for (name, text) in example.files.iter() {

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, scratch, trial};
 
 /// Each has the password `Tulip`, or one that begins so.
 const REMARKS: [&str; 9] = [
@@ -61,7 +61,7 @@ fn server(id: u8, key: &str) -> String {
 }
 
 fn check(key: &str, remark: &str, c: &mut Complaints) {
-    let (folder, mut session) = (tempfile::tempdir().unwrap(), String::new());
+    let (folder, mut session) = (scratch::new_folder(), String::new());
     for (id, end) in [(1, ""), (2, ""), (3, remark)] {
         let text = server(id, key);
         run::write(folder.path(), format!("without/k{id}.properties"), format!("{text}\n"));

@@ -6,7 +6,7 @@ use libtest_mimic::Trial;
 
 use super::subject::Subject;
 use super::unrelated::invariant;
-use super::{Complaints, needs, run, sample, trial};
+use super::{Complaints, needs, run, sample, scratch, trial};
 
 const TIMES: usize = 30;
 
@@ -48,7 +48,7 @@ fn is_editing(line: &str) -> bool {
 }
 
 fn in_case(subject: &Subject, c: &mut Complaints) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     for (name, bytes) in subject.files.iter() {
         let text =
             String::from_iter(lines(bytes).map(|line| line.repeat(if is_editing(line) { TIMES } else { 1 })));
@@ -58,7 +58,7 @@ fn in_case(subject: &Subject, c: &mut Complaints) {
 }
 
 fn in_script(line: &str, limit: &str, c: &mut Complaints) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     let edits = format!("{line}\n").repeat(TIMES);
     let script = format!(
         "A=x\nLIST=(x)\nF=/etc/kafka/server.properties\ncp server.properties $F\n{edits}kafka-server-start.sh $F\n"
@@ -70,7 +70,7 @@ fn in_script(line: &str, limit: &str, c: &mut Complaints) {
 }
 
 fn in_env_file(c: &mut Complaints) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     run::write(folder.path(), "compose.yml", COMPOSE);
     run::write(folder.path(), ".env", format!("DATA=x\n{}", "DATA=$DATA$DATA\n".repeat(TIMES)));
     let out = check(folder.path(), c);

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 
@@ -58,7 +58,7 @@ fn down_over_ssh(c: &mut Complaints) {
 }
 
 fn change(compose: &str, file: &str, text: &str) -> run::Ran {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     let edit = regex::Regex::new(r"<([^|]*)\|([^>]*)>").unwrap();
     for (side, own) in [("before", "${1}"), ("after", "${2}")] {
         let text = edit.replace_all(text, own).replace("DC", "docker compose");

@@ -1,13 +1,14 @@
 //! Runs the built program and `lint()`.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 use engine::report::Report;
 use kraftlint::output::{self, Format, Options};
 
 use super::case::Case;
-use super::needs;
+use super::{child, needs, scratch};
 
 /// The output of the program.
 pub(super) struct Ran {
@@ -17,38 +18,18 @@ pub(super) struct Ran {
     pub(super) code: i32,
 }
 
-/// The program in `folder`, independent of the environment in which the tests run.
+/// The program in `folder`, with a time limit.
 pub(super) fn command(folder: &Path) -> assert_cmd::Command {
-    let mut command = assert_cmd::Command::new(env!("CARGO_BIN_EXE_kraftlint"));
-    command.current_dir(folder).timeout(Duration::from_secs(60));
-    for variable in [
-        "COLUMNS",
-        "NO_COLOR",
-        "CLICOLOR",
-        "CLICOLOR_FORCE",
-        "TERM",
-        "LC_ALL",
-        "LC_CTYPE",
-        "LANG",
-        "KRAFTLINT_RENDER",
-        "PRE_COMMIT",
-    ] {
-        command.env_remove(variable);
-    }
-    // Ignores the user's global ignore file.
-    command.env("HOME", temporary()).env("XDG_CONFIG_HOME", temporary());
+    let mut command = assert_cmd::Command::from(kraftlint(folder));
+    command.timeout(Duration::from_secs(60));
     command
 }
 
-/// A folder for files that tests write.
-pub(super) fn temporary() -> PathBuf {
-    let folder = std::path::absolute(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    // The nearest settings file counts, so this one hides those above it.
-    let settings = folder.join("kraftlint.toml");
-    if !settings.exists() {
-        std::fs::create_dir_all(&folder).and_then(|()| std::fs::write(&settings, "")).unwrap();
-    }
-    folder
+/// The program in `folder`, for a test that talks to it while it runs.
+pub(super) fn kraftlint(folder: &Path) -> Command {
+    let mut command = child::command(env!("CARGO_BIN_EXE_kraftlint"));
+    command.current_dir(folder);
+    command
 }
 
 /// Runs the program in `folder`.
@@ -129,17 +110,16 @@ pub(super) fn render_all(report: &Report) -> Vec<(&'static str, String)> {
     all
 }
 
-/// Runs the program in the folder of a case, with its arguments.
+/// Runs the program in the copy of a case, with its arguments.
 pub(super) fn case(case: &Case, format: &str) -> Ran {
-    case.require_links();
     let mut args = vec!["--color", "never", "--format", format];
     args.extend((!case.has_settings()).then_some("--isolated"));
     args.extend(case.args.iter().map(String::as_str));
-    run(&case.folder, &args)
+    run(case.on_disk(), &args)
 }
 
 /// The program under a limit of the shell, such as `-n 64`.
-pub(super) fn limited(folder: &Path, limit: &str, args: &[&str]) -> std::process::Command {
+pub(super) fn limited(folder: &Path, limit: &str, args: &[&str]) -> Command {
     let mut shell = sh();
     shell.current_dir(folder).args(["-c", &format!("ulimit {limit} && exec \"$@\""), "sh"]);
     shell.arg(env!("CARGO_BIN_EXE_kraftlint")).args(args);
@@ -147,13 +127,13 @@ pub(super) fn limited(folder: &Path, limit: &str, args: &[&str]) -> std::process
 }
 
 /// The shell of the system.
-pub(super) fn sh() -> std::process::Command {
+pub(super) fn sh() -> Command {
     needs::unix();
-    std::process::Command::new("sh")
+    child::command("sh")
 }
 
-pub(super) fn git() -> std::process::Command {
-    std::process::Command::new(needs::program("git"))
+pub(super) fn git() -> Command {
+    child::command(needs::program("git"))
 }
 
 /// Runs a tool of Unix, such as `chmod 755`, on `path`, and returns what it prints. Unlike the functions of `std` for that, this compiles everywhere.
@@ -163,9 +143,13 @@ pub(super) fn unix_tool(command: &str, path: &Path) -> String {
     String::from_utf8_lossy(&ran.stdout).into_owned()
 }
 
-/// Makes `link` a symbolic link to `target`.
-pub(super) fn symlink(target: impl AsRef<Path>, link: &Path) {
-    needs::symbolic_links();
-    let made = std::process::Command::new("ln").arg("-s").arg(target.as_ref()).arg(link).status();
-    assert!(made.unwrap().success(), "{}", link.display());
+/// Writes a script below `folder` that can be executed.
+pub(super) fn write_program(folder: &Path, name: &str, script: &str) {
+    needs::programs_in_scratch();
+    let text = scratch::new_folder();
+    write(text.path(), "script", script);
+    std::fs::create_dir_all(folder).unwrap();
+    // Another test may start a process while we have the file open, which would make it busy.
+    let installed = child::command("install").arg(text.path().join("script")).arg(folder.join(name)).status();
+    assert!(installed.unwrap().success(), "{name}");
 }

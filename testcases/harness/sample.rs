@@ -22,7 +22,19 @@ const ONE_IN: u32 = 100;
 
 /// Tests that take seconds each, by the start of their names. Only a run of all tests has them.
 const LONG: &[&str] = &[
+    "adoption::changes on hosts: Ansible",
     "adoption::comments work in each kind of file",
+    "adoption::deployed: as written",
+    "adoption::differences: each line",
+    "adoption::further party: topics",
+    "adoption::handlers: --add-ignore restarts nothing",
+    "adoption::handlers: a plan has the restarts",
+    "adoption::nested settings: each key counts",
+    "adoption::nested settings: extend keeps",
+    "adoption::releases: an upgrade goes host by host",
+    "adoption::sparse: an unchanged checkout",
+    "adoption::unreadable: each call of git may fail",
+    "advice::each exception is needed",
     "advice::fixes are where the pages promise them",
     "advice::storage",
     "ansible::limits",
@@ -35,9 +47,18 @@ const LONG: &[&str] = &[
     "cli::unknown patch",
     "docs::fingerprints",
     "docs::links lead somewhere in the book",
+    "isolation::a run from a git hook",
     "line_edits::harmless edits",
     "lsp::a large folder",
     "own_images::recorded",
+    "pipelines::action gives its inputs to the summary",
+    "pipelines::action renders for the summary",
+    "pipelines::action since",
+    "pipelines::action with options that only the check has",
+    "pipelines::GitLab builds each revision once",
+    "pipelines::the guide's pipeline",
+    "pipelines::the guide's workflow with the action",
+    "pipelines::with strict",
     "procedures::helps",
     "render::dependencies have an end",
     "secrets::marker in",
@@ -119,7 +140,12 @@ pub(super) fn rows<T>(all: &[T]) -> impl Iterator<Item = &T> {
 pub(super) fn without_long(mut trials: Vec<Trial>) -> Vec<Trial> {
     if is_on() {
         trials.retain(|trial| !LONG.iter().any(|start| trial.name().starts_with(start)));
+        return trials;
     }
+
+    let is_used = |start: &&str| trials.iter().any(|trial| trial.name().starts_with(start));
+    let unused = Vec::from_iter(LONG.iter().copied().filter(|start| !is_used(start)));
+    trials.push(trial("sample::each long test exists", move |c| c.equal("in LONG", &Vec::new(), &unused)));
     trials
 }
 

@@ -2,7 +2,7 @@
 //!
 //! `KRAFTLINT_SEED=7` generates other scripts.
 
-use super::{Complaints, needs, run, sample, trial};
+use super::{Complaints, child, needs, sample, scratch, trial};
 use engine::diagnostic::Code;
 use engine::settings::Settings;
 use libtest_mimic::Trial;
@@ -125,17 +125,14 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
 fn by_bash(commands: &str, folder: &str) -> BTreeMap<String, String> {
     needs::bash();
     needs::gnu_tools();
-    let folder = run::temporary().join("shell").join(folder);
+    let folder = scratch::root().join("shell").join(folder);
     _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();
     let file = folder.join("server.properties");
     std::fs::write(&file, FILE).unwrap();
-    let mut bash = std::process::Command::new("bash");
-    bash.env_clear()
-        .env("PATH", std::env::var_os("PATH").unwrap())
+    let ran = child::command("bash")
         .env("HOME", &folder)
-        .env("TMPDIR", &folder);
-    let ran = bash
+        .env("TMPDIR", &folder)
         .current_dir(&folder)
         .args(["-c", &format!("F=server.properties\n{commands}\nexit 77")])
         .output()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const COMPOSE: &str = "services:
   oak:
@@ -76,7 +76,7 @@ fn compare(question: &Question, complaints: &mut Complaints) {
 
 /// The findings without their places, and the verdicts and commands of the plan.
 fn outcome((home, line): (&str, &str), (variables, revisions, _): &Question) -> String {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for ((side, release), calls) in [("before", "4.1.0"), ("after", "4.1.1")].into_iter().zip(revisions) {
         let side = folder.path().join(side);
         let lines = calls.iter().map(|call| line.replace("VARS", variables).replace("ARGS", call) + "\n");

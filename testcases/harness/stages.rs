@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 use tempfile::TempDir;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 type Files = BTreeMap<String, String>;
 
@@ -185,7 +185,7 @@ fn lint(files: &Files) -> Report {
 }
 
 fn on_disk(files: &Files) -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     files.iter().for_each(|(name, text)| run::write(folder.path(), name, text));
     folder
 }

@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 /// The broker has the id of the controller, unless `ASH_ID` or an overlay gives it its own.
 const BASE: &str = "services:
@@ -100,7 +100,7 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn folder_with(files: &[(&str, &str)]) -> TempDir {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (name, text) in files {
         run::write(folder.path(), name, text.replace("DC ", "docker compose ") + "\n");
     }
@@ -138,7 +138,7 @@ fn included(c: &mut Complaints) {
 
 /// The plan for a new release of Kafka.
 fn plan(files: &[(&str, &str)]) -> String {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (side, release) in [("before", "4.1.0"), ("after", "4.1.1")] {
         for (name, text) in files {
             let text =

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use libtest_mimic::Trial;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 const SERVER: &str = "process.roles=broker,controller\nnode.id=1\nlog.dirs=/srv/kafka\n\
                       controller.quorum.voters=1@oak1:9093,2@oak2:9093,3@oak3:9093\n\
@@ -33,7 +33,7 @@ pub(super) fn trials() -> Vec<Trial> {
         [("start_steps", values()), ("start_steps", copies()), ("start_steps", ends()), ("limits", limits())]
     {
         let own = rows.into_iter().map(|(name, project, expected)| {
-            trial(format!("{group}::{name}"), move |c| project.check(name, expected, c))
+            trial(format!("{group}::{name}"), move |c| project.check(expected, c))
         });
         trials.extend(sample::of(own));
     }
@@ -331,17 +331,15 @@ impl Project {
         self.file(&format!("app/{levels}.sh"), SET_ID).step("/app/2.sh")
     }
 
-    fn check(&self, name: &str, expected: &str, c: &mut Complaints) {
-        // Git ignores `target`, and kraftlint reads no env file that git ignores.
-        let number = name.bytes().fold(0_u64, |sum, byte| sum.rotate_left(5) ^ u64::from(byte));
-        let folder = std::env::temp_dir().join(format!("kraftlint-steps-{}-{number}", std::process::id()));
+    fn check(&self, expected: &str, c: &mut Complaints) {
+        let above = scratch::new_folder();
+        let folder = above.path().join("steps");
         for (file, content) in &self.0 {
             run::write(&folder, file, content);
         }
         let ran = run::run(&folder, &["--isolated", "--format", "concise"]);
-        let from_above = run::run(&std::env::temp_dir(), &["--isolated", folder.to_str().unwrap()]);
+        let from_above = run::run(above.path(), &["--isolated", folder.to_str().unwrap()]);
         c.equal("the exit code from another folder", &ran.code, &from_above.code);
-        std::fs::remove_dir_all(folder).unwrap();
 
         let output = ran.out + &ran.err;
         c.has(&output, &[expected]);

@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, case, run, sample, scratch, trial};
 
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
@@ -255,7 +255,7 @@ fn with_variables(case: &str) -> String {
     let web =
         "\nservices:\n  web:\n    image: nginx:1.27\n    environment:\n    - SALT\n    - RACK=${WHERE}\n";
     for side in ["before", "after"] {
-        let file = format!("{}/testcases/rules/{case}/{side}/compose.yml", env!("CARGO_MANIFEST_DIR"));
+        let file = case::root().join(format!("testcases/rules/{case}/{side}/compose.yml"));
         let compose = format!("\n{}", std::fs::read_to_string(file).unwrap()).replace("\nservices:\n", web);
         run::write(&folder.path().join(side), "compose.yml", compose);
     }
@@ -295,7 +295,7 @@ fn step(command: &str) -> String {
 
 /// Two revisions with these texts in `file`. The later one has a newer image.
 fn upgrade(file: &str, [old, new]: [&str; 2]) -> TempDir {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (side, text, release) in [("before", old, "4.1.0"), ("after", new, "4.1.1")] {
         let side = folder.path().join(side);
         run::write(&side, "compose.yml", COMPOSE.replace("@RELEASE@", release));

@@ -1,5 +1,6 @@
 //! Where the program starts changes nothing: `.`, a relative and an absolute path give the same findings and the same verdict.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use libtest_mimic::Trial;
@@ -8,7 +9,7 @@ use serde_json::Value;
 
 use super::case::{self, Case};
 use super::view::{View, text};
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 
 /// The options whose value is a path.
 const WITH_PATH: [&str; 4] = ["--before", "--config", "--env-file", "--state"];
@@ -25,8 +26,10 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
 
 /// Then no folder is the setup of a script, and it counts for all files.
 fn without_nodes(complaints: &mut Complaints) {
-    let path = "../rules/KL863-registry-login-missing/near-login-added-by-a-script";
-    let ran = run::run(&case::root().join("testcases/harness"), &["--format", "concise", path]);
+    let copy = case::copy_of("testcases/rules/KL863-registry-login-missing/near-login-added-by-a-script");
+    let beside = copy.with_file_name("beside");
+    fs::create_dir(&beside).unwrap();
+    let ran = run::run(&beside, &["--format", "concise", "../near-login-added-by-a-script"]);
     complaints.equal("findings", &"", &ran.out.as_str());
     complaints.has(&ran.err, &["2 clients"]);
 }
@@ -38,19 +41,20 @@ struct Start {
 }
 
 fn compare(case: &Case, complaints: &mut Complaints) {
-    case.require_links();
+    // Without a repository, a fingerprint has the path from the working directory.
+    let case = &case.in_repository();
     let (_, roots) = case::settings(&case.args);
-    let root = case.folder.join(&roots[0]);
-    let inside = if root.is_dir() { root } else { case.folder.clone() };
+    let root = case.on_disk().join(&roots[0]);
+    let inside = if root.is_dir() { root } else { case.on_disk().to_owned() };
     let expected = outcome(case, &roots, &Start { folder: inside.clone(), is_absolute: false });
 
     // The relative path leads down, or only up if the root has a folder to start in.
     let below = case::files_below(&inside).into_iter().find(|file| file.parent() != Some(&inside));
-    let folder = below.and_then(|file| file.parent().map(Path::to_owned)).unwrap_or_else(case::root);
+    let folder = below.as_deref().unwrap_or(case.on_disk()).parent().unwrap().to_owned();
     let relative = Start { folder, is_absolute: false };
     complaints.equal("with a relative path", &expected, &outcome(case, &roots, &relative));
 
-    let elsewhere = Start { folder: run::temporary(), is_absolute: true };
+    let elsewhere = Start { folder: scratch::root().to_owned(), is_absolute: true };
     complaints.equal("with an absolute path", &expected, &outcome(case, &roots, &elsewhere));
 }
 
@@ -75,7 +79,7 @@ fn outcome(case: &Case, roots: &[String], start: &Start) -> Vec<String> {
 
 fn arguments(case: &Case, roots: &[String], start: &Start) -> Vec<String> {
     let given = |name: &str| {
-        let absolute = path::join(&slashes(&case.folder), name);
+        let absolute = path::join(&slashes(case.on_disk()), name);
         if start.is_absolute {
             return absolute;
         }
@@ -99,8 +103,7 @@ fn arguments(case: &Case, roots: &[String], start: &Start) -> Vec<String> {
 fn line(finding: &Value, start: &Path) -> String {
     let place = &finding["labels"][0];
     let file = path::join(&slashes(start), text(&place["file"]));
-    // Without a repository, a fingerprint has the path from the working directory.
-    let fingerprint = if case::root().join(".git").exists() { text(&finding["fingerprint"]) } else { "" };
+    let fingerprint = text(&finding["fingerprint"]);
     let (code, severity) = (text(&finding["code"]), text(&finding["severity"]));
     format!("{code} {severity} {file}:{} {fingerprint} {}", place["start"], finding["nodes"])
 }

@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use serde_json::Value;
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, scratch, trial};
 
 const COMPOSE: &str = include_str!("../rules/KL952-data-directory-changed/project-option/before/compose.yml");
 const SERVER: &str = include_str!("../rules/KL952-data-directory-changed/relative/before/server.properties");
@@ -170,7 +170,7 @@ fn limits(c: &mut Complaints) {
 }
 
 fn quoted(c: &mut Complaints) {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     run::write(folder.path(), "before/compose.yml", COMPOSE);
     run::write(folder.path(), "after/compose.yml", COMPOSE);
     run::write(
@@ -190,7 +190,7 @@ fn check(c: &mut Complaints, cluster: &[(&str, &str)], edits: &[(&str, &str, usi
         let (edit, end) = rest.split_once('»').unwrap();
         let (old, new) = edit.split_once('¦').unwrap();
 
-        let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+        let folder = scratch::new_folder();
         for (side, middle) in [("before", old), ("after", new)] {
             let side = folder.path().join(side);
             cluster.iter().for_each(|(name, content)| run::write(&side, name, content));

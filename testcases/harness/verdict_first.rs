@@ -8,7 +8,7 @@ use kraftlint::output::{self, Format, Options};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
-use super::{Complaints, Test, run, trial};
+use super::{Complaints, Test, case, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: [(&str, Test); 8] = [
@@ -150,9 +150,8 @@ fn equal_limits(c: &mut Complaints) {
         c.check(matches!(lines.as_slice(), [only] if only.contains(marked)), || diagram.clone());
     }
 
-    let combined =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL401-message-size-mismatch/tasks-producer");
-    c.has(&run::run(combined.as_ref(), &["graph"]).out, &["all nodes<br>warning: KL401"]);
+    let combined = case::copy_of("testcases/rules/KL401-message-size-mismatch/tasks-producer");
+    c.has(&run::run(&combined, &["graph"]).out, &["all nodes<br>warning: KL401"]);
 }
 
 fn equal_connections(c: &mut Complaints) {
@@ -182,8 +181,7 @@ fn one_count(c: &mut Complaints) {
 }
 
 fn replaced(c: &mut Complaints) {
-    let case =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/rules/KL505-invalid-value/replaced-for-strimzi");
-    let shown = run::run(case.as_ref(), &["show"]).out;
+    let folder = case::copy_of("testcases/rules/KL505-invalid-value/replaced-for-strimzi");
+    let shown = run::run(&folder, &["show"]).out;
     c.has(&shown, &[" may fail to ", "--hints shows where and why (KL505)"]);
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::cli::{empty, refused};
 use super::docs::copy;
-use super::{Complaints, Test, needs, run, trial};
+use super::{Complaints, Test, links, needs, run, trial};
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -103,7 +103,7 @@ fn two_names(c: &mut Complaints) {
         if is_hard {
             fs::hard_link(folder.join("server.properties"), &other).unwrap();
         } else {
-            run::symlink("server.properties", &other);
+            links::symlink("server.properties", &other);
         }
         let ran = run::run(&folder, &["--fix", "--select", "KL501"]);
         c.equal("exit code", &0, &ran.code);

@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use serde_yaml::Value;
 
@@ -152,8 +151,8 @@ fn partial_commit(c: &mut Complaints) {
     c.equal("the usual index", &[1, 1], &exit_codes(&folder));
 
     for hook in [CHECK, CHANGES] {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftlint"));
-        command.args(arguments(hook)).current_dir(&folder).env("GIT_INDEX_FILE", ".git/next-index.lock");
+        let mut command = run::command(&folder);
+        command.args(arguments(hook)).env("GIT_INDEX_FILE", ".git/next-index.lock");
         let ran = command.output().unwrap();
         let out = String::from_utf8_lossy(&ran.stdout);
         c.check(ran.status.success() && !out.contains("vm4"), || out.to_string());

@@ -82,7 +82,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         nested_settings::TESTS,
     ];
     let tests = tests.iter().copied().flatten();
-    let mut trials = sample::of(tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)));
+    let mut trials = Vec::from_iter(tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)));
     trials.push(comments::in_each_kind_of_file(subjects));
     let with_errors = cases.iter().filter(|c| !c.errors.is_empty() && c.files().is_some());
     let one = |case: Case| {
@@ -122,9 +122,7 @@ fn second_slip(folder: &Path) {
 
 fn git(folder: &Path, args: &[&str]) {
     let mut command = run::git();
-    command.current_dir(folder).args(["-c", "user.name=tester", "-c", "user.email=tester@example.com"]);
-    command.args(["-c", "init.defaultBranch=main", "-c", "commit.gpgsign=false"]).args(args);
-    command.env("GIT_CONFIG_GLOBAL", "/dev/null").env("GIT_CONFIG_NOSYSTEM", "1");
+    command.current_dir(folder).args(["-c", "init.defaultBranch=main"]).args(args);
     let output = command.output().expect("git");
     assert!(output.status.success(), "git {args:?}: {}", String::from_utf8_lossy(&output.stderr));
 }

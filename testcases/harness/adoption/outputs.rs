@@ -4,7 +4,7 @@ use std::fs;
 
 use super::{Test, second_slip};
 use crate::harness::cli::{cluster, empty, json, refused};
-use crate::harness::{Complaints, case, run};
+use crate::harness::{Complaints, run, scratch};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("--output", outputs),
@@ -50,23 +50,23 @@ fn statistics(c: &mut Complaints) {
 
 fn completions(c: &mut Complaints) {
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
-        let ran = run::run(&case::root(), &["completions", shell]);
+        let ran = run::run(scratch::root(), &["completions", shell]);
         c.equal(&format!("exit code, {shell}"), &0, &ran.code);
         for word in ["--unsafe-fixes", "--compose-profile", "baseline", "explain"] {
             // The scripts of the first three ask for the words.
-            let asked = run::run(&case::root(), &["completions", shell, "--", word]).out;
+            let asked = run::run(scratch::root(), &["completions", shell, "--", word]).out;
             let out = if matches!(shell, "bash" | "zsh" | "fish") { &asked } else { &ran.out };
             c.check(out.contains(word.trim_start_matches('-')), || {
                 format!("{shell} does not complete {word}")
             });
         }
     }
-    refused(&run::run(&case::root(), &["completions", "tcsh"]), "tcsh", c);
-    let page = run::run(&case::root(), &["man"]).out;
+    refused(&run::run(scratch::root(), &["completions", "tcsh"]), "tcsh", c);
+    let page = run::run(scratch::root(), &["man"]).out;
     c.has(&page, &[".TH kraftlint 1", "\\-\\-since"]);
-    let page = run::run(&case::root(), &["man", "baseline", "create"]).out;
+    let page = run::run(scratch::root(), &["man", "baseline", "create"]).out;
     c.has(&page, &[".TH kraftlint-baseline-create 1"]);
-    refused(&run::run(&case::root(), &["man", "women"]), "there is no command `women`", c);
+    refused(&run::run(scratch::root(), &["man", "women"]), "there is no command `women`", c);
 }
 
 fn why_nothing(c: &mut Complaints) {

@@ -40,7 +40,7 @@ fn paste(folder: &Path, ran: &Ran, word: &str) -> Ran {
 
 fn shell(folder: &Path, command: &str) -> Ran {
     let mut sh = assert_cmd::Command::from(run::sh());
-    sh.current_dir(folder).env("PROGRAM", env!("CARGO_BIN_EXE_kraftlint")).env("HOME", run::temporary());
+    sh.current_dir(folder).env("PROGRAM", env!("CARGO_BIN_EXE_kraftlint"));
     run::finish(sh.args(["-c", &format!("kraftlint() {{ \"$PROGRAM\" \"$@\"; }}; {command}")]))
 }
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use super::{Test, commit, edit, git, repository, second_slip, told};
 use crate::harness::cli::{cluster, empty, refused};
-use crate::harness::{Complaints, run};
+use crate::harness::{Complaints, links, run, scratch};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("--since", since),
@@ -125,19 +125,16 @@ fn since_mistakes(c: &mut Complaints) {
     );
     refused(&run::run(&folder, &["--since", "--help"]), "--since", c);
     refused(&run::run(&folder, &["--since=--output=x"]), "this clone has no revision", c);
-    let outside = std::env::temp_dir().join(format!("kraftlint-no-git-{}", std::process::id()));
-    fs::create_dir_all(&outside).unwrap();
-    let ran = run::run(&outside, &["--since", "HEAD"]);
-    fs::remove_dir_all(&outside).unwrap();
+    let ran = run::run(scratch::new_folder().path(), &["--since", "HEAD"]);
     refused(&ran, "not a git repository", c);
 }
 
 fn since_links(c: &mut Complaints) {
     let folder = repository("since-links");
     fs::rename(folder.join("host1"), folder.join("real")).unwrap();
-    run::symlink("real", &folder.join("host1"));
-    run::symlink("../real/docker-compose.yml", &folder.join("host2/other.yml"));
-    run::symlink("loop", &folder.join("loop"));
+    links::symlink("real", &folder.join("host1"));
+    links::symlink("../real/docker-compose.yml", &folder.join("host2/other.yml"));
+    links::symlink("loop", &folder.join("loop"));
     commit(&folder);
     c.check(told(&folder, &[]).contains("KL101"), || told(&folder, &[]));
     c.equal("nothing is new", &String::new(), &told(&folder, &["--since", "HEAD"]));

@@ -137,7 +137,7 @@ fn outages(c: &mut Complaints) {
 }
 
 fn passwords(c: &mut Complaints) {
-    let cases = case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart");
+    let cases = case::copy_of("testcases/rules/KL961-listener-breaks-rolling-restart");
     c.equal("PLAIN", &json!("stop-all"), &plan(&cases.join("password"), &SIDES)["verdict"]);
     c.equal("SCRAM", &json!("manual-steps"), &plan(&cases.join("scram-password"), &SIDES)["verdict"]);
 }
@@ -237,12 +237,11 @@ fn kubernetes_commands(c: &mut Complaints) {
 }
 
 fn changes_in(name: &str, option: &str) -> run::Ran {
-    run::run(&case::root().join("testcases/rules").join(name), &[&["changes", option], &SIDES[..]].concat())
+    run::run(&case::copy_of(&format!("testcases/rules/{name}")), &[&["changes", option], &SIDES[..]].concat())
 }
 
 fn claims(c: &mut Complaints) {
-    let folder =
-        case::root().join("testcases/rules/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
+    let folder = case::copy_of("testcases/rules/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
     let lines = &plan(&folder, &SIDES)["clusters"][0]["instructions"];
     c.has(&lines[0].to_string(), &["controller.persistentVolumeClaimRetentionPolicy.whenScaled to Retain"]);
     c.has(&lines[1].to_string(), &["--replicas=0"]);

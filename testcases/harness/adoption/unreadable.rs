@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use super::{Test, commit, edit, git};
 use crate::harness::Complaints;
@@ -89,9 +88,7 @@ fn source_code(c: &mut Complaints) {
 fn hook_with(folder: &Path, script: &str) -> Ran {
     needs::unix();
     let (tools, path) = (folder.with_file_name("tools"), std::env::var("PATH").unwrap());
-    run::write(&tools, "script", format!("#!/bin/sh\nPATH='{path}'\n{script}\n"));
-    // Another test may start a process while we have the file open, which would make it busy.
-    Command::new("install").current_dir(&tools).args(["script", "git"]).status().unwrap();
+    run::write_program(&tools, "git", &format!("#!/bin/sh\nPATH='{path}'\n{script}\n"));
 
     let mut hook = run::command(folder);
     hook.env("PATH", format!("{}:{path}", tools.display()));

@@ -23,7 +23,9 @@ use super::{Complaints, trial};
 use paste::Paste;
 
 /// What a help asks for besides its edit, and the rule that may fire until that is done too.
-const MORE_TO_DO: [(&str, Code); 5] = [
+type MoreToDo = (&'static str, Code);
+
+const MORE_TO_DO: [MoreToDo; 5] = [
     ("Its own voter list lacks that id", Code::KL114),
     ("Run three brokers", Code::KL310),
     ("also needs a key store", Code::KL703),
@@ -32,14 +34,30 @@ const MORE_TO_DO: [(&str, Code); 5] = [
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
-    let mut trials = invariant("advice", follow_all, subjects);
+    let mut trials = invariant("advice", |subject, c| follow_all(subject, &MORE_TO_DO, c), subjects);
+    let all = subjects.to_vec();
+    trials.push(trial("advice::each exception is needed", move |c| are_needed(&all, c)));
     trials.push(trial("advice::fixes are where the pages promise them", fixes::promised(subjects)));
     trials.extend(storage::trials(subjects));
     trials.extend(shared_lines::trials());
     trials
 }
 
-fn follow_all(subject: &Subject, complaints: &mut Complaints) {
+/// Without a row of [`MORE_TO_DO`], the advice of some case fails.
+fn are_needed(subjects: &[Subject], complaints: &mut Complaints) {
+    for row @ (words, _) in MORE_TO_DO {
+        let others = Vec::from_iter(MORE_TO_DO.into_iter().filter(|other| *other != row));
+        let mut without_row = Complaints::default();
+        for subject in subjects {
+            if subject.report().diagnostics.iter().any(|finding| finding.help.contains(words)) {
+                follow_all(subject, &others, &mut without_row);
+            }
+        }
+        complaints.check(!without_row.0.is_empty(), || format!("remove from MORE_TO_DO: {words}"));
+    }
+}
+
+fn follow_all(subject: &Subject, more_to_do: &[MoreToDo], complaints: &mut Complaints) {
     let found = &subject.report().diagnostics;
     if found.is_empty() {
         return;
@@ -49,12 +67,12 @@ fn follow_all(subject: &Subject, complaints: &mut Complaints) {
     for finding in found {
         words::fit_the_platform(finding, &model, complaints);
         for fix in &finding.fixes {
-            apply(subject, &mut report, finding, fix, complaints);
+            apply(subject, &mut report, finding, fix, more_to_do, complaints);
         }
 
         let what = format!("{} `{}`: {}", finding.code.id(), finding.message, finding.help);
         if let Some(files) = prose::follow(finding, &subject.files, &report.sources) {
-            is_cured(subject, finding, &subject.lint_files(&files), &what, complaints);
+            is_cured(subject, finding, &subject.lint_files(&files), &what, more_to_do, complaints);
         }
 
         let Some(paste) = Paste::of(finding) else {
@@ -72,7 +90,7 @@ fn follow_all(subject: &Subject, complaints: &mut Complaints) {
         };
         match pasted {
             Ok(Some(files)) => {
-                is_cured(subject, finding, &subject.lint_files(&files), &what, complaints);
+                is_cured(subject, finding, &subject.lint_files(&files), &what, more_to_do, complaints);
                 fixes::spares_other_clusters(subject, finding, &files, &what, complaints);
             }
             Ok(None) => {}
@@ -94,6 +112,7 @@ fn apply(
     report: &mut Report,
     finding: &Diagnostic,
     fix: &Fix,
+    more_to_do: &[MoreToDo],
     complaints: &mut Complaints,
 ) {
     let what = format!("{} `{}`: {}", finding.code.id(), finding.message, fix.message);
@@ -107,7 +126,7 @@ fn apply(
     let after = subject.lint_files(&files);
     fixes::keeps_data(subject, &files, fix.safety, &what, complaints);
     fixes::spares_other_clusters(subject, finding, &files, &what, complaints);
-    is_cured(subject, finding, &after, &what, complaints);
+    is_cured(subject, finding, &after, &what, more_to_do, complaints);
 
     let own = Identity::of(report, finding);
     let again =
@@ -127,6 +146,7 @@ fn is_cured(
     finding: &Diagnostic,
     after: &Report,
     what: &str,
+    more_to_do: &[MoreToDo],
     complaints: &mut Complaints,
 ) {
     let before = subject.report();
@@ -149,7 +169,7 @@ fn is_cured(
         let is_new =
             new.get(&identity) > old.get(&identity) && !old.keys().any(|was| identity.is_rest_of(was));
         let is_announced =
-            MORE_TO_DO.iter().any(|(words, code)| other.code == *code && finding.help.contains(words));
+            more_to_do.iter().any(|(words, code)| other.code == *code && finding.help.contains(words));
         complaints.check(!is_new || is_announced, || {
             format!("{what}: brings {} `{}`", other.code.id(), other.message)
         });

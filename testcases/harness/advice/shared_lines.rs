@@ -8,7 +8,7 @@ use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
 use crate::harness::subject::Subject;
-use crate::harness::{Complaints, run, sample, trial};
+use crate::harness::{Complaints, links, run, sample, scratch, trial};
 
 type Files = BTreeMap<String, String>;
 type Variables = BTreeMap<&'static str, String>;
@@ -142,7 +142,7 @@ fn spares_prod(way: Way, fault: Fault, c: &mut Complaints) {
         return c.add(format!("no {}", fault.code.id()));
     };
 
-    super::follow_all(&subject, c);
+    super::follow_all(&subject, &super::MORE_TO_DO, c);
     if fault.shared.is_some() || finding.fixes.is_empty() {
         c.has(&finding.help, &["is also used for", "Leave it as it is"]);
         c.lacks(&finding.help, &["replace the setting", "Replace the setting"]);
@@ -161,7 +161,7 @@ fn fixes_both(way: Way, fault: Fault, c: &mut Complaints) {
         let is_variable = finding.related.iter().any(|label| label.message.contains("used"));
         c.check(is_variable || !finding.fixes.is_empty(), || format!("no fix: {}", finding.help));
     }
-    super::follow_all(&subject, c);
+    super::follow_all(&subject, &super::MORE_TO_DO, c);
 }
 
 /// Dev keeps its three replicas until somebody follows the help. Its one broker must not need two of them in sync.
@@ -173,14 +173,14 @@ fn raises_minimum(c: &mut Complaints) {
     let edits = found.flat_map(|finding| &finding.fixes).flat_map(|fix| &fix.edits);
     let edited = Vec::from_iter(edits.map(|edit| report.sources.name(edit.span.file)));
     c.equal("the files of the fix", &vec!["prod/compose.yml"; 3], &edited);
-    super::follow_all(&subject, c);
+    super::follow_all(&subject, &super::MORE_TO_DO, c);
 }
 
 fn spares_unchecked_prod(way: &str, arguments: &str, needs_git: bool, c: &mut Complaints) {
     let (_, way) = WAYS.into_iter().find(|(name, _)| *name == way).unwrap();
     for (prod, is_fixed) in [(HEALTHY, false), (REPLICAS, true)] {
         let files = files(way, REPLICAS, prod);
-        let folder = tempfile::tempdir().unwrap();
+        let folder = scratch::new_folder();
         files.iter().for_each(|(name, text)| run::write(folder.path(), name, text));
         if needs_git {
             std::fs::create_dir(folder.path().join(".git")).unwrap();
@@ -204,11 +204,11 @@ fn spares_unchecked_prod(way: &str, arguments: &str, needs_git: bool, c: &mut Co
 
 /// Each cluster has its own name for the env file.
 fn link(c: &mut Complaints) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     let files = files(env_file, REPLICAS, HEALTHY);
     files.iter().for_each(|(name, text)| run::write(folder.path(), name, text.replace("../", "")));
     for cluster in ["dev", "prod"] {
-        run::symlink("../kafka.env", &folder.path().join(cluster).join("kafka.env"));
+        links::symlink("../kafka.env", &folder.path().join(cluster).join("kafka.env"));
     }
 
     std::fs::create_dir(folder.path().join(".git")).unwrap();

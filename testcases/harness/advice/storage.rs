@@ -10,7 +10,7 @@ use reading::source::MemoryFiles;
 use super::paste::Paste;
 use super::storage_edits::{self, lint, short_name};
 use crate::harness::subject::Subject;
-use crate::harness::{Complaints, run, trial};
+use crate::harness::{Complaints, run, scratch, trial};
 
 const RULES: [Code; 7] =
     [Code::KL302, Code::KL303, Code::KL304, Code::KL306, Code::KL307, Code::KL308, Code::KL611];
@@ -119,7 +119,7 @@ fn keeps_data(old: &Node, old_model: &Model, new_model: &Model) -> bool {
 }
 
 fn is_stopped(subject: &Subject, after: &MemoryFiles) -> bool {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for (side, files) in [("before", &*subject.files), ("after", after)] {
         for (name, bytes) in files.iter() {
             run::write(&folder.path().join(side), name, bytes);

@@ -147,7 +147,7 @@ fn version(c: &mut Complaints) {
     c.equal("-V", &format!("{short}\n"), &run::run(&folder, &["-V"]).out);
 
     let mut git = run::git();
-    git.args(["--git-dir=.git", "rev-parse", "--short=9", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    git.args(["--git-dir=.git", "rev-parse", "--short=9", "HEAD"]).current_dir(case::root());
     let expected = match String::from_utf8_lossy(&git.output().unwrap().stdout).trim() {
         "" => format!("{short}\n"),
         commit => format!("{short} ({commit})\n"),

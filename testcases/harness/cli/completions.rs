@@ -2,10 +2,10 @@
 
 use std::fs;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use super::{Test, empty};
-use crate::harness::{Complaints, needs, run};
+use crate::harness::{Complaints, child, needs, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("completions in bash", completions_in_bash),
@@ -35,7 +35,7 @@ fn completed(shell: &str, ask: &str, c: &mut Complaints) {
         ("kraftlint explain KL90", &["KL901", "KL902", "KL903", "KL904"]),
         ("kraftlint show so", &["some.yml"]),
     ] {
-        let mut command = Command::new(shell);
+        let mut command = child::command(shell);
         // Nobody's own settings.
         command.args(match shell {
             "bash" => &["--noprofile", "--norc"][..],

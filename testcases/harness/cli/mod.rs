@@ -23,7 +23,7 @@ use std::path::{Path, PathBuf};
 use super::run::{self, Ran};
 use super::transformations::{self, Kind, Shape};
 use super::view::View;
-use super::{Complaints, Test, trial};
+use super::{Complaints, Test, scratch, trial};
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -50,7 +50,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
 /// A new, empty folder for the test `name`.
 pub(super) fn empty(name: &str) -> PathBuf {
-    let folder = run::temporary().join("cli").join(name);
+    let folder = scratch::root().join("cli").join(name);
     if folder.exists() {
         fs::remove_dir_all(&folder).unwrap();
     }

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::Read as _;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use super::{Test, cluster, empty, json};
 use crate::harness::view::text;
@@ -122,9 +122,8 @@ fn closed_pipe(c: &mut Complaints) {
         fs::write(folder.join(format!("server{i}.properties")), file).unwrap();
     }
     for format in ["concise", "json", "full"] {
-        let mut child = Command::new(env!("CARGO_BIN_EXE_kraftlint"))
+        let mut child = run::kraftlint(&folder)
             .args(["--isolated", "--format", format, "-q"])
-            .current_dir(&folder)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

@@ -2,10 +2,10 @@
 
 use std::fs;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use super::{Test, empty};
-use crate::harness::{Complaints, case, needs, run};
+use crate::harness::{Complaints, case, child, needs, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("python -m kraftlint", python_module),
@@ -19,6 +19,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 /// The module of the wheel, installed as `pip install --target` does.
 fn python_module(c: &mut Complaints) {
     needs::python();
+    if cfg!(unix) {
+        needs::programs_in_scratch();
+    }
     let folder = empty("python-module");
     let module = folder.join("lib/kraftlint");
     fs::create_dir_all(&module).unwrap();
@@ -30,7 +33,7 @@ fn python_module(c: &mut Complaints) {
     fs::copy(&program, folder.join("lib/bin").join(program.file_name().unwrap())).unwrap();
     // -S: a kraftlint that is installed here does not count.
     let python = |arg: &str| {
-        let mut command = Command::new("python3");
+        let mut command = child::command("python3");
         command.args(["-S", "-m", "kraftlint", arg]).current_dir(&folder).env("PYTHONPATH", "lib");
         command.stdin(Stdio::null()).output().unwrap()
     };
@@ -57,7 +60,9 @@ fn packages(c: &mut Complaints) {
             ],
         ),
     ] {
-        let mut command = Command::new(env!("CARGO"));
+        let mut command = child::command(env!("CARGO"));
+        // Cargo has already fetched the dependencies into the user's home.
+        command.envs(std::env::vars_os().filter(|(name, _)| is_for_cargo(&name.to_string_lossy())));
         command.args(["package", "--list", "--allow-dirty", "--offline", "-p", package]);
         let ran = command.current_dir(case::root()).stdin(Stdio::null()).output().unwrap();
         let (out, err) = (String::from_utf8_lossy(&ran.stdout), String::from_utf8_lossy(&ran.stderr));
@@ -68,6 +73,10 @@ fn packages(c: &mut Complaints) {
         c.check(!err.contains("loop"), || err.clone().into_owned());
         c.check(!listed.iter().any(|l| l.starts_with("testcases/")), || format!("{package} has test cases"));
     }
+}
+
+fn is_for_cargo(variable: &str) -> bool {
+    matches!(variable, "HOME" | "USERPROFILE") || variable.starts_with("CARGO_")
 }
 
 /// All ways to use pre-commit have the same hooks and version, and they run if a commit only deletes files.
@@ -101,7 +110,7 @@ fn hook_files(c: &mut Complaints) {
     needs::python();
     let hooks = fs::read_to_string(case::root().join(".pre-commit-hooks.yaml")).unwrap();
     let hooks: serde_yaml::Value = serde_yaml::from_str(&hooks).unwrap();
-    let mut python = Command::new("python3");
+    let mut python = child::command("python3");
     python.args(["-c", SEARCH, hooks[0]["files"].as_str().unwrap()]);
     let ran = python.args(READ.split(' ')).args(["README.md", "Main.java"]).output().unwrap();
     c.equal("files", &READ, &String::from_utf8_lossy(&ran.stdout).trim_end());
@@ -110,7 +119,7 @@ fn hook_files(c: &mut Complaints) {
 /// The first step of a release, which would otherwise only run once the tag is pushed.
 fn release(c: &mut Complaints) {
     needs::bash();
-    let mut check = Command::new("bash");
+    let mut check = child::command("bash");
     check.args(["dist/release", "check", concat!("v", env!("CARGO_PKG_VERSION"))]).current_dir(case::root());
     let ran = check.output().unwrap();
     let complaint = String::from_utf8_lossy(&ran.stderr);

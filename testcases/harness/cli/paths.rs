@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::{Test, cluster, json, mendable, piped, refused};
 use crate::harness::view::View;
-use crate::harness::{Complaints, run};
+use crate::harness::{Complaints, links, run, scratch};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("several PATHs", several_paths),
@@ -19,9 +19,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("the repository above the working directory counts", repository_above),
 ];
 
-/// The folders of the other tests are in this repository.
 fn repository_above(c: &mut Complaints) {
-    let top = tempfile::tempdir().unwrap();
+    let top = scratch::new_folder();
     let compose = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    env_file: kafka.env\n    \
                    environment: {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: broker}\n";
     run::write(top.path(), "deploy/compose.yml", compose);
@@ -41,7 +40,6 @@ fn ignore_files(c: &mut Complaints) {
     let bad = "process.roles=controller\nnode.id=9\nlisteners=CONTROLLER://:9093\n\
                controller.listener.names=CONTROLLER\ncontroller.quorum.voters=1@a:9093\n";
     let put = |path: &str, text: &str| run::write(&folder, path, text);
-    // A separate work tree, so that the ignore files of the surrounding one do not count.
     put(".git/info/exclude", "excluded/\n");
     put(".gitignore", "/old/\n*.properties\n!kept.properties\n[\n");
     put(".ignore", "notes/\n");
@@ -82,8 +80,11 @@ fn file_path(c: &mut Complaints) {
     c.equal("nodes", &Some(1), &one.0["summary"]["nodes"].as_u64());
     let (folder, _) = mendable("file-path-odd-name");
     fs::rename(folder.join("server.properties"), folder.join("node1.cfg")).unwrap();
+    let found = json(&run::run(&folder, &["--format", "json"]));
+    c.equal("nodes, by content", &Some(1), &found.0["summary"]["nodes"].as_u64());
+    fs::rename(folder.join("node1.cfg"), folder.join("node1.log")).unwrap();
     c.equal("exit code, not named", &3, &run::run(&folder, &[""; 0]).code);
-    let named = json(&run::run(&folder, &["node1.cfg", "--format", "json"]));
+    let named = json(&run::run(&folder, &["node1.log", "--format", "json"]));
     c.equal("nodes, named", &Some(1), &named.0["summary"]["nodes"].as_u64());
     let folder = cluster("file-path-no-extension", "KL101");
     fs::rename(folder.join("host2/docker-compose.yml"), folder.join("stack")).unwrap();
@@ -105,12 +106,11 @@ fn folder_named_show(c: &mut Complaints) {
     }
 }
 
-/// Such links are made here: in the repository, cargo and others would follow them.
 fn circle(c: &mut Complaints) {
     let folder = cluster("circle", "KL101");
     let before = run::run(&folder, &["--format", "json"]).out;
-    run::symlink("..", &folder.join("host1/all"));
-    run::symlink(".", &folder.join("self"));
+    links::symlink("..", &folder.join("host1/all"));
+    links::symlink(".", &folder.join("self"));
     c.equal("output", &before, &run::run(&folder, &["--format", "json"]).out);
 }
 

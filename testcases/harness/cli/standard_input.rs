@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::Read as _;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use super::{Test, cluster, empty, json, mendable, piped, refused};
 use crate::harness::{Complaints, run};
@@ -94,9 +94,8 @@ fn stdin_fix(c: &mut Complaints) {
 
 fn no_stdin(c: &mut Complaints) {
     let folder = cluster("stdin", "KL101");
-    let mut child = Command::new(env!("CARGO_BIN_EXE_kraftlint"))
+    let mut child = run::kraftlint(&folder)
         .args(["--isolated", "--format", "json"])
-        .current_dir(&folder)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

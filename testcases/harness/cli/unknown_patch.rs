@@ -22,7 +22,7 @@ fn latest_and_unknown(releases: VersionSet) -> (&'static str, String) {
 }
 
 fn in_options(c: &mut Complaints) {
-    let folder = case::root().join("examples/running-cluster");
+    let folder = case::copy_of("examples/running-cluster");
     let run_with = |command: &str, release: &str| {
         let line = command.replace("RELEASE", release);
         run::run(&folder, &Vec::from_iter(line.split(' ')))

@@ -4,6 +4,7 @@ use libtest_mimic::Trial;
 
 use super::super::{Complaints, run, trial};
 use super::{ADVICE, check, pipe};
+use crate::harness::scratch;
 
 pub(super) const VOTERS: &str = "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\n";
 pub(super) const NAMES: &str = "controller.listener.names=CONTROLLER\n";
@@ -232,7 +233,7 @@ fn fixes(complaints: &mut Complaints) {
         |text| utf16(&text),
         |text| text.chars().map(|sign| u8::try_from(sign).unwrap()).collect(),
     ];
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     for encode in encodings {
         run::write(folder.path(), "setup.md", encode(three_nodes(2)));
         let ran = run::run(folder.path(), &["--fix", "--unsafe-fixes", "setup.md"]);
@@ -255,7 +256,7 @@ fn fixes(complaints: &mut Complaints) {
 }
 
 fn named(complaints: &mut Complaints) {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     run::write(folder.path(), "setup.md", three_nodes(2));
     run::write(folder.path(), "k3/server.properties", server(3, 3));
 

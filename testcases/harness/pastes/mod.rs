@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::slips::cluster::{Cluster, Dice, Form};
 use super::slips::{kinds, lint};
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 use shapes::{SHAPES, Shape};
 
 /// How to close a gap in a text. `by_hand` follows each.
@@ -73,7 +73,7 @@ struct Checked {
 }
 
 fn pipe(text: &[u8], options: &[&str]) -> run::Ran {
-    let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+    let folder = scratch::new_folder();
     run::finish(run::command(folder.path()).args(options).args(["--isolated", "-"]).write_stdin(text))
 }
 

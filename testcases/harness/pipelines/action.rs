@@ -5,7 +5,7 @@ use std::fs;
 
 use super::github::{Event, Job};
 use super::{CLUSTER, NEW_VOLUME, Runner};
-use crate::harness::{Complaints, Test, case, run};
+use crate::harness::{Complaints, Test, case, run, scratch};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("action without inputs", defaults),
@@ -210,7 +210,7 @@ fn output_options(c: &mut Complaints) {
 /// A new option of the check that reached `changes` would cost the plan.
 fn all_options(c: &mut Complaints) {
     let options = |command: &str| -> BTreeSet<String> {
-        let help = run::run(&case::root(), &[command, "--help"]).out;
+        let help = run::run(scratch::root(), &[command, "--help"]).out;
         let names = help.lines().filter(|line| line.starts_with("  -") || line.starts_with("      --"));
         names
             .filter_map(|line| line.split([' ', '[']).find(|word| word.starts_with("--")))

@@ -13,7 +13,7 @@ use libtest_mimic::Trial;
 use serde_yaml::Value;
 
 use super::run::{self, Ran};
-use super::{case, cli, needs, trial};
+use super::{case, child, cli, needs, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests = [action::TESTS, gitlab::TESTS, guide::TESTS].into_iter().flatten();
@@ -61,9 +61,7 @@ impl Runner {
         needs::symbolic_links();
         needs::program("git");
         let runner = Runner { home: cli::empty(&format!("pipeline-{}", name.replace(' ', "-"))) };
-        run::write(&runner.home, "bin/cargo", CARGO);
-        run::unix_tool("chmod 755", &runner.home.join("bin/cargo"));
-        run::write(&runner.home, ".gitconfig", "[user]\nname = tester\nemail = tester@example.com\n");
+        run::write_program(&runner.home.join("bin"), "cargo", CARGO);
 
         let script = format!(
             r#"mkdir -p temp origin/{folder}
@@ -99,23 +97,38 @@ impl Runner {
         self.ask(".", &script);
     }
 
-    /// Puts `path` into the cache. A relative one starts in the clone.
+    /// Puts `path` into the cache.
     fn save(&self, key: &str, path: &str) {
-        let entry = format!("~/cache/{key}");
-        self.ask("clone", &format!("rm -rf {entry}; mkdir -p {entry}; cp -RP {path} {entry}/"));
+        self.copy(&self.resolve(path), &self.cached(key, path));
     }
 
     /// Whether the cache had `path` under this key.
     fn restore(&self, key: &str, path: &str) -> bool {
-        let saved = self.home.join("cache").join(key).join(Path::new(path).file_name().unwrap());
+        let saved = self.cached(key, path);
         if !saved.exists() {
             return false;
         }
-
-        let script =
-            format!(r#"rm -rf {path}; mkdir -p "$(dirname {path})"; cp -RP "{}" {path}"#, saved.display());
-        self.ask("clone", &script);
+        self.copy(&saved, &self.resolve(path));
         true
+    }
+
+    /// The file or folder that a path of the cache names. A relative one starts in the clone.
+    fn resolve(&self, path: &str) -> PathBuf {
+        match path.strip_prefix("~/") {
+            Some(rest) => self.home.join(rest),
+            None => self.home.join("clone").join(path),
+        }
+    }
+
+    fn cached(&self, key: &str, path: &str) -> PathBuf {
+        self.home.join("cache").join(key).join(Path::new(path).file_name().unwrap())
+    }
+
+    /// Replaces `to` with a copy of `from`, and keeps links.
+    fn copy(&self, from: &Path, to: &Path) {
+        let script = r#"rm -rf "$TO"; mkdir -p "$(dirname "$TO")"; cp -RP "$FROM" "$TO""#;
+        let ran = run::finish(self.bash("clone", script).env("FROM", from).env("TO", to));
+        assert_eq!(ran.code, 0, "{}", ran.err);
     }
 
     /// The arguments of each call of cargo so far.
@@ -123,7 +136,7 @@ impl Runner {
         self.read("builds").lines().map(str::to_owned).collect()
     }
 
-    /// A script that stops at its first error, as on both services. It gets none of our variables, which may be those of a real runner.
+    /// A script that stops at its first error, as on both services.
     fn bash(&self, folder: impl AsRef<Path>, script: &str) -> assert_cmd::Command {
         let added = self.read("path");
         let mut path: Vec<PathBuf> = added.lines().map(PathBuf::from).collect();
@@ -133,10 +146,10 @@ impl Runner {
             env::split_paths(&env::var_os("PATH").unwrap()).filter(|dir| !dir.join("kraftlint").exists()),
         );
 
-        let mut command = assert_cmd::Command::new("bash");
+        let mut command = assert_cmd::Command::from(child::command("bash"));
         command.args(["--noprofile", "--norc", "-eo", "pipefail", "-c", script]);
-        command.current_dir(self.home.join(folder)).env_clear();
-        command.env("PATH", env::join_paths(path).unwrap()).env("GIT_CONFIG_NOSYSTEM", "1");
+        command.current_dir(self.home.join(folder));
+        command.env("PATH", env::join_paths(path).unwrap());
         command.env("HOME", &self.home).env("CARGO_HOME", self.home.join(".cargo"));
         command.env("BUILT", env!("CARGO_BIN_EXE_kraftlint"));
         command

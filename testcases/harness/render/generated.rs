@@ -12,7 +12,7 @@ use std::{env, fs, thread};
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-use crate::harness::{Complaints, cli, needs, run, sample};
+use crate::harness::{Complaints, cli, links, needs, run, sample};
 
 /// A value in the files outside. As the number of partitions, it would be quoted in a finding.
 const MARKER: &str = "outsidevalue";
@@ -84,7 +84,7 @@ fn try_all(tool: &str, c: &mut Complaints) {
     for number in 0..sample::size(OVERLAYS) {
         let overlay = repository.join(format!("wrong-{number}"));
         write_overlay(&overlay, &kustomization(&mut random, &address, &outside));
-        run::symlink(&outside, &overlay.join("link"));
+        links::symlink(&outside, &overlay.join("link"));
     }
 
     let mut command = run::command(&repository);

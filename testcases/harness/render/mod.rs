@@ -10,7 +10,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 
 use super::view::{View, text};
-use super::{Complaints, Test, cli, docs, needs, run, trial};
+use super::{Complaints, Test, child, cli, docs, needs, run, trial};
 use libtest_mimic::Trial;
 
 const WITHOUT_TOOLS: &[(&str, Test)] = &[
@@ -221,8 +221,7 @@ fn failures(c: &mut Complaints) {
 
 /// The manifests of the chart as a base, and two overlays.
 fn kustomized(name: &str) -> PathBuf {
-    let helm =
-        std::process::Command::new("helm").args(["template", "kafka", "."]).current_dir(chart(name)).output();
+    let helm = child::command("helm").args(["template", "kafka", "."]).current_dir(chart(name)).output();
     let folder = cli::empty(&format!("render-{name}"));
     run::write(&folder, "base/kafka.yaml", helm.unwrap().stdout);
     run::write(&folder, "base/kustomization.yaml", "resources: [kafka.yaml]\n");

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::thread;
 use std::time::Duration;
 
@@ -22,17 +22,13 @@ fn send(signal: &str, number: i32, c: &mut Complaints) {
     let (temporary, note) = (folder.join("tmp"), folder.join("pid"));
     fs::create_dir(&temporary).unwrap();
     // Like the wrapper of a version manager, it starts the real program as its child.
-    run::write(
-        &folder,
-        "helm",
-        format!("#!/bin/sh\n/bin/sleep 100 &\necho $! >'{}'\nwait\n", note.display()),
-    );
-    run::unix_tool("chmod 755", &folder.join("helm"));
+    let wrapper = format!("#!/bin/sh\n/bin/sleep 100 &\necho $! >'{}'\nwait\n", note.display());
+    run::write_program(&folder, "helm", &wrapper);
 
     let chart = super::chart(signal);
     run::write(&chart, "kraftlint.toml", "[[release]]\nchart = '.'\n");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftlint"));
-    command.arg("--render").current_dir(chart).env("PATH", &folder).env("TMPDIR", &temporary);
+    let mut command = run::kraftlint(&chart);
+    command.arg("--render").env("PATH", &folder).env("TMPDIR", &temporary);
     let mut program = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
 
     let read_note = || fs::read_to_string(&note).unwrap_or_default();

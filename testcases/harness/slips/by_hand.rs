@@ -4,7 +4,7 @@ use libtest_mimic::Trial;
 use serde_json::Value;
 
 use crate::harness::run::{self, Ran};
-use crate::harness::{Complaints, Test, trial};
+use crate::harness::{Complaints, Test, scratch, trial};
 
 const FIX: [&str; 2] = ["--fix", "--unsafe-fixes"];
 const WRONG_NAME: (usize, &str, &str) = (3, "names=QUORUM", "names=INNER");
@@ -40,7 +40,7 @@ struct Hosts(tempfile::TempDir);
 impl Hosts {
     /// Each slip has the number of its host, the right text and the wrong one.
     fn with(slips: &[(usize, &str, &str)]) -> Hosts {
-        let hosts = Hosts(tempfile::tempdir_in(run::temporary()).unwrap());
+        let hosts = Hosts(scratch::new_folder());
         for number in 1..=3 {
             let own = slips.iter().filter(|(host, ..)| *host == number);
             let text = own.fold(sound(number), |text, (_, right, wrong)| text.replacen(right, wrong, 1));

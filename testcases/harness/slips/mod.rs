@@ -14,7 +14,7 @@ use engine::settings::Settings;
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
-use super::{Complaints, run, sample, trial};
+use super::{Complaints, run, sample, scratch, trial};
 use cluster::{Cluster, Dice, Form};
 
 /// For each form, with each kind of quorum.
@@ -49,7 +49,7 @@ fn measure(slips: usize, goals: &[(&str, usize)], complaints: &mut Complaints) {
         let case = Case::draw(seed, slips);
         let figures = case.figures(complaints);
         if goals.iter().any(|(goal, _)| figures.get(goal) == Some(&false)) {
-            case.write(&run::temporary().join("slips").join(&case.name));
+            case.write(&scratch::root().join("slips").join(&case.name));
         }
         for (figure, is_right) in figures {
             results
@@ -65,7 +65,7 @@ fn measure(slips: usize, goals: &[(&str, usize)], complaints: &mut Complaints) {
             Vec::from_iter(all.iter().filter(|(_, is_right)| !is_right).map(|(name, _)| name.as_str()));
         let right = all.len() - missed.len();
         let text = format!(
-            "{figure}: {right} of {}; see target/tmp/slips/ for\n  {}",
+            "{figure}: {right} of {}; see slips/ in the scratch folder for\n  {}",
             all.len(),
             missed.join("\n  ")
         );
@@ -93,7 +93,7 @@ fn softens_nothing(complaints: &mut Complaints) {
         // If a node takes the id or the address of another, that one can make room.
         let may_cancel = two.kinds.contains("of a peer");
         if before <= ClusterVerdict::Unusable && after > before && !may_cancel {
-            two.write(&run::temporary().join("slips").join(&two.name));
+            two.write(&scratch::root().join("slips").join(&two.name));
             complaints.add(format!("{} {}: {before:?} becomes {after:?}", two.name, two.kinds));
         }
     }
@@ -173,7 +173,7 @@ impl Case {
 
     /// The files after one `--fix --unsafe-fixes` for the rules of these `findings`.
     fn fixed(&self, findings: &[&Diagnostic]) -> Files {
-        let folder = tempfile::tempdir_in(run::temporary()).unwrap();
+        let folder = scratch::new_folder();
         self.write(folder.path());
         let codes = Vec::from_iter(findings.iter().map(|finding| finding.code.id())).join(",");
         if !codes.is_empty() {

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use crate::harness::{Complaints, case, run, trial};
+use crate::harness::{Complaints, case, run, scratch, trial};
 
 const CASES: [&str; 6] = [
     "KL101-duplicate-node-id/id-inherited-through-merge",
@@ -20,7 +20,7 @@ pub(super) fn trials() -> impl Iterator<Item = Trial> {
 }
 
 fn hides(c: &mut Complaints, name: &str) {
-    let (from, copy) = (case::root().join("testcases/rules").join(name), tempfile::tempdir().unwrap());
+    let (from, copy) = (case::root().join("testcases/rules").join(name), scratch::new_folder());
     let folder = copy.path();
     for file in case::files_below(&from) {
         run::write(folder, file.strip_prefix(&from).unwrap(), std::fs::read(&file).unwrap());

@@ -18,7 +18,7 @@ use reading::source::MemoryFiles;
 
 use super::subject::Subject;
 use super::unrelated::invariant;
-use super::{Complaints, case, run, trial};
+use super::{Complaints, case, run, scratch, trial};
 use scenes::{Files, Scene};
 
 type Layout = fn(&Report, &Options) -> String;
@@ -51,7 +51,7 @@ fn lint(files: &Files) -> Report {
 }
 
 fn on_disk(files: Files) -> tempfile::TempDir {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     for (name, text) in files {
         run::write(folder.path(), name, text);
     }

@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use crate::harness::{Complaints, Test, run, trial};
+use crate::harness::{Complaints, Test, run, scratch, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
@@ -48,7 +48,7 @@ fn compose(brokers: &[(&str, u8)]) -> String {
 
 /// All that a run prints, in one line.
 fn said(files: &[(&str, &str)], args: &[&str]) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     for (name, text) in files {
         run::write(folder.path(), name, text);
     }
@@ -123,7 +123,7 @@ fn twins(c: &mut Complaints) {
 }
 
 fn copied_fault(c: &mut Complaints) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch::new_folder();
     let write = |brokers: &[(&str, u8)]| {
         let misspelt = "    environment:\n      KAFKA_LOG_RETENTON_HOURS: 24\n";
         run::write(folder.path(), "compose.yml", compose(brokers).replace("    environment:\n", misspelt));

@@ -10,7 +10,7 @@ use super::{
     private_image, report, save, two_revisions,
 };
 use crate::harness::pastes;
-use crate::harness::{Complaints, case, needs, run, trial};
+use crate::harness::{Complaints, case, child, needs, run, trial};
 
 /// The files that give such advice, below `crates/checks/src`.
 const GIVERS: &[&str] = &[
@@ -272,7 +272,7 @@ fn of_other_files() -> Vec<Way> {
         way("--render, which runs `helm template`", || form("manifests") + CHART, |_| &["--render"]),
         way("--render, which runs `kustomize build`", with_overlay, |_| &["--render"]),
         way("run `helm template CHART -f VALUES | kraftlint -`", with_release, |at| {
-            let helm = std::process::Command::new("helm")
+            let helm = child::command("helm")
                 .args(["template", "./bus", "-f", "live.yaml"])
                 .current_dir(at)
                 .output();

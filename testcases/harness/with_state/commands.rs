@@ -35,7 +35,7 @@ fn variables_of_the_tools(c: &mut Complaints) {
         ("KL609-broken-healthcheck/jmx-port-in-options", "env KAFKA_OPTS="),
         ("KL632-unusable-node-pool/near-spare-pool-is-empty", "env KAFKA_HEAP_OPTS="),
     ] {
-        c.has(&run::run(&case::root().join("testcases/rules").join(folder), &["state"]).out, &[cleared]);
+        c.has(&run::run(&case::copy_of(&format!("testcases/rules/{folder}")), &["state"]).out, &[cleared]);
     }
 }
 

@@ -5,7 +5,7 @@ use std::{env, fs};
 
 use crate::harness::cli::empty;
 use crate::harness::run::{self, Ran};
-use crate::harness::{Complaints, Test, answers, needs};
+use crate::harness::{Complaints, Test, answers, child, needs};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("state-on-each-platform", on_each_platform),
@@ -79,15 +79,14 @@ fn paste(folder: &Path, shell: &str, variables: &[(&str, &str)]) -> Ran {
     let tools = ["topics", "configs", "metadata-quorum", "features"];
     let tools = tools.into_iter().flat_map(|tool| [format!("kafka-{tool}"), format!("kafka-{tool}.sh")]);
     for name in tools.chain(["docker".to_owned(), "kubectl".to_owned()]) {
-        run::write(&stubs, &name, STUB);
+        run::write_program(&stubs, &name, STUB);
     }
-    run::unix_tool("chmod -R 755", &stubs);
 
     let printed = run::run(folder, &["state"]);
     assert_eq!(printed.code, 0, "{}", printed.err);
 
-    let mut command = assert_cmd::Command::new(shell);
-    command.env_clear().env("PATH", format!("{}:{}", stubs.display(), env::var("PATH").unwrap()));
+    let mut command = assert_cmd::Command::from(child::command(shell));
+    command.env("PATH", format!("{}:{}", stubs.display(), env::var("PATH").unwrap()));
     run::finish(command.current_dir(folder).envs(variables.iter().copied()).write_stdin(printed.out))
 }
 
