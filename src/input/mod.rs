@@ -35,7 +35,8 @@ use outside::{Searched, find_outside};
 use pasted::Texts;
 use reading::hash::HashSet;
 use reading::source::{
-    DiskFiles, Excluded, Files, GitFiles, Sources, Unreadable, Untracked, path, without_untracked,
+    DiskFiles, Excluded, Files, GitFiles, Sources, Unreadable, Untracked, path, with_named_paths,
+    without_untracked,
 };
 use remarks::{Remarks, Since};
 
@@ -237,7 +238,7 @@ impl Input {
 
     fn only_disk(&self) -> DiskFiles {
         let disk = DiskFiles::below(&self.allowed).counted(&self.reads).excluding(&self.excluded);
-        without_untracked(disk, self.untracked.clone())
+        without_untracked(with_named_paths(disk, &self.roots), self.untracked.clone())
     }
 }
 

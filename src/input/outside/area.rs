@@ -12,7 +12,7 @@ use reading::hash::{HashMap, HashSet};
 use reading::sort::distinct;
 use reading::source::{
     DiskFiles, Excluded, Files as _, Filtered, Glob, Overlay, Role, Sources, excludes_something, fs,
-    has_more_entries, native, path, role_of, without_untracked,
+    has_more_entries, native, path, role_of, with_named_paths, without_untracked,
 };
 
 /// A folder with more files and folders than this is not searched for the sake of a help.
@@ -58,7 +58,9 @@ impl Area {
     fn around(input: &Input) -> Option<Area> {
         let here = native::from_system(&working_directory()?);
         let is_partial = picks_one_start(&input.settings) || excludes_something(&input.excluded);
-        let disk = without_untracked(DiskFiles::below(&input.allowed), input.untracked.clone());
+        // The search is for the other clusters of the work tree, so it leaves out all that git ignores.
+        let disk = with_named_paths(DiskFiles::below(&input.allowed), &[]);
+        let disk = without_untracked(disk, input.untracked.clone());
         let limit = if input.fix_use == FixUse::Applied { MOST_ENTRIES_FOR_FIXES } else { MOST_ENTRIES };
 
         let (mut tops, mut shallow) = (Vec::new(), Excluded::new(&here));

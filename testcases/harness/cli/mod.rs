@@ -8,6 +8,7 @@ mod explain;
 mod first_steps;
 mod fixing;
 mod many_fixes;
+mod named_folders;
 mod output;
 mod packages;
 mod paths;
@@ -34,6 +35,7 @@ pub(super) fn trials() -> Vec<Trial> {
         fixing::TESTS,
         many_fixes::TESTS,
         paths::TESTS,
+        named_folders::TESTS,
         standard_input::TESTS,
         commands::TESTS,
         show::TESTS,

@@ -20,7 +20,13 @@ use crate::sort::Order as _;
 
 impl DiskFiles {
     /// git's ignore files in `folder`, which is a real path.
-    fn ignore_files(&self, folder: &Path) -> ignore::Folder {
+    pub(super) fn ignore_files(&self, folder: &str) -> Arc<ignore::Folder> {
+        let mut known = self.ignores.lock().unwrap_or_else(PoisonError::into_inner);
+        let read = || Arc::new(self.read_ignore_files(Path::new(folder)));
+        Arc::clone(known.entry(folder.to_owned()).or_insert_with(read))
+    }
+
+    fn read_ignore_files(&self, folder: &Path) -> ignore::Folder {
         let is_tree = fs::exists(folder.join(".git"));
         let names: &[&str] = if is_tree { &[".git/info/exclude", ".gitignore"] } else { &[".gitignore"] };
         let read = |name| fs::read(folder.join(name)).unwrap_or_default();
@@ -101,13 +107,9 @@ impl Files for DiskFiles {
         let Some((real, rest)) = true_start(&name).filter(|(real, _)| self.is_inside(real)) else {
             return false;
         };
-        let mut known = self.ignores.lock().unwrap_or_else(PoisonError::into_inner);
-        let look = |folder: &str| {
-            let look = || Arc::new(self.ignore_files(Path::new(folder)));
-            Arc::clone(known.entry(folder.to_owned()).or_insert_with(look))
-        };
         let real = path::child(&native::from_system(&real), rest);
-        ignore::is_ignored(&real, look) && !self.tracked.has(&real)
+        let look = |folder: &str| self.ignore_files(folder);
+        ignore::is_ignored(&real, false, self.ignored_root_of(&real), look) && !self.tracked.has(&real)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

@@ -95,7 +95,7 @@ fn class(rest: &mut Chars<'_>) -> Result<(), String> {
 }
 
 /// Does `pattern` match this file or folder itself? `path` is relative to the folder of the pattern.
-fn fits(pattern: &Pattern, path: &str, is_dir: bool) -> bool {
+pub(super) fn fits(pattern: &Pattern, path: &str, is_dir: bool) -> bool {
     fits_named(pattern, path, name_start(path), is_dir)
 }
 

@@ -15,6 +15,9 @@ pub(super) struct Folder {
     pub(super) is_top: bool,
 }
 
+/// A file name that only a pattern for all names matches.
+pub(super) const ANY_NAME: &str = "\u{1}\u{2}\u{3}\u{4}";
+
 /// The patterns of an ignore file.
 pub(super) fn patterns(bytes: &[u8]) -> Vec<Pattern> {
     gix_ignore::parse(bytes, false).map(|(pattern, _, _)| pattern).collect()
@@ -29,13 +32,34 @@ pub(super) fn verdict(patterns: &[Pattern], path: &str, is_dir: bool) -> Option<
     patterns.iter().rev().find(|p| glob::fits_named(p, path, name, is_dir)).map(|p| !p.is_negative())
 }
 
-/// Does git ignore the file at `path`, or a folder that contains it? `look` reads the ignore files of a folder.
-pub(super) fn is_ignored(file: &str, mut look: impl FnMut(&str) -> Arc<Folder>) -> bool {
+/// The `patterns` of the ignore files in `folder`, without those that match every file in `root`, such as `rendered/*`.
+pub(super) fn without_catch_all(patterns: &[Pattern], folder: &str, root: &str) -> Vec<Pattern> {
+    let mut kept = patterns.to_vec();
+    if path::is_below(root, folder) {
+        let any_file = path::relative(&path::child(root, ANY_NAME), folder);
+        kept.retain(|pattern| pattern.is_negative() || !glob::fits(pattern, &any_file, false));
+    }
+    kept
+}
+
+/// Whether git ignores `file`, or a folder that contains it. `look` reads the ignore files of a folder.
+///
+/// What hides all of `ignored_root` does not count (see [`super::named_folders`]).
+pub(super) fn is_ignored(
+    file: &str,
+    is_dir: bool,
+    ignored_root: Option<&str>,
+    mut look: impl FnMut(&str) -> Arc<Folder>,
+) -> bool {
     // From the file's folder up to the top, each with the offset where paths below it start.
     let mut folders: Vec<(usize, Arc<Folder>)> = Vec::new();
     let mut folder = path::parent(file);
     loop {
-        let rules = look(folder);
+        let mut rules = look(folder);
+        if let Some(root) = ignored_root {
+            let patterns = without_catch_all(&rules.patterns, folder, root);
+            rules = Arc::new(Folder { patterns, is_top: rules.is_top });
+        }
         let is_last = rules.is_top || folder == path::root(folder);
         folders.push((folder.len() + usize::from(!folder.is_empty() && !folder.ends_with('/')), rules));
         if is_last {
@@ -47,8 +71,11 @@ pub(super) fn is_ignored(file: &str, mut look: impl FnMut(&str) -> Arc<Folder>) 
     (0..folders.len()).rev().any(|depth| {
         let end = depth.checked_sub(1).and_then(|below| folders.get(below)).map(|f| f.0 - 1);
         let entry = file.get(..end.unwrap_or(file.len())).unwrap_or_default();
+        if ignored_root.is_some_and(|root| path::is_below(root, entry)) {
+            return false;
+        }
         let said = folders.iter().skip(depth).find_map(|(start, rules)| {
-            verdict(&rules.patterns, entry.get(*start..).unwrap_or_default(), end.is_some())
+            verdict(&rules.patterns, entry.get(*start..).unwrap_or_default(), is_dir || end.is_some())
         });
         said == Some(true)
     })

@@ -19,6 +19,7 @@ mod git_command;
 mod glob;
 mod ignore;
 mod memory;
+mod named_folders;
 mod names;
 pub mod native;
 mod nearest;
@@ -56,7 +57,7 @@ pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;
 pub use nearest::Nearest;
 pub use overlay::Overlay;
-pub use roots::{DiskFiles, unreadable_on, without_untracked};
+pub use roots::{DiskFiles, unreadable_on, with_named_paths, without_untracked};
 pub use size::has_more_entries;
 pub use state_folder::StateFolder;
 pub use tracked::may_be_tracked;
@@ -212,7 +213,7 @@ pub trait Files: Sync {
             let is_top = matches!(self.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
             Arc::new(ignore::Folder { patterns: ignore::patterns(&bytes), is_top })
         };
-        !path.starts_with("..") && ignore::is_ignored(&path, look)
+        !path.starts_with("..") && ignore::is_ignored(&path, false, None, look)
     }
 }
 

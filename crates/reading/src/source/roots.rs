@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicUsize;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use super::excluded::Excluded;
 use super::failures::{Failures, Unreadable};
@@ -29,6 +29,10 @@ pub struct DiskFiles {
     /// git's ignore files, by the real path of their folder.
     pub(super) ignores: Mutex<HashMap<String, Arc<ignore::Folder>>>,
     pub(super) tracked: Tracked,
+    /// The paths that the user wants checked.
+    pub(super) named: Vec<String>,
+    /// The real paths of the folders among them that git ignores.
+    pub(super) ignored_roots: OnceLock<Vec<String>>,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
     /// What discovery skips.
@@ -48,9 +52,14 @@ pub fn without_untracked(disk: DiskFiles, untracked: Option<Arc<Untracked>>) -> 
     DiskFiles { untracked, ..disk }
 }
 
+/// The `disk` of a run in which the user has only named these `paths` to be checked. The rest of it is there to be read.
+pub fn with_named_paths(disk: DiskFiles, paths: &[String]) -> DiskFiles {
+    DiskFiles { named: paths.to_vec(), ignored_roots: OnceLock::new(), ..disk }
+}
+
 impl DiskFiles {
     /// The disk below `paths` (for a file, below its folder) and below the git work tree that contains each of
-    /// them.
+    /// them. A folder in `paths` is searched even if git ignores it.
     pub fn below<S: AsRef<str>>(paths: &[S]) -> DiskFiles {
         let mut roots = Vec::new();
         for p in paths {
@@ -67,6 +76,8 @@ impl DiskFiles {
             links: Mutex::default(),
             ignores: Mutex::default(),
             tracked: Tracked::default(),
+            named: paths.iter().map(|name| name.as_ref().to_owned()).collect(),
+            ignored_roots: OnceLock::new(),
             reads: Arc::default(),
             excluded: Excluded::default(),
             untracked: None,

@@ -49,7 +49,7 @@ impl<'d> Search<'d> {
                     continue;
                 }
             }
-            let mut links = self.walk(&folder);
+            let mut links = self.walk(&folder, &real);
             self.trees.push((real, folder));
             links.order();
             for link in links.into_iter().rev() {
@@ -61,8 +61,8 @@ impl<'d> Search<'d> {
         (self.found, self.failed)
     }
 
-    /// Searches a folder tree and returns the links in it.
-    fn walk(&mut self, root: &str) -> Vec<String> {
+    /// Searches the folder `root`, whose real path is `real`, and returns the links in it.
+    fn walk(&mut self, root: &str, real: &Path) -> Vec<String> {
         let Search { disk, found, failed, .. } = self;
         let (mut links, mut unreadable) = (Vec::new(), Vec::new());
         let visit = |entry: Entry<'_>| {
@@ -86,13 +86,14 @@ impl<'d> Search<'d> {
             }
         };
         // Everything below the root is really below it, because links are handled later.
-        let inside = fs::canonicalize(local(root)).is_ok_and(|real| disk.is_inside(&real));
+        let inside = disk.is_inside(real);
+        let ignored_root = disk.ignored_root_of(&native::from_system(real));
         let listed = |folder: &str, listing: Listing| {
             disk.keep(folder, inside, listing);
             ControlFlow::Continue(())
         };
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
-        walk::walk(root, &disk.tracked, excluded, visit, listed, |folder, e| {
+        walk::walk(root, ignored_root, &disk.tracked, excluded, visit, listed, |folder, e| {
             unreadable.push((folder.to_owned(), read_error(&e)))
         });
         unreadable.iter().for_each(|(folder, why)| disk.failures.add(folder, why));
@@ -170,6 +171,14 @@ fn name_skipped(disk: &DiskFiles, root: &str, entry: &Entry<'_>, failed: &mut Ve
     } else if entry.kind.is_dir() && entry.is_undecided {
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
         let visit = |below: Entry<'_>| name_skipped(disk, root, &below, failed);
-        walk::walk(entry.path, &disk.tracked, excluded, visit, |_, _| ControlFlow::Continue(()), |_, _| {});
+        walk::walk(
+            entry.path,
+            None,
+            &disk.tracked,
+            excluded,
+            visit,
+            |_, _| ControlFlow::Continue(()),
+            |_, _| {},
+        );
     }
 }

@@ -11,6 +11,14 @@ pub fn has_more_entries(disk: &DiskFiles, folder: &str, limit: usize) -> bool {
     let count = Cell::new(0);
     let up_to_limit =
         |_: &str, _| if count.get() > limit { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
-    walk::walk(folder, &disk.tracked, |_, _| false, |_| count.set(count.get() + 1), up_to_limit, |_, _| {});
+    walk::walk(
+        folder,
+        None,
+        &disk.tracked,
+        |_, _| false,
+        |_| count.set(count.get() + 1),
+        up_to_limit,
+        |_, _| {},
+    );
     count.get() > limit
 }

@@ -43,8 +43,12 @@ impl Untracked {
     /// Does discovery skip this entry below `root`? git knows more ignore files than discovery, such as the user's own.
     pub(super) fn skips(&self, root: &str, name: &str, is_dir: bool) -> bool {
         let whole = self.whole(name);
-        covers(&self.new, &whole)
-            || (!is_dir && covers(&self.ignored, &whole) && !covers(&self.ignored, &self.whole(root)))
+        covers(&self.new, &whole) || (!is_dir && covers(&self.ignored, &whole) && !self.ignores_all_of(root))
+    }
+
+    /// Whether git ignores this folder, and tracks nothing in it.
+    pub(super) fn ignores_all_of(&self, folder: &str) -> bool {
+        covers(&self.ignored, &self.whole(folder))
     }
 
     fn whole(&self, name: &str) -> String {

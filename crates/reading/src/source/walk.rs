@@ -56,8 +56,11 @@ pub(super) struct Entry<'a> {
 
 /// Walks everything below the folder `root` that is not `excluded`: `visit` gets each entry, `listed` each folder with its list, and
 /// `failed` what could not be opened. `listed` may end the walk.
+///
+/// The patterns that hide all of `ignored_root` do not count (see [`super::named_folders`]).
 pub(super) fn walk(
     root: &str,
+    ignored_root: Option<&str>,
     tracked: &Tracked,
     excluded: impl Fn(&str, bool) -> bool,
     mut visit: impl FnMut(Entry<'_>),
@@ -68,7 +71,7 @@ pub(super) fn walk(
     let real_root = native::from_system(&real);
     // The real path of the current entry, for matching patterns.
     let mut place = String::new();
-    let mut folders = vec![(root.to_owned(), above(&real), Ignored::No)];
+    let mut folders = vec![(root.to_owned(), above(&real, ignored_root), Ignored::No)];
     while let Some((folder, rules, inherited)) = folders.pop() {
         let mut listing = match list(&folder) {
             Ok(listing) => listing,
@@ -79,8 +82,8 @@ pub(super) fn walk(
         };
         // The real path is only needed if there are patterns to match.
         let below = folder.strip_prefix(root).unwrap_or(&folder).trim_start_matches('/');
-        let rules =
-            Rules::of(&listing, || if below.is_empty() { real.clone() } else { real.join(below) }, rules);
+        let real_path = || if below.is_empty() { real.clone() } else { real.join(below) };
+        let rules = Rules::of(&listing, real_path, ignored_root, rules);
         let real_folder = if below.is_empty() { real_root.clone() } else { path::child(&real_root, below) };
         // A submodule has its own patterns.
         let inherited = if listing.get(".git").is_some() { Ignored::No } else { inherited };
@@ -160,16 +163,28 @@ struct Rules {
 
 impl Rules {
     /// The rules in a folder: its own take precedence over those of `up`.
-    fn of(listing: &Listing, real: impl FnOnce() -> PathBuf, up: Option<Rc<Rules>>) -> Option<Rc<Rules>> {
+    fn of(
+        listing: &Listing,
+        real: impl FnOnce() -> PathBuf,
+        ignored_root: Option<&str>,
+        up: Option<Rc<Rules>>,
+    ) -> Option<Rc<Rules>> {
         let (own, git) = (listing.is_file(".ignore"), listing.is_file(".gitignore"));
         let top = listing.get(".git").is_some();
         if !own && !git && !top {
             return up;
         }
-        Some(Rc::new(Rules::read(real(), own, git, top, up)))
+        Some(Rc::new(Rules::read(real(), own, git, top, ignored_root, up)))
     }
 
-    fn read(folder: PathBuf, own: bool, git: bool, top: bool, up: Option<Rc<Rules>>) -> Rules {
+    fn read(
+        folder: PathBuf,
+        own: bool,
+        git: bool,
+        top: bool,
+        ignored_root: Option<&str>,
+        up: Option<Rc<Rules>>,
+    ) -> Rules {
         // A file that cannot be read has no patterns, as in git.
         let patterns = |file: &str| ignore::patterns(&fs::read(folder.join(file)).unwrap_or_default());
         let own = if own { patterns(".ignore") } else { Vec::new() };
@@ -179,7 +194,11 @@ impl Rules {
         if git {
             all.extend(patterns(".gitignore"));
         }
-        Rules { own, git: all, start: start_below(&native::from_system(&folder)), top, up }
+        let folder = native::from_system(&folder);
+        if let Some(root) = ignored_root {
+            all = ignore::without_catch_all(&all, &folder, root);
+        }
+        Rules { own, git: all, start: start_below(&folder), top, up }
     }
 
     /// Is the file or folder at the real path `path` ignored? The nearest rule decides, and `.ignore` takes
@@ -210,7 +229,7 @@ fn start_below(folder: &str) -> usize {
 }
 
 /// The rules of the folders above the real path `root`, up to the top of its git work tree.
-fn above(root: &Path) -> Option<Rc<Rules>> {
+fn above(root: &Path, ignored_root: Option<&str>) -> Option<Rc<Rules>> {
     if fs::exists(root.join(".git")) {
         return None;
     }
@@ -224,6 +243,7 @@ fn above(root: &Path) -> Option<Rc<Rules>> {
             is_file(".ignore"),
             is_file(".gitignore"),
             folder == top,
+            ignored_root,
             up,
         )))
     })
