@@ -16,12 +16,13 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 const FOLDER: &str = "out/rendered";
 
 /// An ignore file, and its patterns that hide all of [`FOLDER`].
-const PATTERNS: [(&str, &str); 7] = [
+const PATTERNS: [(&str, &str); 8] = [
     (".gitignore", "rendered\n"),
     (".gitignore", "/out/\n"),
     (".gitignore", "out/rendered/*\n!.gitkeep\n"),
     (".gitignore", "out/**\n"),
     (".gitignore", "*\n"),
+    (".gitignore", "out/**\n!out/**/\n!.gitkeep\n"),
     (".git/info/exclude", "rendered/\n"),
     ("out/rendered/.gitignore", "*\n!.gitignore\n"),
 ];
@@ -47,6 +48,7 @@ fn work_tree(name: &str, ignore_file: &str, patterns: &str) -> PathBuf {
     git(&top, "init --quiet");
     write_nodes(&top.join(FOLDER), 2);
     run::write(&top.join(FOLDER), ".gitkeep", "");
+    run::write(&top.join(FOLDER), "logs/.gitkeep", "");
     run::write(&top, ignore_file, patterns);
     top
 }
@@ -84,7 +86,15 @@ fn other_patterns(c: &mut Complaints) {
 
 fn chosen_files(c: &mut Complaints) {
     let top = work_tree("chosen-files", ".gitignore", "out/rendered/*\n!ash.properties\n");
-    c.equal("nodes", &1, &count_nodes(&top, &[FOLDER]));
+    c.equal("with a pattern", &1, &count_nodes(&top, &[FOLDER]));
+
+    run::write(&top, ".gitignore", "out/\n");
+    run::write(&top.join(FOLDER), ".gitignore", "*\n!ash.properties\n");
+    c.equal("with its own patterns", &1, &count_nodes(&top, &[FOLDER]));
+
+    run::write(&top.join(FOLDER), ".gitignore", "*\n");
+    git(&top, "add --force out/rendered/elm.properties");
+    c.equal("with a tracked file", &1, &count_nodes(&top, &[FOLDER]));
 }
 
 fn both_revisions(c: &mut Complaints) {

@@ -109,7 +109,7 @@ impl Files for DiskFiles {
         };
         let real = path::child(&native::from_system(&real), rest);
         let look = |folder: &str| self.ignore_files(folder);
-        ignore::is_ignored(&real, false, self.ignored_root_of(&real), look) && !self.tracked.has(&real)
+        ignore::is_ignored(&real, self.ignored_root_of(&real), look) && !self.tracked.has(&real)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

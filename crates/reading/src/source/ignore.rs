@@ -15,6 +15,26 @@ pub(super) struct Folder {
     pub(super) is_top: bool,
 }
 
+/// A folder that the user has named although git ignores it (see [`super::named_folders`]).
+#[derive(Debug)]
+pub(super) struct IgnoredRoot {
+    /// Its real path.
+    pub(super) folder: String,
+    /// Patterns such as `rendered/*` hide all of its files. If they spare some, the others are unwanted.
+    pub(super) is_all_hidden: bool,
+}
+
+impl IgnoredRoot {
+    /// Removes the patterns that hide all of its files from those of the ignore files in `above`.
+    pub(super) fn remove_catch_all(&self, patterns: &mut Vec<Pattern>, above: &str) {
+        if !self.is_all_hidden || !path::is_below(&self.folder, above) {
+            return;
+        }
+        let any_file = path::relative(&path::child(&self.folder, ANY_NAME), above);
+        patterns.retain(|pattern| pattern.is_negative() || !glob::fits(pattern, &any_file, false));
+    }
+}
+
 /// A file name that only a pattern for all names matches.
 pub(super) const ANY_NAME: &str = "\u{1}\u{2}\u{3}\u{4}";
 
@@ -32,23 +52,12 @@ pub(super) fn verdict(patterns: &[Pattern], path: &str, is_dir: bool) -> Option<
     patterns.iter().rev().find(|p| glob::fits_named(p, path, name, is_dir)).map(|p| !p.is_negative())
 }
 
-/// The `patterns` of the ignore files in `folder`, without those that match every file in `root`, such as `rendered/*`.
-pub(super) fn without_catch_all(patterns: &[Pattern], folder: &str, root: &str) -> Vec<Pattern> {
-    let mut kept = patterns.to_vec();
-    if path::is_below(root, folder) {
-        let any_file = path::relative(&path::child(root, ANY_NAME), folder);
-        kept.retain(|pattern| pattern.is_negative() || !glob::fits(pattern, &any_file, false));
-    }
-    kept
-}
-
 /// Whether git ignores `file`, or a folder that contains it. `look` reads the ignore files of a folder.
 ///
-/// What hides all of `ignored_root` does not count (see [`super::named_folders`]).
+/// What hides all of `ignored_root` does not count.
 pub(super) fn is_ignored(
     file: &str,
-    is_dir: bool,
-    ignored_root: Option<&str>,
+    ignored_root: Option<&IgnoredRoot>,
     mut look: impl FnMut(&str) -> Arc<Folder>,
 ) -> bool {
     // From the file's folder up to the top, each with the offset where paths below it start.
@@ -57,7 +66,8 @@ pub(super) fn is_ignored(
     loop {
         let mut rules = look(folder);
         if let Some(root) = ignored_root {
-            let patterns = without_catch_all(&rules.patterns, folder, root);
+            let mut patterns = rules.patterns.clone();
+            root.remove_catch_all(&mut patterns, folder);
             rules = Arc::new(Folder { patterns, is_top: rules.is_top });
         }
         let is_last = rules.is_top || folder == path::root(folder);
@@ -71,11 +81,11 @@ pub(super) fn is_ignored(
     (0..folders.len()).rev().any(|depth| {
         let end = depth.checked_sub(1).and_then(|below| folders.get(below)).map(|f| f.0 - 1);
         let entry = file.get(..end.unwrap_or(file.len())).unwrap_or_default();
-        if ignored_root.is_some_and(|root| path::is_below(root, entry)) {
+        if ignored_root.is_some_and(|root| path::is_below(&root.folder, entry)) {
             return false;
         }
         let said = folders.iter().skip(depth).find_map(|(start, rules)| {
-            verdict(&rules.patterns, entry.get(*start..).unwrap_or_default(), is_dir || end.is_some())
+            verdict(&rules.patterns, entry.get(*start..).unwrap_or_default(), end.is_some())
         });
         said == Some(true)
     })

@@ -213,7 +213,7 @@ pub trait Files: Sync {
             let is_top = matches!(self.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
             Arc::new(ignore::Folder { patterns: ignore::patterns(&bytes), is_top })
         };
-        !path.starts_with("..") && ignore::is_ignored(&path, false, None, look)
+        !path.starts_with("..") && ignore::is_ignored(&path, None, look)
     }
 }
 

@@ -31,8 +31,8 @@ pub struct DiskFiles {
     pub(super) tracked: Tracked,
     /// The paths that the user wants checked.
     pub(super) named: Vec<String>,
-    /// The real paths of the folders among them that git ignores.
-    pub(super) ignored_roots: OnceLock<Vec<String>>,
+    /// The folders among them that git ignores.
+    pub(super) ignored_roots: OnceLock<Vec<ignore::IgnoredRoot>>,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
     /// What discovery skips.

@@ -10,10 +10,11 @@ use gix_glob::Pattern;
 
 use super::fs::{self, FileType};
 use super::generated::{is_generated, is_ignored_output};
+use super::ignore::{self, IgnoredRoot};
 use super::names::{self, local};
 use super::native;
+use super::path;
 use super::tracked::Tracked;
-use super::{ignore, path};
 use crate::sort::Order as _;
 
 /// The contents of one folder, sorted by name.
@@ -57,10 +58,10 @@ pub(super) struct Entry<'a> {
 /// Walks everything below the folder `root` that is not `excluded`: `visit` gets each entry, `listed` each folder with its list, and
 /// `failed` what could not be opened. `listed` may end the walk.
 ///
-/// The patterns that hide all of `ignored_root` do not count (see [`super::named_folders`]).
+/// The patterns that hide all of `ignored_root` do not count.
 pub(super) fn walk(
     root: &str,
-    ignored_root: Option<&str>,
+    ignored_root: Option<&IgnoredRoot>,
     tracked: &Tracked,
     excluded: impl Fn(&str, bool) -> bool,
     mut visit: impl FnMut(Entry<'_>),
@@ -166,7 +167,7 @@ impl Rules {
     fn of(
         listing: &Listing,
         real: impl FnOnce() -> PathBuf,
-        ignored_root: Option<&str>,
+        ignored_root: Option<&IgnoredRoot>,
         up: Option<Rc<Rules>>,
     ) -> Option<Rc<Rules>> {
         let (own, git) = (listing.is_file(".ignore"), listing.is_file(".gitignore"));
@@ -182,7 +183,7 @@ impl Rules {
         own: bool,
         git: bool,
         top: bool,
-        ignored_root: Option<&str>,
+        ignored_root: Option<&IgnoredRoot>,
         up: Option<Rc<Rules>>,
     ) -> Rules {
         // A file that cannot be read has no patterns, as in git.
@@ -196,7 +197,7 @@ impl Rules {
         }
         let folder = native::from_system(&folder);
         if let Some(root) = ignored_root {
-            all = ignore::without_catch_all(&all, &folder, root);
+            root.remove_catch_all(&mut all, &folder);
         }
         Rules { own, git: all, start: start_below(&folder), top, up }
     }
@@ -229,7 +230,7 @@ fn start_below(folder: &str) -> usize {
 }
 
 /// The rules of the folders above the real path `root`, up to the top of its git work tree.
-fn above(root: &Path, ignored_root: Option<&str>) -> Option<Rc<Rules>> {
+fn above(root: &Path, ignored_root: Option<&IgnoredRoot>) -> Option<Rc<Rules>> {
     if fs::exists(root.join(".git")) {
         return None;
     }
