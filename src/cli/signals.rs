@@ -1,4 +1,4 @@
-//! Lets SIGINT and SIGTERM wait until the tools of `--render` are ended and their folders are removed.
+//! Lets SIGINT and SIGTERM wait until files are written, or until the tools of `--render` are ended and their folders are removed.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
@@ -13,7 +13,7 @@ struct Handlers {
     pending: Arc<AtomicUsize>,
 }
 
-/// They are only installed when a tool is needed.
+/// They are only installed when there is work to protect.
 static HANDLERS: LazyLock<Handlers> = LazyLock::new(|| {
     let handlers = Handlers { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
     for signal in [SIGINT, SIGTERM] {

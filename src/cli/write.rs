@@ -6,7 +6,7 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
 
-use super::Failure;
+use super::{Failure, signals};
 
 /// Writes to standard output. A closed pipe is not an error: the reader has seen enough.
 pub(super) fn stdout(text: &[u8]) -> Result<(), Failure> {
@@ -36,7 +36,17 @@ pub(super) struct Change<'a> {
 }
 
 /// Writes all of `changes`. If one fails, the others are restored; files that cannot be restored are named.
+///
+/// Ctrl-C waits until they are written, unless one is a pipe, whose reader may never come.
 pub(super) fn files(changes: &[Change<'_>]) -> Result<(), Failure> {
+    let is_stream = |change: &Change<'_>| fs::metadata(change.path).is_ok_and(|meta| !meta.is_file());
+    if changes.is_empty() || changes.iter().any(is_stream) {
+        return all_or_none(changes);
+    }
+    signals::postponed(|| all_or_none(changes))
+}
+
+fn all_or_none(changes: &[Change<'_>]) -> Result<(), Failure> {
     let mut opened = Vec::new();
     for change in changes {
         match Opened::new(change) {
