@@ -12,6 +12,7 @@ pub(crate) mod message;
 mod phrases;
 mod remarks;
 mod unknown;
+mod urls;
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -45,7 +46,9 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
 
 /// What is known to be harmless of a [`value`], for a report that lists it unasked.
 pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
-    hide_in_value(key, value, &unknown::in_value(key, value, Trust::Nothing))
+    let mut hidden = unknown::in_value(key, value, Trust::Nothing);
+    hidden.extend(urls::private_parts(value));
+    hide_in_value(key, value, &merge(hidden))
 }
 
 fn hide_in_value<'a>(key: &str, value: &'a str, hidden: &[Range<usize>]) -> Cow<'a, str> {
