@@ -11,6 +11,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("--diff changes nothing", diff),
     ("fixes are only safe if values stay", safety),
     ("fixes follow disks and controllers", identities),
+    ("fixes leave cluster.id lines alone", lines_with_cluster_ids),
     ("fixes say what they change", changed_values),
     ("fixes that endanger data are left out", left_out),
     ("fixes are reviewed as a change", reviewed),
@@ -182,6 +183,14 @@ fn identities(c: &mut Complaints) {
         files.extend(has_disk.then_some(("d1/meta.properties", "version=1\nnode.id=1\ncluster.id=old\n")));
         c.equal(&format!("{nodes:?}"), &expected, &offered(&files).join("; ").as_str());
     }
+}
+
+/// Two new brokers must not outvote the controller that has the data.
+fn lines_with_cluster_ids(c: &mut Complaints) {
+    let folder =
+        case::copy_of("testcases/rules/KL130-cluster-id-mismatch/lines-of-brokers-against-controller");
+    c.lacks(&run::run(&folder, &["--diff", "--unsafe-fixes"]).out, &["+cluster.id"]);
+    c.has(&run::run(&folder, &[""; 0]).out, &["warning[KL130]"]);
 }
 
 fn changed_values(c: &mut Complaints) {

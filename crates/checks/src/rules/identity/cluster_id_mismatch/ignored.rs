@@ -1,6 +1,7 @@
 //! Different cluster ids in places where nothing reads them: a `cluster.id` line, or the variable of another image.
 //!
 //! They change nothing by themselves, but show with which id each node is meant to be formatted.
+//! There is no fix, because a line may be the only record of the id on a disk.
 
 use super::given::Given;
 use super::likeness::where_ids_differ;
@@ -88,18 +89,11 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     for other in all.iter().filter(|other| other.node != odd.node) {
         finding = finding.node(other.node).related_value(other.value, format!("the id of {}", other.node));
     }
-    let has_majority = right.len() > wrong.len() && !is_ignored_by_image(odd.node);
-    Some(finding.fix_if(same_id(usual, &wrong).filter(|_| has_majority)))
+    Some(finding)
 }
 
 fn why(odd: &Written<'_>, usual: &str) -> String {
     where_ids_differ(odd.value.as_str(), usual).map_or(WHY.to_owned(), |place| format!("{WHY} {place}"))
-}
-
-fn same_id(usual: &Written<'_>, wrong: &[&Written<'_>]) -> Option<Fix> {
-    let id = usual.value.as_str();
-    let edits = wrong.iter().map(|one| one.value.text().edit_at_source(one.value.bounds(), id));
-    Fix::of(format!("use the cluster id {id} everywhere"), Option::<Vec<_>>::from_iter(edits)?)
 }
 
 /// The image formats the disk, with the id from another variable.
