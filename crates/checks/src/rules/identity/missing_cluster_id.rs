@@ -56,9 +56,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .node(node)
             .key("cluster.id");
         let finding = with_misnamed(node, finding);
-        let help = format!(
-            "Set {name} to the same id on every node of the cluster. kafka-storage random-uuid generates one."
-        );
+        let help = copy_from_others(cx, &[node]).unwrap_or_else(|| {
+            format!("Set {name} to the same id on every node of the cluster. kafka-storage random-uuid generates one.")
+        });
         out.push(set(&[node], finding.help(help)));
     }
 
@@ -68,7 +68,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding =
             match std::iter::once(node).chain(others).find_map(|other| Some((other, effective(other)?))) {
                 Some((other, id)) if other == node => formatted_twice(node, id),
-                Some((other, id)) => rejected(node, other, id),
+                Some((other, id)) => rejected(cx, node, other, id),
                 None => empty(node),
             };
         out.push(set(
@@ -91,11 +91,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         "no cluster id is set for {}: the image generates a random one for each node, and the nodes reject each other",
         join_nodes(random.iter())
     );
+    let advice = copy_from_others(cx, &random).unwrap_or_else(|| {
+        format!("Set {variable} on every node to one id from kafka-storage.sh random-uuid.")
+    });
     let mut finding = Finding::new(Code::KL131, first.anchor, message)
         .label(format!("{variable} is not set"))
         .help(format!(
             "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID), and a node that has \
-             started keeps its id. Set {variable} on every node to one id from kafka-storage.sh random-uuid."
+             started keeps its id. {advice}"
         ))
         .precaution(OTHER_CLUSTER_ID)
         .key("cluster.id");
@@ -152,11 +155,29 @@ fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
     ))
 }
 
-fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Finding {
+fn rejected(cx: &OneCluster<'_>, node: &Node, other: &Node, id: &ClusterId) -> Finding {
     let name = variable(node);
+    let advice =
+        copy_from_others(cx, &[node]).unwrap_or_else(|| format!("Set {name} to the same id on every node."));
     Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, but {other} has one"))
         .related(id.span, format!("the id of {other}"))
-        .help(format!("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set {name} to the same id on every node."))
+        .help(format!(
+            "The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). {advice}"
+        ))
+}
+
+/// Says to give the `lacking` nodes the id of the others. `None` if no other node has one, so that a new id does no harm.
+fn copy_from_others(cx: &OneCluster<'_>, lacking: &[&Node]) -> Option<String> {
+    let has_id = |node: &&Node| effective(node).is_some_and(|id| !matches!(id.value, IdValue::Random));
+    let others = Vec::from_iter(cx.members().filter(|node| !lacking.contains(node)).filter(has_id));
+    let (name, targets) = (variable(lacking.first()?), join_nodes(lacking.iter()));
+    let has = if others.len() == 1 { "has" } else { "have" };
+
+    match id_for(cx) {
+        _ if others.is_empty() => None,
+        Some(id) => Some(format!("Set {name} on {targets} to {id}, which {} {has}.", join_nodes(others))),
+        None => Some(format!("Set {name} on {targets} to the id that the other nodes have.")),
+    }
 }
 
 /// Points at an id in the variable of another image.
