@@ -65,16 +65,27 @@ fn replacements(model: &str, text: &str) -> Option<String> {
 
 /// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
 fn differing_values(model: &str, text: &str) -> Option<String> {
+    let (words, models) = (words_of(text), words_of(model));
     // A command gets a line of its own, from which it is copied.
-    if model.split(' ').count() != text.split(' ').count() || text.contains("un `") {
+    if words.len() != models.len() || text.contains("un `") {
         return None;
     }
-    let differing = text.split(' ').zip(model.split(' ')).filter(|(own, models)| own != models);
+    let differing = words.into_iter().zip(models).filter(|(own, models)| own != models);
     let values = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
     let is_value = |word: &&str| {
         word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count().is_multiple_of(2)
     };
     ((1..=MOST_VALUES).contains(&values.len()) && values.iter().all(is_value)).then(|| values.join(", "))
+}
+
+/// The words of `text`. A value in double quotes is one word, so that it is only ever repeated whole.
+fn words_of(text: &str) -> Vec<&str> {
+    let mut is_quoted = false;
+    let ends_word = |c: char| {
+        is_quoted ^= c == '"';
+        c == ' ' && !is_quoted
+    };
+    text.split(ends_word).collect()
 }
 
 /// A part of the help of `d`, without the name of its node.
@@ -145,5 +156,7 @@ mod tests {
     fn only_values_stand_for_a_sentence() {
         assert_eq!(differing_values("Advertise b1:9092.", "Advertise b2:9093.").as_deref(), Some("b2:9093"));
         assert_eq!(differing_values("Add port 1.", "Remove port 2."), None);
+        let heap = differing_values(r#"Use "-Xms1g -Xmx1g"."#, r#"Use "-Xms2g -Xmx2g"."#);
+        assert_eq!(heap.as_deref(), Some(r#""-Xms2g -Xmx2g""#));
     }
 }
