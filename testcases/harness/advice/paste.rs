@@ -132,10 +132,9 @@ impl<'d> Paste<'d> {
     fn moved_port(&self, node: &Node, model: &Model, sources: &Sources) -> Option<Edit> {
         let (before, after) = self.lead.split_once("\" in place of \"")?;
         let (new, old) = (before.rsplit('"').next()?, after.split('"').next()?);
-        let port =
-            model.process_of(node)?.instance.ports.iter().find(|port| port.text.as_str().contains(old))?;
-        let span = port.text.span();
-        Some(Edit::new(sources.name(span.file), span.range(), port.text.as_str().replace(old, new)))
+        let mut places = model.process_of(node)?.instance.ports.iter().map(|port| port.text.place());
+        let place = places.find(|place| sources.text(*place).contains(old))?;
+        Some(Edit::new(sources.name(place.file), place.range(), sources.text(place).replace(old, new)))
     }
 }
 

@@ -10,5 +10,6 @@ pub(crate) mod moved_dirs;
 pub(crate) mod new_lines;
 pub(crate) mod notation;
 pub(crate) mod plain_broker;
+pub(crate) mod port_entries;
 pub(crate) mod protocols;
 pub(crate) mod yaml_lines;

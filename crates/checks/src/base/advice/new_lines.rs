@@ -171,6 +171,13 @@ pub(crate) fn variable_line(cx: &Context<'_>, part: Slice<'_>, new: &str) -> Opt
     is_alone.then(|| format!("{}{new}{}", before.trim_start(), after.trim()))
 }
 
+/// A value as its file has it, with its variables and without its quotes. `None` if it has spaces or several lines.
+pub(crate) fn as_written(cx: &Context<'_>, value: &Text) -> Option<String> {
+    let written = cx.sources.text(value.place());
+    let bare = written.trim_matches(QUOTES);
+    (!bare.contains(char::is_whitespace)).then(|| bare.to_owned())
+}
+
 /// The other nodes that get `setting` from the same line, through an anchor or an env file.
 pub(crate) fn sharing<'m>(
     cx: &Context<'m>,

@@ -6,6 +6,7 @@ use super::form::Form;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{Sample, name_beside, written};
 use crate::base::advice::notation::Notation;
+use crate::base::advice::port_entries;
 use crate::base::advice::yaml_lines::{Entry, nested, quoted};
 use crate::base::diagnostic::HelpPart;
 use crate::base::english::{sentence, these_lines};
@@ -95,7 +96,7 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
         1 => "replace the setting with",
         _ => "replace the settings with",
     };
-    let mut what = with_moved_port(new, format!("{verb} {}", these_lines(&lines)));
+    let mut what = with_moved_port(cx, new, format!("{verb} {}", these_lines(&lines)));
     if let Some(operator) = of_operator(node) {
         what = format!("{what} under {}", operator.settings);
         if changed < lines.len() && Sample::of_node(cx, node).is_some_and(|sample| sample.is_in_braces()) {
@@ -108,9 +109,19 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
 }
 
 /// `what` to do with the lines of `new`, after what to do with its published port.
-pub(crate) fn with_moved_port(new: &NewValues, what: String) -> String {
-    let Some(MovedPort { published, from, to }) = new.moved_port else { return what };
-    format!("publish \"{published}:{to}\" in place of \"{published}:{from}\", and {what}")
+pub(crate) fn with_moved_port(cx: &Context<'_>, new: &NewValues, what: String) -> String {
+    match moved_entries(cx, new) {
+        Some((old, moved)) => format!("publish \"{moved}\" in place of \"{old}\", and {what}"),
+        None => what,
+    }
+}
+
+/// The entry of `ports` before and after the move.
+fn moved_entries(cx: &Context<'_>, new: &NewValues) -> Option<(String, String)> {
+    let MovedPort { published, from, to } = new.moved_port?;
+    let ports = &cx.process_of(cx.model.node(new.node)?)?.instance.ports;
+    let entry = ports.iter().find(|entry| entry.publishes(published) && entry.target.start == from)?;
+    port_entries::leading_to(cx, entry, from).zip(port_entries::leading_to(cx, entry, to))
 }
 
 /// Empty where a line of this shape has only one place to go.

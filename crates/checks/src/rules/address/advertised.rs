@@ -421,12 +421,7 @@ impl<'m> Look<'_, 'm> {
                 finding = finding.replacing(advertised.listener.port_text, range.start);
                 format!("Advertise the port that is published: {host}:{}.", range.start)
             }
-            None if process.instance.ports.iter().any(|taken| taken.publishes(port)) => {
-                format!("Replace the mapping of host port {port} with \"{port}:{own}\".")
-            }
-            None => {
-                format!("Publish the port that is advertised: \"{port}:{own}\".")
-            }
+            None => publish_fix::advice(self.cx, process, (port, own), to_machine),
         };
 
         finding = finding.related_value(advertised.opened.entry, "the listener");

@@ -1,8 +1,36 @@
-//! The fix that publishes a port of a container.
+//! The advice and the fix that publish a port of a container.
 
-use crate::base::advice::new_lines;
+use crate::base::advice::{new_lines, port_entries};
 use crate::base::prelude::*;
+use model::is_local;
 use model::port_variables::may_forward;
+
+/// Says how to publish the container's port `target` as `port`. If that `is_for_host` alone, a loopback address stays.
+pub(super) fn advice(
+    cx: &Context<'_>,
+    process: &Process,
+    (port, target): (u16, u16),
+    is_for_host: bool,
+) -> String {
+    let ports = &process.instance.ports;
+    let keeps_address = |entry: &&Port| is_for_host || !is_local(entry);
+    let on_all_addresses = || format!("{port}:{target}");
+
+    if let Some(taken) = ports.iter().find(|entry| entry.publishes(port)) {
+        let is_single = taken.published.is_some_and(|range| range.count() == 1);
+        let moved =
+            port_entries::leading_to(cx, taken, target).filter(|_| is_single && keeps_address(&taken));
+        return format!(
+            "Replace the mapping of host port {port} with \"{}\".",
+            moved.unwrap_or_else(on_all_addresses)
+        );
+    }
+
+    let similar = ports.iter().find(|entry| is_for_host && is_local(entry) && entry.target.covers(target));
+    let new =
+        similar.map_or_else(on_all_addresses, |entry| port_entries::on_same_address(entry, port, target));
+    format!("Publish the port that is advertised: \"{new}\".")
+}
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
 pub(super) fn publish(

@@ -107,7 +107,7 @@ impl<'m> Redirect<'_, 'm> {
                 continue;
             };
             let OwnLines { what, lines } = self.own_lines(new, &shared);
-            parts.push(sentence(&new.lead, &with_moved_port(new, what)).into());
+            parts.push(sentence(&new.lead, &with_moved_port(self.cx, new, what)).into());
             parts.push(Advice::Lines(lines));
             // It comes after the lines, because a lead may go on from the sentence before it.
             let warning = format!("{} Leave it as it is.", self.who_else(&shared, self.service_of(new.node)));
