@@ -46,7 +46,7 @@ fn more_than_may_be_open(c: &mut Complaints) {
 fn interrupted(c: &mut Complaints) {
     const COUNT: usize = 20;
     let folder = clusters("interrupted-fixes", COUNT, "\n");
-    let script = r#"(while ! grep -qs num.partitions site1/server.properties; do kill -0 $$ || exit; done; kill -s TERM $$) &
+    let script = r#"(while ! grep -qs num.partitions site1/server.properties; do kill -0 $$ || exit; done; kill -s TERM $$) >/dev/null 2>&1 &
         exec "$0" --fix --unsafe-fixes --select KL501"#;
     run::sh().current_dir(&folder).args(["-c", script, env!("CARGO_BIN_EXE_kraftlint")]).output().unwrap();
 
