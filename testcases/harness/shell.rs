@@ -130,11 +130,12 @@ fn by_bash(commands: &str, folder: &str) -> BTreeMap<String, String> {
     std::fs::create_dir_all(&folder).unwrap();
     let file = folder.join("server.properties");
     std::fs::write(&file, FILE).unwrap();
+    // The scripts do not quote their paths, and that of the folder has a space.
     let ran = child::command("bash")
         .env("HOME", &folder)
-        .env("TMPDIR", &folder)
+        .env("TMPDIR", ".")
         .current_dir(&folder)
-        .args(["-c", &format!("F=server.properties\n{commands}\nexit 77")])
+        .args(["-c", &format!("PWD=. F=server.properties\n{commands}\nexit 77")])
         .output()
         .unwrap();
     assert_eq!(ran.status.code(), Some(77), "bash does not get to the end of {commands}");
