@@ -202,8 +202,15 @@ impl Model {
                 on_machine(&path::join(&format!(".\\{}", found.replace('/', "\\")), inside))
             }
             (Keeper::Named, Some(MountSource::Bind(written, found))) => {
-                let found = on_host(self, node, written.as_str(), found.as_deref()).or_else(|| found.clone());
-                on_machine(&path::join(found.as_deref().unwrap_or(written.as_str()), inside))
+                let (written, found) = (written.as_str(), found.as_deref());
+                match on_host(self, node, written, found) {
+                    Some(folder) => on_machine(&path::join(&folder, inside)),
+                    // A checkout in /tmp says nothing about the folder in which the project runs.
+                    None if written.starts_with('.') => {
+                        (Disk::Machine, path::normalise(&path::join(found.unwrap_or(written), inside)))
+                    }
+                    None => on_machine(&path::join(found.unwrap_or(written), inside)),
+                }
             }
             _ => nowhere(Disk::Temporary),
         }
