@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
 use engine::diagnostic::{Code, Severity};
 use engine::kafka::version::VersionSet;
@@ -45,7 +45,7 @@ pub(super) struct Case {
     #[serde(default)]
     links: BTreeMap<String, String>,
     #[serde(skip)]
-    copy: Arc<OnceLock<PathBuf>>,
+    copy: OnceLock<PathBuf>,
     /// For whoever reads the case.
     #[serde(rename = "notes")]
     _notes: Option<IgnoredAny>,
@@ -173,7 +173,7 @@ impl Case {
         Some(files)
     }
 
-    /// The copy of the case in which the program runs, with its links. All tests share it, so none may change it.
+    /// The copy of the case in which the program runs, with its links. It lasts until the test ends.
     pub(super) fn on_disk(&self) -> &Path {
         self.copy.get_or_init(|| {
             let copy = scratch::copy_of(&self.folder);
@@ -186,7 +186,7 @@ impl Case {
 
     /// The case with a copy of its own, which is the only folder in a work tree.
     pub(super) fn in_repository(&self) -> Case {
-        let case = Case { copy: Arc::default(), ..self.clone() };
+        let case = Case { copy: OnceLock::new(), ..self.clone() };
         fs::create_dir(case.on_disk().with_file_name(".git")).unwrap();
         case
     }

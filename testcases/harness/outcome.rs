@@ -5,7 +5,7 @@ use std::panic::{self, AssertUnwindSafe};
 use libtest_mimic::{Completion, Failed, Trial};
 
 use super::needs::Missing;
-use super::{Complaints, progress};
+use super::{Complaints, progress, scratch};
 
 #[derive(Debug, PartialEq)]
 enum Outcome {
@@ -29,7 +29,10 @@ fn run_test(test: impl FnOnce(&mut Complaints), is_conditional: bool) -> Outcome
     let mut complaints = Complaints::default();
     let missing = match panic::catch_unwind(AssertUnwindSafe(|| test(&mut complaints))) {
         Ok(()) => None,
-        Err(cause) => Some(cause.downcast::<Missing>().unwrap_or_else(|other| panic::resume_unwind(other))),
+        Err(cause) => Some(cause.downcast::<Missing>().unwrap_or_else(|other| {
+            scratch::end_test(true);
+            panic::resume_unwind(other)
+        })),
     };
 
     if !complaints.0.is_empty() {
@@ -46,6 +49,7 @@ fn run_test(test: impl FnOnce(&mut Complaints), is_conditional: bool) -> Outcome
 
 fn completion(outcome: Outcome) -> Result<Completion, Failed> {
     progress::count_a_test();
+    scratch::end_test(matches!(outcome, Outcome::Failed(_)));
     match outcome {
         Outcome::Passed => Ok(Completion::Completed),
         Outcome::Failed(complaints) => Err(complaints.into()),

@@ -3,6 +3,7 @@
 //! kraftlint looks at the work tree and the settings above a folder. So tests run it here, outside both, and get the same result
 //! in a clone, in an archive, and inside another repository.
 
+use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::{env, fs};
@@ -14,6 +15,11 @@ use tempfile::TempDir;
 const PREFIX: &str = "kraftlint tests ü ";
 
 static ROOT: OnceLock<PathBuf> = OnceLock::new();
+
+thread_local! {
+    /// The folders of the test that this thread runs.
+    static OF_THIS_TEST: RefCell<Vec<PathBuf>> = RefCell::default();
+}
 
 /// The scratch folder of this run.
 pub(super) fn root() -> &'static Path {
@@ -30,14 +36,38 @@ pub(crate) fn clean_up(has_failed: bool) {
     }
 }
 
+/// Removes the folders of the test that has just ended, unless it has failed. Files that have reached the disk can take minutes to remove.
+pub(super) fn end_test(has_failed: bool) {
+    let folders = OF_THIS_TEST.take();
+    if has_failed {
+        return;
+    }
+    for folder in folders {
+        _ = fs::remove_dir_all(folder);
+    }
+}
+
+/// An empty folder at this path below the scratch folder, until the test ends.
+pub(super) fn named_folder(path: &str) -> PathBuf {
+    let folder = root().join(path);
+    if folder.exists() {
+        fs::remove_dir_all(&folder).unwrap();
+    }
+    fs::create_dir_all(&folder).unwrap();
+    OF_THIS_TEST.with_borrow_mut(|folders| folders.push(folder.clone()));
+    folder
+}
+
 /// A new, empty folder, which is removed when it is dropped.
 pub(super) fn new_folder() -> TempDir {
     tempfile::tempdir_in(root()).unwrap()
 }
 
-/// A new copy of a folder. It keeps the name, because Compose names a project after its folder.
+/// A new copy of a folder, until the test ends. It keeps the name, because Compose names a project after its folder.
 pub(super) fn copy_of(original: &Path) -> PathBuf {
-    let copy = new_folder().keep().join(original.file_name().unwrap());
+    let above = new_folder().keep();
+    let copy = above.join(original.file_name().unwrap());
+    OF_THIS_TEST.with_borrow_mut(|folders| folders.push(above));
     copy_folder(original, &copy);
     copy
 }

@@ -52,12 +52,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
 /// A new, empty folder for the test `name`.
 pub(super) fn empty(name: &str) -> PathBuf {
-    let folder = scratch::root().join("cli").join(name);
-    if folder.exists() {
-        fs::remove_dir_all(&folder).unwrap();
-    }
-    fs::create_dir_all(&folder).unwrap();
-    folder
+    scratch::named_folder(&format!("cli/{name}"))
 }
 
 /// A folder with a cluster of three hosts.
