@@ -421,7 +421,7 @@ impl<'m> Look<'_, 'm> {
                 finding = finding.replacing(advertised.listener.port_text, range.start);
                 format!("Advertise the port that is published: {host}:{}.", range.start)
             }
-            None => publish_fix::advice(self.cx, process, (port, own), to_machine),
+            None => publish_fix::how_to_publish(self.cx, process, (port, own), to_machine),
         };
 
         finding = finding.related_value(advertised.opened.entry, "the listener");

@@ -6,14 +6,15 @@ use model::is_local;
 use model::port_variables::may_forward;
 
 /// Says how to publish the container's port `target` as `port`. If that `is_for_host` alone, a loopback address stays.
-pub(super) fn advice(
+pub(super) fn how_to_publish(
     cx: &Context<'_>,
     process: &Process,
     (port, target): (u16, u16),
     is_for_host: bool,
 ) -> String {
     let ports = &process.instance.ports;
-    let keeps_address = |entry: &&Port| is_for_host || !is_local(entry);
+    // `localhost` does not lead to another address of the host, and other hosts do not reach loopback.
+    let keeps_address = |entry: &&Port| entry.host_ip.is_none() || is_local(entry) == is_for_host;
     let on_all_addresses = || format!("{port}:{target}");
 
     if let Some(taken) = ports.iter().find(|entry| entry.publishes(port)) {
