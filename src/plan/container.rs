@@ -8,7 +8,7 @@ use super::parts::first_other_value;
 use super::project;
 use super::side::Side;
 use engine::cluster::inputs::Takes;
-use engine::cluster::storage::disks::Disk;
+use engine::cluster::storage::disks::{Disk, dir_at};
 use engine::cluster::{Node, Process};
 use engine::effective::Value;
 use engine::subject::Subject;
@@ -41,7 +41,8 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
 }
 
 fn compare_parts(pair: &mut Pair<'_, '_>) {
-    let (old, new) = (parts(pair.old), parts(pair.new));
+    let with_data = Vec::from_iter([pair.old, pair.new].into_iter().flat_map(mounts_with_data));
+    let (old, new) = (parts(pair.old, &with_data), parts(pair.new, &with_data));
     let units = pair.new.model().platform(pair.new.node.process).units();
 
     for subject in distinct(old.keys().chain(new.keys())) {
@@ -93,11 +94,11 @@ fn normalise(name: &str, text: &str, units: Units) -> String {
 }
 
 /// A node that does not run in a container has no parts.
-fn parts(side: Side<'_, '_>) -> Parts {
+fn parts(side: Side<'_, '_>, with_data: &[&str]) -> Parts {
     let mut parts = Parts::new();
     if let Some(process) = side.process() {
         add_options(&mut parts, side.node, process);
-        add_mounts(&mut parts, side, process);
+        add_mounts(&mut parts, side, process, with_data);
     }
     parts
 }
@@ -142,22 +143,24 @@ fn health_check<'r>(side: Side<'_, 'r>) -> Vec<&'r Text> {
     test.into_iter().flat_map(|test| &test.words).skip_while(|word| word.as_str() == "CMD-SHELL").collect()
 }
 
-fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process) {
+/// `with_data` has the mount points that lead to a data directory in either revision.
+fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process, with_data: &[&str]) {
     // The inputs have the files that are written inside others.
     for mount in process.mounts.iter().filter(|mount| !matches!(mount.source, MountSource::Content(_))) {
-        let source = Value::Set(mount_source(side, mount), process.name.span());
+        let source =
+            Value::Set(mount_source(side, mount, with_data.contains(&mount.path())), process.name.span());
         parts.insert(Subject::Mount(path::normalise(mount.target.as_str())), source);
     }
 }
 
 /// `volume shop_data` or `./secrets:ro`
-fn mount_source(side: Side<'_, '_>, mount: &Mount) -> String {
+fn mount_source(side: Side<'_, '_>, mount: &Mount, has_data: bool) -> String {
     let source = match &mount.source {
         MountSource::Bind(written, _) if written.as_str().starts_with(['/', '~', HOLE]) => {
             path::normalise(written.as_str())
         }
         MountSource::Bind(written, _) => format!("./{}", path::normalise(written.as_str())),
-        MountSource::Volume(key) => match data_disk(side, mount) {
+        MountSource::Volume(key) => match has_data.then(|| disk_behind(side, mount)) {
             // The real name also changes with the name of the project.
             Some(Disk::Volume(name)) if !name.contains(HOLE) => format!("volume {name}"),
             _ => format!("volume {}", fixed_name(side, key).unwrap_or(key)),
@@ -174,14 +177,15 @@ fn fixed_name<'r>(side: Side<'_, 'r>, volume: &Text) -> Option<&'r Text> {
     side.deployment()?.volume(volume)?.fixed_name.as_ref()
 }
 
-/// The disk behind `mount`, if the node has a data directory there.
-fn data_disk(side: Side<'_, '_>, mount: &Mount) -> Option<Disk> {
-    for dir in side.model().data_dirs(side.node) {
-        if dir.mount.is_some_and(|of_dir| std::ptr::eq(of_dir, mount)) {
-            return Some(dir.disk);
-        }
-    }
-    None
+/// The mount points of the node's data directories.
+fn mounts_with_data<'r>(side: Side<'_, 'r>) -> Vec<&'r str> {
+    side.model().data_dirs(side.node).iter().filter_map(|dir| dir.mount).map(Mount::path).collect()
+}
+
+fn disk_behind(side: Side<'_, '_>, mount: &Mount) -> Disk {
+    let mut dirs = side.model().data_dirs(side.node).into_iter();
+    let own = dirs.find(|dir| dir.mount.is_some_and(|of_dir| std::ptr::eq(of_dir, mount)));
+    own.unwrap_or_else(|| dir_at(side.model(), side.node, mount.path())).disk
 }
 
 /// `127.0.0.1:19092:9092`

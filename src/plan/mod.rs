@@ -170,8 +170,10 @@ impl<'r> Cluster<'r> {
         let nodes = Nodes::compare(change, old, new, may_lack_nodes(summary));
         let findings = all_findings.of(change);
         let state = change.after.and_then(|cluster| new.revision.clusters.get(cluster)?.state.as_deref());
+        let cluster = Transition { before: old.revision, model: new.model, nodes: &change.nodes, state };
         let planner = Planner {
-            cluster: Transition { before: old.revision, model: new.model, nodes: &change.nodes, state },
+            cluster,
+            order: cluster.choose_order(new.revision),
             old_cluster: change.before.and_then(|cluster| old.revision.clusters.get(cluster)),
             after: new.revision,
             nodes: &nodes,

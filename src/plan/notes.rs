@@ -4,16 +4,20 @@ use std::collections::BTreeSet;
 
 use super::nodes::Nodes;
 use engine::cluster::storage::disks::Disk;
-use engine::cluster::{Cluster, Model, Node};
+use engine::cluster::{Cluster, Model, Node, NodeRef};
 use engine::rules::join_names;
-use engine::rules::rollout::{Action, Outage, Step, Transition};
+use engine::rules::rollout::{Action, Order, Outage, Step, Transition};
+use reading::hash::HashSet;
 use reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
-pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
+pub(super) fn on_order(nodes: &Nodes<'_>, order: &Order<'_>, steps: &[Step<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
     if nodes.restarts.len() > 1 {
-        notes.push("Take one node at a time.");
+        notes.push(match order {
+            Order::DownNodesFirst(_) => "Take the nodes that serve one at a time.",
+            _ => "Take one node at a time.",
+        });
     }
     if steps.first().is_some_and(|step| step.action == Action::Start) {
         notes.push("New controllers start first, so that the others find a majority when they restart.");
@@ -22,6 +26,15 @@ pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
         notes.push("Of the controllers, restart the active one last if you can: that saves elections.");
     }
     notes.into_iter().map(str::to_owned).collect()
+}
+
+/// Why all nodes stop if half of the voters or more get another metadata directory.
+pub(super) fn on_moved_quorum(cluster: Transition<'_>) -> &'static str {
+    if cluster.earlier().nth(1).is_none() {
+        return "The node gets another metadata directory.";
+    }
+    "Half of the voters or more get another metadata directory. In a rolling restart, different metadata logs could \
+     meet and damage each other."
 }
 
 fn is_alone(nodes: &Nodes<'_>) -> bool {
@@ -106,12 +119,23 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
     notes
 }
 
-pub(super) fn on_temporary_data(cluster: Transition<'_>, steps: &[Step<'_>]) -> Option<String> {
+pub(super) fn on_temporary_data(
+    cluster: Transition<'_>,
+    order: &Order<'_>,
+    steps: &[Step<'_>],
+) -> Option<String> {
+    // The first step looks into their new directories.
+    let looked_at: HashSet<NodeRef> = match order {
+        Order::AllAtOnce(moved) => moved.iter().map(|log| log.new.at).collect(),
+        _ => HashSet::default(),
+    };
+
     let mut names = Vec::new();
     let starts = steps.iter().filter(|step| matches!(step.action, Action::Restart | Action::Start));
-    let restarts = starts.flat_map(|step| &step.nodes);
-    for old in restarts.filter_map(|node| node.before).filter(|old| old.process.is_some()) {
-        if cluster.before.model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary) {
+    for node in starts.flat_map(|step| &step.nodes) {
+        let Some((old, new)) = node.before.zip(node.after) else { continue };
+        let is_temporary = cluster.before.model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary);
+        if is_temporary && old.process.is_some() && !looked_at.contains(&new.at) {
             names.push(old.to_string());
         }
     }

@@ -9,7 +9,7 @@ use super::notes;
 use engine::cluster::{Cluster, Node, NodeRef};
 use engine::diagnostic::layout::{About, is_about};
 use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
-use engine::rules::rollout::{self, Action, Instructions, Outage, Transition, is_harmless_repair};
+use engine::rules::rollout::{self, Action, Instructions, Order, Outage, Transition, is_harmless_repair};
 use engine::rules::{Revision, join_names};
 use reading::hash::HashSet;
 
@@ -61,6 +61,7 @@ impl Rollout {
 /// All that is known about the change of one cluster.
 pub(super) struct Planner<'p> {
     pub(super) cluster: Transition<'p>,
+    pub(super) order: Order<'p>,
     pub(super) old_cluster: Option<&'p Cluster>,
     pub(super) after: &'p Revision,
     pub(super) nodes: &'p Nodes<'p>,
@@ -84,14 +85,14 @@ impl Planner<'_> {
             return repair(rolling.refusals.is_empty());
         }
 
-        let Some(refusal) = rolling.refusals.first() else { return self.keep_running(rolling.steps) };
+        let Some(refusal) = rolling.refusals.first() else { return self.follow_order(rolling.steps) };
         let why = format!("A rolling restart fails: {refusal}.");
         if full_stop_helps {
             return self.stop_all(why);
         }
         // The comment says that the cluster has the new addresses or passwords by now.
         if self.findings.accepted.iter().any(|finding| finding.code == Code::KL961) {
-            return self.keep_running(rolling.steps);
+            return self.follow_order(rolling.steps);
         }
         manual_steps(vec![why, "Stopping all nodes does not help.".to_owned()])
     }
@@ -119,6 +120,14 @@ impl Planner<'_> {
         objections
     }
 
+    /// The rollout if old and new nodes can connect, so that the `rolling` steps are possible.
+    fn follow_order<'s>(&'s self, rolling: Vec<rollout::Step<'s>>) -> Rollout {
+        match self.order {
+            Order::AllAtOnce(_) => self.stop_all(notes::on_moved_quorum(self.cluster).to_owned()),
+            Order::DownNodesFirst(_) | Order::NodeByNode => self.keep_running(rolling),
+        }
+    }
+
     fn stop_all(&self, why: String) -> Rollout {
         let steps = self.cluster.full_stop();
         let outages = self.cluster.outages(&steps, self.nodes.is_count_exact);
@@ -126,7 +135,7 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes = vec![why, "Clients are down until all nodes have started again.".to_owned()];
-        rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
+        rollout.notes.extend(notes::on_temporary_data(self.cluster, &self.order, &steps));
         rollout
     }
 
@@ -152,12 +161,12 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(verdict, &steps, &outages);
         rollout.notes.extend(self.nodes.handlers.note());
         if self.instructions().are_by_hand(&steps) {
-            rollout.notes.extend(notes::on_order(self.nodes, &steps));
+            rollout.notes.extend(notes::on_order(self.nodes, &self.order, &steps));
         }
         rollout.risks = notes::on_outages(self.nodes, &outages);
         rollout.risks.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
         rollout.risks.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
-        rollout.risks.extend(notes::on_temporary_data(self.cluster, &steps));
+        rollout.risks.extend(notes::on_temporary_data(self.cluster, &self.order, &steps));
         rollout.notes.extend_from_slice(&rollout.risks);
         if self.locks_out_clients() {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());
@@ -212,7 +221,12 @@ impl Planner<'_> {
     }
 
     fn instructions(&self) -> Instructions<'_> {
-        Instructions { before: self.cluster.before, after: self.after, applying: &self.nodes.applying }
+        Instructions {
+            before: self.cluster.before,
+            after: self.after,
+            applying: &self.nodes.applying,
+            order: &self.order,
+        }
     }
 }
 

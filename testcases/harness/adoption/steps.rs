@@ -73,12 +73,12 @@ fn sides(test: &str, file: &str, before: &str, after: &str) -> PathBuf {
     folder
 }
 
-fn cluster(test: &str, before: &str, after: &str) -> Value {
+pub(super) fn cluster(test: &str, before: &str, after: &str) -> Value {
     plan(&sides(test, "compose.yml", before, after), &SIDES)["clusters"][0].clone()
 }
 
 /// `rolling-restart: start c4 c5, restart c1 quorum`
-fn outline(cluster: &Value) -> String {
+pub(super) fn outline(cluster: &Value) -> String {
     let step = |step: &Value| {
         let lists = ["nodes", "outages"].into_iter().flat_map(|key| step[key].as_array().unwrap());
         Vec::from_iter([&step["action"]].into_iter().chain(lists).filter_map(Value::as_str)).join(" ")

@@ -35,6 +35,7 @@ pub mod rollout {
     pub use super::changes::erases_data::restart::has_data_at_stake;
     pub use super::changes::fault_repaired::is_harmless_repair;
     pub use super::changes::rollout::Outage;
+    pub use crate::base::changes::order::Order;
     pub use crate::base::changes::transition::{Action, Step, Transition};
     pub use crate::base::platform::applying::{Applying, Update};
     pub use crate::base::wording::instructions::Instructions;

@@ -56,7 +56,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
     let of_change = run.compare(&mut assessed.health);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
-    run.judge(&assessed, &of_change);
+    run.judge(&mut assessed, &of_change);
     run.tidy();
     run.add_change(of_change);
     run.report(assessed.health)
@@ -100,14 +100,14 @@ impl<'r> Run<'r> {
     }
 
     /// Adds what saved nodes and states show, and gives each cluster its six answers and its verdict.
-    fn judge(&mut self, assessed: &Assessed, of_change: &[Finding]) {
+    fn judge(&mut self, assessed: &mut Assessed, of_change: &[Finding]) {
         let Run { before, settings, loaded, found, clusters, judgements, wirings } = self;
         let by_source = views::judge(loaded, settings, found);
         let cx = Context::new(loaded, settings);
         // A state may be old, so its findings hide no others.
         found.extend(search::search_states(&CHECKS, *before, &cx, &loaded.clusters));
 
-        let Assessed { suspected, unparsed, .. } = assessed;
+        let Assessed { suspected, unparsed, health, .. } = assessed;
         let judgements = std::mem::take(judgements);
         let answers = answers::of(&cx, &loaded.clusters, judgements, found, suspected, &by_source, unparsed);
         for (cluster, answers) in clusters.iter_mut().zip(answers) {
@@ -120,7 +120,8 @@ impl<'r> Run<'r> {
         // A change says nothing about the files alone, but a node that its disk refuses cannot join.
         let mut refusals = Vec::from_iter(of_change.iter().filter(|one| is_refused_by_disk(one)));
         drop_accepted(&mut refusals, *before, loaded, &cx);
-        verdict::add(clusters, &cx, &loaded.clusters, wirings, found.iter().chain(refusals));
+        health.hindrances =
+            verdict::add(clusters, &cx, &loaded.clusters, wirings, found.iter().chain(refusals));
     }
 
     /// Leaves one finding for each typo and placeholder, and makes hints of those that cost nothing here.

@@ -74,7 +74,7 @@ impl<'m> OneChange<'m> {
 
     /// The nodes that stay.
     pub(crate) fn pairs(&self) -> impl Iterator<Item = Pair<'m>> + use<'m> {
-        self.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }))
+        self.transition().pairs()
     }
 
     /// The nodes that stay and have data.
@@ -92,10 +92,8 @@ impl<'m> OneChange<'m> {
         may_have_data(&self.before.model, old)
     }
 
-    pub(crate) fn changed_dirs(&self, Pair { old, new }: Pair<'m>) -> ChangedDirs<'m> {
-        let old_dirs = self.before.model.data_dirs(old);
-        let new_dirs = self.model.data_dirs(new);
-        ChangedDirs { lost: missing_from(&new_dirs, &old_dirs), added: missing_from(&old_dirs, &new_dirs) }
+    pub(crate) fn changed_dirs(&self, pair: Pair<'m>) -> ChangedDirs<'m> {
+        self.transition().changed_dirs(pair)
     }
 
     /// A directory that the node has in both revisions, as it is in the later one.
@@ -107,6 +105,19 @@ impl<'m> OneChange<'m> {
         };
         let is_kept = |dir: &DataDir<'_>| old_dirs.iter().any(|old_dir| is_same(old_dir, dir));
         self.model.data_dirs(new).into_iter().find(is_kept)
+    }
+}
+
+impl<'m> Transition<'m> {
+    /// The nodes that stay.
+    pub(crate) fn pairs(self) -> impl Iterator<Item = Pair<'m>> {
+        self.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }))
+    }
+
+    pub(crate) fn changed_dirs(self, Pair { old, new }: Pair<'m>) -> ChangedDirs<'m> {
+        let old_dirs = self.before.model.data_dirs(old);
+        let new_dirs = self.model.data_dirs(new);
+        ChangedDirs { lost: missing_from(&new_dirs, &old_dirs), added: missing_from(&old_dirs, &new_dirs) }
     }
 }
 

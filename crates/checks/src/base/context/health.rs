@@ -11,6 +11,18 @@ use reading::source::Sources;
 /// How many findings of a rule in a file have at least a severity.
 type Counts = BTreeMap<(Severity, Code, String), usize>;
 
+/// What a node must be able to do to serve.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Ability {
+    /// Start, and follow the quorum.
+    Join,
+    /// Exchange data with the other brokers.
+    Replicate,
+}
+
+/// For each node, how many findings of each rule may take an ability from it, according to the verdict.
+pub(crate) type Hindrances = HashMap<NodeRef, BTreeMap<(Ability, Code), usize>>;
+
 /// The errors and warnings of a run, before the user's settings and comments hide any.
 #[derive(Debug, Default)]
 pub struct Health {
@@ -29,6 +41,8 @@ pub struct Health {
     errors: HashSet<(NodeRef, Code)>,
     /// How many findings say that a file is broken or was not read.
     unread: HashMap<String, usize>,
+    /// Empty until the clusters have their verdicts.
+    pub(crate) hindrances: Hindrances,
     /// The files that are not valid YAML.
     pub(crate) unparsed: Vec<String>,
 }
@@ -102,6 +116,18 @@ impl Health {
     /// The nodes that had an id of their disk `before`, and now have another one.
     pub fn lost_ids<'h>(&'h self, before: &'h Health) -> impl Iterator<Item = &'h str> {
         self.wrong_ids.difference(&before.wrong_ids).map(|(node, _)| node.as_str())
+    }
+
+    /// The abilities that fewer findings take from `node` than they took from the same node, `old`, `before`.
+    pub(crate) fn regained(&self, node: NodeRef, before: &Health, old: NodeRef) -> BTreeSet<Ability> {
+        let left = self.hindrances.get(&node);
+        let mut regained = BTreeSet::new();
+        for (hindrance @ (ability, _), count) in before.hindrances.get(&old).into_iter().flatten() {
+            if left.and_then(|left| left.get(hindrance)) < Some(count) {
+                regained.insert(*ability);
+            }
+        }
+        regained
     }
 
     /// A rule that has more findings of at least this severity in some file than it had `before`.

@@ -188,28 +188,40 @@ pub(super) fn with_cp_ansible(roles: &[&str], skips_restarts: bool) -> String {
     run
 }
 
-pub(super) fn on_kubernetes(step: Apply, applier: Applier<'_>, scale: &str) -> String {
-    let apply = applier.apply();
-    let (stop, apply_stopped) = match applier {
+/// The two halves of a full stop on Kubernetes, in sentences.
+pub(super) fn stop_and_start_pods(applier: Applier<'_>, scale: &str) -> (String, String) {
+    let (stop, apply_stopped) = verbs_for_stopped_pods(applier);
+    (
+        capitalized(&format!("{stop} all pods: run `{scale}`.")),
+        format!("When they are gone, {apply_stopped}. Then scale them back up."),
+    )
+}
+
+/// The words for stopping pods, and for applying a change while they are stopped.
+fn verbs_for_stopped_pods(applier: Applier<'_>) -> (String, String) {
+    match applier {
         Applier::Deployer(name) => (
             format!("pause {name} for this cluster, or it may start the pods again. Stop"),
             format!("merge this change, and resume {name}"),
         ),
-        _ => ("stop".to_owned(), apply.clone()),
-    };
+        _ => ("stop".to_owned(), applier.apply()),
+    }
+}
 
+fn on_kubernetes(step: Apply, applier: Applier<'_>, scale: &str) -> String {
+    let (stop, apply_stopped) = verbs_for_stopped_pods(applier);
     capitalized(&match step {
-        Apply::AllAtOnce => format!(
-            "{stop} all pods: run `{scale}`. When they are gone, {apply_stopped}. Then scale \
-             them back up."
-        ),
+        Apply::AllAtOnce => {
+            let (stop, start) = stop_and_start_pods(applier, scale);
+            format!("{stop} {start}")
+        }
         // Kubernetes replaces a single pod that is stopped.
         Apply::StopNode => format!(
             "{stop} all pods of the workload: run `{scale}`. Reach the volumes of each from \
              a temporary pod."
         ),
         Apply::StartNode => format!("{apply_stopped}. Then scale the workload back up."),
-        Apply::WithoutRestart => format!("{apply}."),
+        Apply::WithoutRestart => format!("{}.", applier.apply()),
     })
 }
 

@@ -68,7 +68,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
         let tools = tools_among(&self.cluster.before.model, self.cluster.earlier())?;
         let lead = "This quorum began with one voter. To check that the other controllers vote too,";
-        let describe = sentence(&tools, lead, Task::command("metadata-quorum", "describe --status"));
+        let describe = tool_sentence(&tools, lead, Task::command("metadata-quorum", "describe --status"));
         Some(format!(
             "{describe} Do not start or restart a voter whose directoryId there is not the directory.id in its \
              meta.properties: see {REAL_VOTERS}."
@@ -163,14 +163,11 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     fn wait_for_broker(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
-        let describe = Task::command("topics", "--describe --under-replicated-partitions");
-        let describe = sentence(&self.tools(Some(step))?, lead, describe);
-        Some(format!("{describe} Only go on when it lists no partition."))
+        Some(wait_for_replicas(&self.tools(Some(step))?, lead))
     }
 
     fn wait_for_controller(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
-        let lacks_tool = self.cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))));
-        if lacks_tool {
+        if lacks_quorum_tool(self.cluster) {
             return None;
         }
         Some(wait_for_lag(&self.tools(Some(step))?, lead, "that node"))
@@ -227,7 +224,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let Some(tools) = self.tools(done) else { return Vec::new() };
 
         let lead = "A new controller does not vote yet. For one at a time,";
-        vec![wait_for_lag(&tools, "", &join_names(&titles)), sentence(&tools, lead, Task::AddController)]
+        vec![wait_for_lag(&tools, "", &join_names(&titles)), tool_sentence(&tools, lead, Task::AddController)]
     }
 
     /// A quorum ignores a longer voter list if finalizing an upgrade has made it dynamic.
@@ -242,8 +239,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
 
         let tools = self.tools(None)?;
-        let describe = sentence(&tools, "", Task::command("metadata-quorum", "describe --status"));
-        Some(format!("{describe} {}", sentence(&tools, IF_NOT_A_VOTER, Task::AddController)))
+        let describe = tool_sentence(&tools, "", Task::command("metadata-quorum", "describe --status"));
+        Some(format!("{describe} {}", tool_sentence(&tools, IF_NOT_A_VOTER, Task::AddController)))
     }
 
     /// These vendors have procedures of their own for voters.
@@ -257,7 +254,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             return None;
         }
         let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
-        Some(sentence(
+        Some(tool_sentence(
             &self.tools(None)?,
             "If a partition of a broker with another directory has no leader,",
             elect,
@@ -287,7 +284,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             ));
         }
         let reassign = Task::Reassign { plan: "that includes it".to_owned() };
-        Some(format!("{STAYS_EMPTY} {}", sentence(&self.tools(None)?, "To give it some,", reassign)))
+        Some(format!("{STAYS_EMPTY} {}", tool_sentence(&self.tools(None)?, "To give it some,", reassign)))
     }
 
     fn adds_broker(&self, node: &NodeChange<'m>) -> bool {
@@ -324,7 +321,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     fn upgrade_features(&self, release: MinorRelease) -> Option<String> {
         let option = if release.major < 4 { "--metadata" } else { "--release-version" };
         let upgrade = Task::command("features", format!("upgrade {option} {release}"));
-        let upgrade = sentence(&self.tools(None)?, "", upgrade);
+        let upgrade = tool_sentence(&self.tools(None)?, "", upgrade);
 
         // The command raises all features, including kraft.version.
         if release >= MinorRelease::new(4, 1) && self.cluster.later().any(|new| new.voters().is_some()) {
@@ -371,17 +368,32 @@ fn joins_by_itself(new: &Node) -> bool {
         && setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
 }
 
-fn sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
+fn tool_sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
     run_tool::word(&ToolRun { tools: tools.clone(), lead, task })
 }
 
-fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
-    let describe = sentence(tools, lead, Task::command("metadata-quorum", "describe --replication"));
-    format!("{describe} Only go on when it lists {whom} with a Lag of 0.")
+pub(super) fn lacks_quorum_tool(cluster: Transition<'_>) -> bool {
+    cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))))
+}
+
+pub(super) fn list_lags(tools: &Tools, lead: &'static str) -> String {
+    tool_sentence(tools, lead, Task::command("metadata-quorum", "describe --replication"))
+}
+
+pub(super) fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
+    format!("{} Only go on when it lists {whom} with a Lag of 0.", list_lags(tools, lead))
+}
+
+pub(super) fn list_under_replicated(tools: &Tools, lead: &'static str) -> String {
+    tool_sentence(tools, lead, Task::command("topics", "--describe --under-replicated-partitions"))
+}
+
+pub(super) fn wait_for_replicas(tools: &Tools, lead: &'static str) -> String {
+    format!("{} Only go on when it lists no partition.", list_under_replicated(tools, lead))
 }
 
 /// Those of the first broker, or else of the first node.
-fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Option<Tools> {
+pub(super) fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Option<Tools> {
     Some(Tools::in_revision(model, nodes.min_by_key(|node| !node.serves_clients())?))
 }
 

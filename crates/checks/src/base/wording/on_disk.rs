@@ -30,12 +30,15 @@ struct Access<'m> {
     container: Option<Container<'m>>,
 }
 
-struct Container<'m> {
-    name: &'m str,
+/// The container of an earlier node.
+pub(super) struct Container<'m> {
+    pub(super) name: &'m str,
     /// What `docker` finds it by.
-    argument: String,
-    /// What that needs, as the end of a sentence.
-    condition: String,
+    pub(super) argument: String,
+    /// That is a command of Compose, which needs the options of the start.
+    needs_options: bool,
+    /// What else it needs, as the end of a sentence.
+    pub(super) reminder: String,
 }
 
 /// Shows the ids on the disks of these earlier nodes. A dynamic quorum only knows the metadata directory.
@@ -54,7 +57,7 @@ pub(crate) fn list_contents(before: &Revision, old: &Node, dirs: &[&DataDir<'_>]
         if dir_at(&before.model, old, dir.path).is_same(dir) != Some(true) {
             return None;
         }
-        paths.push(as_word(dir.path)?);
+        paths.push(path_as_word(dir.path)?);
     }
     commands(before, &[old], |access| access.run("", &format!("ls -lH {}", paths.join(" "))))
 }
@@ -84,7 +87,8 @@ fn commands(before: &Revision, nodes: &[&Node], command: impl Fn(&Access<'_>) ->
         let access = Access::to(before, node)?;
         let how = match &access.container {
             None => ", as root".to_owned(),
-            Some(container) => container.condition.clone(),
+            Some(container) if container.needs_options => format!(", {AS_STARTED}{}", container.reminder),
+            Some(_) => String::new(),
         };
         hosts.add((command(&access), how), node.to_string());
     }
@@ -110,7 +114,7 @@ fn places(before: &Revision, nodes: &[&Node], which: &str) -> String {
 }
 
 /// An absolute path as a word for a shell.
-fn as_word(path: &str) -> Option<String> {
+pub(super) fn path_as_word(path: &str) -> Option<String> {
     let word = argument(path.trim_end_matches('/'), "");
     (path.starts_with('/') && !word.is_empty()).then(|| word.into_owned())
 }
@@ -121,8 +125,8 @@ impl<'m> Access<'m> {
             return None;
         }
         let all = before.model.data_dirs(node);
-        let dirs = all.iter().map(|dir| as_word(dir.path)).collect::<Option<_>>()?;
-        let metadata_dir = as_word(all.iter().min_by_key(|dir| !dir.has_metadata)?.path)?;
+        let dirs = all.iter().map(|dir| path_as_word(dir.path)).collect::<Option<_>>()?;
+        let metadata_dir = path_as_word(all.iter().min_by_key(|dir| !dir.has_metadata)?.path)?;
 
         let Some(process) = before.model.process_of(node) else {
             return Some(Access { dirs, metadata_dir, container: None });
@@ -131,12 +135,11 @@ impl<'m> Access<'m> {
         {
             return None;
         }
-        Some(Access { dirs, metadata_dir, container: Some(Container::of(before, node, process)?) })
+        Some(Access { dirs, metadata_dir, container: Some(Container::of_node(before, node, process)?) })
     }
 
     fn run(&self, options: &str, command: &str) -> String {
-        let Some(Container { argument, .. }) = &self.container else { return command.to_owned() };
-        format!("docker run --rm --volumes-from {argument}{options} busybox {command}")
+        self.container.as_ref().map_or(command.to_owned(), |container| container.run_beside(options, command))
     }
 
     fn move_aside(&self) -> String {
@@ -161,14 +164,19 @@ impl<'m> Access<'m> {
 }
 
 impl<'m> Container<'m> {
-    fn of(before: &Revision, node: &Node, process: &'m Process) -> Option<Container<'m>> {
+    pub(super) fn of_node(before: &Revision, node: &Node, process: &'m Process) -> Option<Container<'m>> {
         let model = &before.model;
         if model.is_pod(node) || is_in_swarm(model, node) || model.copies(node) != Some(1) {
             return None;
         }
         let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);
         if let Some(name) = process.instance.container_name().and_then(plain) {
-            return Some(Container { name, argument: name.to_owned(), condition: String::new() });
+            return Some(Container {
+                name,
+                argument: name.to_owned(),
+                needs_options: false,
+                reminder: String::new(),
+            });
         }
 
         let name = plain(&process.name).filter(|_| Form::in_revision(model, node) == Form::Compose)?;
@@ -176,6 +184,11 @@ impl<'m> Container<'m> {
         let ComposeCall { command, reminder } =
             ComposeCall::new(&options, &NodeStarts::earlier(before, &[node]));
         let argument = format!("\"$({command} ps -aq {name})\"");
-        Some(Container { name, argument, condition: format!(", {AS_STARTED}{reminder}") })
+        Some(Container { name, argument, needs_options: true, reminder })
+    }
+
+    /// Runs `command` in a second container, which has the volumes of this one.
+    pub(super) fn run_beside(&self, options: &str, command: &str) -> String {
+        format!("docker run --rm --volumes-from {}{options} busybox {command}", self.argument)
     }
 }

@@ -11,10 +11,6 @@ pub(crate) const NEW_CLUSTER: &str =
 /// No help puts steps together that move data: only a fixed procedure can be tried on real Kafka.
 pub(crate) const TO_MOVE: &str = "If you want to move the data, see `kraftlint explain KL952`.";
 
-/// For a node that had the directory of another one. Moving or emptying it would take that node's data.
-pub(super) const LEAVE_SHARED_DIR: &str = "Another node had the same directory. Leave it to the one whose id is \
-    in its meta.properties, and format an empty directory for the other.";
-
 /// The tools for a step before the change, when the cluster still has its old image and listeners.
 ///
 /// They are those of the first broker, or else those of `old`.

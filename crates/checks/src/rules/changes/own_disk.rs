@@ -27,8 +27,8 @@ pub(super) fn kept<'m>(cx: &OneChange<'m>, pair: Pair<'m>) -> Option<DataDir<'m>
     cx.kept_dir(pair).or_else(|| unnamed_volume(cx, pair))
 }
 
-/// `docker compose up` passes it on to the new container.
-fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
+/// A directory in an unnamed volume, which `docker compose up` passes on to the new container.
+pub(super) fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
     let before = &cx.before.model;
     compose_name(before, old)?;
     if is_erased_by_restart(before, old) || leaves_container_data(before, old, cx.model, new) {

@@ -3,7 +3,7 @@
 //! It is only a repair if the earlier files had the fault, and this node is the one that has to give way.
 //! KL975 reports repairs, and the rules that would advise the old value leave them out.
 
-use super::cluster_ids::{DiskId, disk_id};
+use super::cluster_ids::{DiskId, intended_id};
 use super::own_disk::{has_new_ids, pairs_with_disk};
 use super::quorum::static_voters;
 use crate::base::changes::view::Pair;
@@ -81,8 +81,8 @@ impl Repairs {
         let running = cx.state().and_then(|state| state.cluster_id.as_ref()?.known());
 
         for &Pair { old, new } in pairs {
-            let Some(DiskId::Known { stored: is, written }) = disk_id(new, cx.cluster) else { continue };
-            let was_wrong = match disk_id(old, cx.old_cluster) {
+            let Some(DiskId::Known { stored: is, written }) = intended_id(new, cx.cluster) else { continue };
+            let was_wrong = match intended_id(old, cx.old_cluster) {
                 Some(DiskId::Known { stored, written: was }) => {
                     stored != is && was != written && !before.may_have_majority(&stored)
                 }
@@ -229,7 +229,7 @@ impl ClusterIds {
 
         let mut ids = ClusterIds { known: HashMap::default(), unknown: 0, all: nodes.len() };
         for node in nodes {
-            match disk_id(node, cluster) {
+            match intended_id(node, cluster) {
                 Some(DiskId::Known { stored, .. }) => *ids.known.entry(stored).or_default() += 1,
                 Some(DiskId::Random) => {}
                 None => ids.unknown += 1,

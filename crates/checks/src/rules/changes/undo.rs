@@ -5,6 +5,9 @@ use crate::base::prelude::*;
 use crate::base::wording::on_disk::{list_contents, read_ids};
 use model::storage::disks::DataDir;
 
+/// For a new place that is certainly empty.
+pub(super) const EVEN_AS_UNDO: &str = "even if this change undoes a mistake";
+
 const UNDOES: &str = "this change undoes a mistake: accept it with";
 const LOOK_INTO_BOTH: &str = "First look into both directories.";
 
@@ -39,6 +42,12 @@ fn accept_if_never_moved(content: &str, from: &str, to: &str) -> String {
         "If {to} has the node's meta.properties, and {content} that was never moved to {from}, this change undoes a \
          mistake. Then keep {from}, which has what was written meanwhile, and accept the change with {ACCEPT}."
     )
+}
+
+/// For a node that gets another directory in place of a shared one.
+pub(super) fn accept_if_own_disk(new: &Node) -> String {
+    let id = new.id().map_or("the node's id".to_owned(), |id| format!("node.id={id}"));
+    format!("First look into the new one. If its meta.properties has {id}, {UNDOES} {ACCEPT}.")
 }
 
 /// For a directory that is dropped. Adding it may have kept the node from starting.

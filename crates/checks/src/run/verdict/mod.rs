@@ -9,6 +9,7 @@
 
 mod election;
 mod fault;
+mod hindrances;
 mod roster;
 mod start;
 mod unseen;
@@ -17,6 +18,7 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::context::health::Hindrances;
 use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
@@ -26,6 +28,7 @@ use crate::run::report::print::quotes;
 use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
+use hindrances::add_hindrances;
 use knowledge::kafka::cluster_id::IdValue;
 use model::mention::unmarked;
 use model::{Clusters, Table};
@@ -33,17 +36,19 @@ use roster::Roster;
 use wiring::Wiring;
 
 /// Gives each cluster that has nodes its formation and its tolerance. It must have its answers.
+/// Returns what may keep each node from serving.
 pub(crate) fn add<'f>(
     reported: &mut Table<ClusterRef, report::Cluster>,
     cx: &Context<'_>,
     clusters: &Clusters,
     wirings: &[Wiring],
     found: impl Iterator<Item = &'f Finding>,
-) {
+) -> Hindrances {
     // A hidden error still stops its node. How many brokers there are is not certain beside its cause.
     let counts =
         |one: &&Finding| !one.is_consequence() || one.severity == Severity::Error && !one.counts_brokers;
     let mut findings = fault::by_cluster(cx, found.filter(counts));
+    let mut hindrances = Hindrances::default();
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
         if cluster.nodes.is_empty() {
             continue;
@@ -60,6 +65,8 @@ pub(crate) fn add<'f>(
                 fault.finding.code,
             )
         });
+
+        add_hindrances(&mut hindrances, &roster, &faults);
 
         let mut forecast = forecast(&roster, &faults, &reported.answers);
         let verdict = forecast.fate.verdict();
@@ -80,6 +87,7 @@ pub(crate) fn add<'f>(
             first.of_cluster = Some(Box::new(forecast));
         }
     }
+    hindrances
 }
 
 fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Forecast {
@@ -234,12 +242,12 @@ fn whoever_leads(
     })
 }
 
-/// Who is `out` if brokers share an id, and nothing else is wrong: the first to register stays.
+/// Who is `out` if brokers share an id, a port or a directory, and nothing else is wrong: the first one stays.
 fn either_twin(faults: &[Fault<'_>], out: &[&Node]) -> Option<String> {
     let mut errors = faults
         .iter()
         .filter(|fault| fault.is_certain && fault.is_about_joining() && !fault.finding.is_consequence());
-    let (Impact::Clash { rivals, is_race: false }, None) = (&errors.next()?.impact, errors.next()) else {
+    let (Impact::Clash { rivals, .. }, None) = (&errors.next()?.impact, errors.next()) else {
         return None;
     };
     let mut rivals = rivals.clone();

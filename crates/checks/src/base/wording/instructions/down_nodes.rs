@@ -1,62 +1,150 @@
-//! The steps for nodes that may be down before a rolling restart begins.
+//! The steps for nodes that may not serve when a rolling restart begins.
 //!
-//! While one is down, no wait for the replicas ends, and restarting another voter may take the majority away. The
-//! earlier files may never have been deployed, so these steps come on top of the usual ones.
+//! While one does not serve, no wait for the replicas ends, and restarting another voter may take the majority away.
+//! The earlier files may never have been deployed, so the steps start with a check, and come on top of the usual ones.
 
 use super::Instructions;
-use crate::base::changes::transition::{Action, Step};
-use crate::base::diagnostic::Code::*;
+use crate::base::changes::order::{DownNodes, Order};
+use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::prelude::*;
-use model::change::NodeChange;
+use crate::base::wording::form::Form;
+use crate::base::wording::kafka_steps::{
+    lacks_quorum_tool, list_lags, list_under_replicated, tools_among, wait_for_lag, wait_for_replicas,
+};
 
-/// If a comment accepts one of these, the change may undo what keeps a node from starting.
-const MAY_UNDO: [Code; 5] = [KL950, KL951, KL952, KL953, KL975];
+const START_OTHERS: &str = "If another node is not running, start it too.";
+const WITHOUT_ANSWER: &str = "If that broker does not answer, ask another. If none does, no node serves.";
+
+/// The lines that a plan gets for nodes that may not serve.
+#[derive(Default)]
+pub(super) struct DownNodeLines {
+    /// Before any node is stopped or started.
+    pub(super) first: Vec<String>,
+    /// Before the usual restarts, but after new controllers have started: the quorum may need them.
+    pub(super) before_restarts: Vec<String>,
+    /// After the usual steps.
+    pub(super) last: Option<String>,
+}
 
 impl Instructions<'_> {
     /// For containers and hosts.
-    pub(super) fn start_down_nodes(&self, steps: &[Step<'_>]) -> Vec<String> {
-        let start = Step { action: Action::Start, nodes: self.down_nodes(steps) };
-        let first_restart = steps.iter().find(|step| step.action == Action::Restart);
-        let is_first_anyway = first_restart.is_some_and(|first| start.latest().eq(first.latest()));
-        if start.nodes.is_empty() || is_first_anyway || !self.are_by_hand(steps) {
-            return Vec::new();
+    pub(super) fn for_down_machines<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> DownNodeLines {
+        let Some((down, update)) = self.update_of_down_nodes(steps) else { return DownNodeLines::default() };
+        if update.latest().any(|new| Form::in_revision(cluster.model, new) == Form::Workflow) {
+            return DownNodeLines::default();
+        }
+        let start_others = (cluster.pairs().count() > update.nodes.len()).then(|| START_OTHERS.to_owned());
+        // A single restart has no wait.
+        if steps.iter().filter(|step| step.action == Action::Restart).count() == 1 {
+            return DownNodeLines { last: start_others, ..DownNodeLines::default() };
         }
 
-        let commands = self.for_machines(&start);
-        let names = join_nodes(start.latest());
-        let lead = match start.nodes.len() {
-            1 => format!("{names} may be down. If so, first start it as follows, and skip its update below."),
-            _ => format!(
-                "{names} may be down. If so, start them as follows before you wait for any, and skip their \
-                 updates below. Leave out a node that runs."
-            ),
-        };
-        self.about_compose(&start).into_iter().chain([lead]).chain(commands).collect()
+        let mut first = Vec::from_iter(self.about_compose(&update));
+        first.extend(see_who_serves(cluster, down, &update));
+        first.push(format!("{} {}", introduce_update(&update), self.commands_for_all(&update)));
+        first.extend(start_others);
+        DownNodeLines { first, before_restarts: wait_until_all_serve(cluster, &update), last: None }
     }
 
     /// For pods; see "Forced rollback" on kubernetes.io/docs/concepts/workloads/controllers/statefulset.
-    pub(super) fn delete_down_pods(&self, steps: &[Step<'_>]) -> Option<String> {
-        let mut nodes = Vec::from_iter(self.down_nodes(steps).into_iter().filter_map(|node| node.after));
-        nodes.retain(|new| self.after.model.pod(new).is_some_and(|pod| pod.kind == "StatefulSet"));
-        (!nodes.is_empty()).then(|| {
-            format!(
-                "{} may be down, and a StatefulSet may not replace a pod that is not ready. Before you wait for any \
-                 pod, delete all that are down, once their workloads have this change.",
-                join_nodes(&nodes)
-            )
-        })
+    pub(super) fn for_down_pods<'m>(
+        &self,
+        cluster: Transition<'m>,
+        steps: &[Step<'m>],
+        is_one_command: bool,
+    ) -> DownNodeLines {
+        let Some((down, update)) = self.update_of_down_nodes(steps) else { return DownNodeLines::default() };
+        let has_set =
+            update.latest().any(|new| cluster.model.pod(new).is_some_and(|pod| pod.kind == "StatefulSet"));
+
+        let mut before_restarts = Vec::new();
+        if !is_one_command {
+            before_restarts.push(
+                "Before you wait for any pod, give this change to the workloads of all that did not serve.",
+            );
+        }
+        if has_set {
+            before_restarts.push(
+                "A StatefulSet may not replace a pod that is not ready. Before you wait for any pod, delete all that \
+                 did not serve.",
+            );
+        }
+        if before_restarts.is_empty() {
+            return DownNodeLines::default();
+        }
+        let before_restarts = before_restarts.into_iter().map(str::to_owned).collect();
+        DownNodeLines { first: see_who_serves(cluster, down, &update), before_restarts, last: None }
     }
 
-    fn down_nodes<'m>(&self, steps: &[Step<'m>]) -> Vec<NodeChange<'m>> {
-        let undos = self.after.accepted.iter().filter(|finding| MAY_UNDO.contains(&finding.code));
-        let undone: HashSet<&String> = undos.flat_map(|finding| &finding.nodes).collect();
-
+    /// One step for all restarts of nodes that may not serve. `None` if there are none.
+    fn update_of_down_nodes<'m>(&self, steps: &[Step<'m>]) -> Option<(&DownNodes, Step<'m>)> {
+        let Order::DownNodesFirst(down) = self.order else { return None };
         let restarts = steps.iter().filter(|step| step.action == Action::Restart);
         let mut nodes = Vec::from_iter(restarts.flat_map(|step| &step.nodes).copied());
-        nodes.retain(|node| {
-            node.before.is_some_and(|old| self.before.health.fails(&old.name))
-                || node.after.is_some_and(|new| undone.contains(&new.name))
-        });
-        nodes
+        nodes.retain(|node| node.after.is_some_and(|new| down.all.contains(&new.at)));
+        (!nodes.is_empty()).then_some((down, Step { action: Action::Restart, nodes }))
     }
+}
+
+fn see_who_serves(cluster: Transition<'_>, down: &DownNodes, update: &Step<'_>) -> Vec<String> {
+    let lead = format!("With the old files, {} might not serve.", join_nodes(update.latest()));
+    let Some(tools) = tools_for_check(cluster, down) else { return vec![lead] };
+
+    let mut lines = vec![match has_lags(cluster) {
+        true => format!(
+            "{lead} {} A node serves if it is listed with a Lag of 0. {WITHOUT_ANSWER}",
+            list_lags(&tools, "To check that,")
+        ),
+        false => format!("{lead} A node serves if its log shows that it has started, and it still runs."),
+    }];
+
+    // A healthy broker is among the replicas of such partitions too, so this only counts for the suspects.
+    let suspects = Vec::from_iter(update.latest().filter(|new| down.without_replication.contains(&new.at)));
+    let who = match suspects.as_slice() {
+        [] => return lines,
+        [only] => only.to_string(),
+        several => format!("one of {}", join_nodes(several)),
+    };
+    lines.push(format!(
+        "{} If {who} is among the Replicas of a listed partition, it does not serve either.",
+        list_under_replicated(&tools, "Also")
+    ));
+    lines
+}
+
+/// Those of a broker that should answer. Any other can only answer if it already runs with the later files.
+fn tools_for_check(cluster: Transition<'_>, down: &DownNodes) -> Option<Tools> {
+    let healthy =
+        cluster.pairs().filter(|pair| pair.old.serves_clients() && !down.all.contains(&pair.new.at));
+    tools_among(&cluster.before.model, healthy.map(|pair| pair.old))
+        .or_else(|| tools_among(cluster.model, cluster.pairs().map(|pair| pair.new)))
+}
+
+fn has_lags(cluster: Transition<'_>) -> bool {
+    cluster.earlier().all(Node::is_kraft) && !lacks_quorum_tool(cluster)
+}
+
+fn introduce_update(update: &Step<'_>) -> String {
+    match Vec::from_iter(update.latest()).as_slice() {
+        [only] => format!("If {only} does not serve, update it now, and skip its update further down."),
+        _ => "Update all that do not serve now, without waiting for any, and skip their updates further down. Leave \
+              out each node that serves."
+            .to_owned(),
+    }
+}
+
+fn wait_until_all_serve(cluster: Transition<'_>, update: &Step<'_>) -> Vec<String> {
+    let Some(tools) = tools_among(cluster.model, cluster.pairs().map(|pair| pair.new)) else {
+        return Vec::new();
+    };
+    let mut lines = Vec::new();
+    let mut lead = "Wait until the nodes have started, and";
+    if has_lags(cluster) {
+        lines.push(wait_for_lag(&tools, lead, &join_nodes(update.latest())));
+        lead = "After that,";
+    }
+    if cluster.later().any(Node::serves_clients) {
+        lines.push(wait_for_replicas(&tools, lead));
+    }
+    lines
 }

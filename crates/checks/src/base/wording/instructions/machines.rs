@@ -26,6 +26,17 @@ impl Instructions<'_> {
         groups.filter_map(|group| self.line(step.action, group)).collect()
     }
 
+    /// The commands for restarts that must not wait for each other, in sentences.
+    pub(super) fn commands_for_all(&self, step: &Step<'_>) -> String {
+        let mut sentences = Vec::new();
+        for group in step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other)) {
+            let nodes = Vec::from_iter(group.iter().filter_map(|node| node.after));
+            let how = self.how(step.action, group).unwrap_or_else(|| at_once_with_cp_ansible(&nodes));
+            sentences.push(format!("For {}: {how}.", titles(&nodes)));
+        }
+        sentences.join(" ")
+    }
+
     /// Words the steps as a loop, if each restarts one node.
     pub(super) fn for_each_node(
         &self,
@@ -90,9 +101,9 @@ impl Instructions<'_> {
         new.process.is_some_and(|at| Inferred::of(&self.after.model).built_elsewhere.contains(&at))
     }
 
-    /// A command that waits for one new controller would never end.
+    /// A command that waits for one controller may never end.
     fn start_together(&self, action: Action, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
-        if action != Action::Start || self.formatting(one) != self.formatting(other) {
+        if action == Action::Scale || self.formatting(one) != self.formatting(other) {
             return false;
         }
         let (Some(one), Some(other)) = (one.after, other.after) else { return false };
@@ -101,6 +112,7 @@ impl Instructions<'_> {
                 one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
             }
             [Form::Ansible, Form::Ansible] => true,
+            [Form::CpAnsible, Form::CpAnsible] => action == Action::Restart,
             [Form::Host, Form::Host] => self.unit(one) == self.unit(other),
             _ => false,
         }
@@ -184,7 +196,7 @@ impl Instructions<'_> {
         }
         let files =
             if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
-        Some(format!(": run `{}`{}{files}{reminder}", words.join(" "), place(model, first)))
+        Some(format!(": run `{}`{}{files}{reminder}", words.join(" "), place_for_compose(model, first)))
     }
 
     /// Then Compose does not find its old container with the new files.
@@ -210,7 +222,7 @@ impl Instructions<'_> {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
         }
 
-        let start = format!("run `{}`{}{reminder}", words.join(" "), place(model, new));
+        let start = format!("run `{}`{}{reminder}", words.join(" "), place_for_compose(model, new));
         let renamed = group.iter().filter(|node| self.is_renamed(node)).filter_map(|node| node.before);
         let removals = distinct(renamed.map(|old| self.remove_container(old))).join(" and run ");
         if removals.is_empty() {
@@ -269,7 +281,7 @@ fn titles(nodes: &[&Node]) -> String {
 }
 
 /// Where to run Compose for `node`; nothing for the working directory.
-fn place(model: &Model, node: &Node) -> String {
+pub(super) fn place_for_compose(model: &Model, node: &Node) -> String {
     let site = ProjectName::of(model, node).and_then(|name| name.site.as_ref());
     if let Some(site) = site.filter(|site| !site.working_directory.contains(HOLE)) {
         return format!(" in {} on its host", site.working_directory);
@@ -283,12 +295,24 @@ fn place(model: &Model, node: &Node) -> String {
     }
 }
 
-fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
+/// `run the playbook with --limit kafka1,kafka2`, with the options in backticks.
+fn run_playbook(nodes: &[&Node], options: &str) -> String {
     let hosts = nodes
         .iter()
         .map(|node| node.host.as_ref().map_or("HOST".into(), |host| argument(&host.name, "HOST")));
+    format!("run the playbook with `--limit {}{options}`", Vec::from_iter(hosts).join(","))
+}
+
+/// Its rolling strategy would wait for each host.
+fn at_once_with_cp_ansible(nodes: &[&Node]) -> String {
+    let options =
+        ["controller", "broker"].map(|role| format!(" -e kafka_{role}_deployment_strategy=parallel"));
+    format!("{}, and check that Kafka restarts", run_playbook(nodes, &options.concat()))
+}
+
+fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
     let verb = if action == Action::Restart { "restarts" } else { "starts" };
-    let run = format!("run the playbook with `--limit {}`", Vec::from_iter(hosts).join(","));
+    let run = run_playbook(nodes, "");
     match formatting.step() {
         Some(format) => format!(
             "{run}. If that leaves no meta.properties in the data directory, {format}. Then make sure that Kafka runs"

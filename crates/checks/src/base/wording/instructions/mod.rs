@@ -3,6 +3,7 @@
 mod down_nodes;
 mod formatting;
 mod machines;
+mod moved_logs;
 mod operators;
 mod pods;
 
@@ -12,6 +13,7 @@ use super::command::{argument, explained, kubectl};
 use super::form::Form;
 use super::kafka_steps::KafkaSteps;
 use super::target::namespace;
+use crate::base::changes::order::Order;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::context::revision::Revision;
 use crate::base::platform::applying::{Applying, Because};
@@ -27,6 +29,8 @@ pub struct Instructions<'m> {
     pub after: &'m Revision,
     /// What applying the files does to each later node that must restart.
     pub applying: &'m HashMap<NodeRef, Applying>,
+    /// The order that the steps were chosen for.
+    pub order: &'m Order<'m>,
 }
 
 impl Instructions<'_> {
@@ -37,32 +41,49 @@ impl Instructions<'_> {
 
         let mut lines = kafka.at_start();
         lines.extend(self.about_images(steps));
-        if first_pod.is_none() {
-            lines.extend(self.start_down_nodes(steps));
-        }
-        if first_pod.is_none()
-            && let Some(round) = self.for_each_node(steps, &kafka)
-        {
-            lines.extend(round);
-        } else {
-            for step in steps {
-                lines.extend(kafka.before(step));
-                if first_pod.is_none() {
-                    lines.extend(self.about_compose(step));
-                    lines.extend(self.for_machines(step));
+        match first_pod {
+            Some(first) => {
+                for step in steps {
+                    lines.extend(kafka.before(step));
+                    lines.extend(kafka.after(step));
                 }
-                lines.extend(kafka.after(step));
+                lines.extend(self.for_pods(cluster, first, steps));
             }
-        }
-
-        if let Some(first) = first_pod {
-            lines.extend(self.for_pods(cluster, first, steps));
-        } else if steps.is_empty() {
-            lines.extend(
+            None if steps.is_empty() => lines.extend(
                 cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
-            );
+            ),
+            None => lines.extend(self.for_all_machines(cluster, steps, &kafka)),
         }
         once_each(lines.into_iter().chain(kafka.at_end()).map(explained))
+    }
+
+    fn for_all_machines<'m>(
+        &self,
+        cluster: Transition<'m>,
+        steps: &[Step<'m>],
+        kafka: &KafkaSteps<'_, 'm>,
+    ) -> Vec<String> {
+        let mut down = self.for_down_machines(cluster, steps);
+        let mut lines = down.first;
+        if let Some(round) = self.for_each_node(steps, kafka) {
+            return [lines, down.before_restarts, round].concat();
+        }
+
+        let (mut look, mut backups) = (self.look_at_new_logs(), self.back_up_logs());
+        for step in steps {
+            match step.action {
+                Action::Restart => lines.append(&mut down.before_restarts),
+                Action::Start => lines.append(&mut backups),
+                Action::Stop | Action::Scale => {}
+            }
+            lines.extend(kafka.before(step));
+            lines.extend(self.about_compose(step));
+            lines.extend(look.take());
+            lines.extend(self.for_machines(step));
+            lines.extend(kafka.after(step));
+        }
+        lines.extend(down.last);
+        lines
     }
 
     /// For a node whose service, host or workload is no longer in the files.

@@ -1,17 +1,23 @@
 //! Steps for Kubernetes, where the user applies the files and waits.
 
+use super::down_nodes::DownNodeLines;
 use super::{Instructions, general, nodes_for, owner};
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
 use crate::base::wording::applier::Applier;
-use crate::base::wording::apply::on_kubernetes;
+use crate::base::wording::apply::stop_and_start_pods;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use crate::base::wording::target::{name_beside, scale_to_zero, workload_argument};
 
 impl Instructions<'_> {
-    pub(super) fn for_pods(&self, cluster: Transition<'_>, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
+    pub(super) fn for_pods<'m>(
+        &self,
+        cluster: Transition<'m>,
+        first: &Node,
+        steps: &[Step<'m>],
+    ) -> Vec<String> {
         let stopped = steps.iter().filter(|step| step.action == Action::Stop).flat_map(|step| &step.nodes);
         let (removed, kept): (Vec<_>, Vec<_>) = stopped.copied().partition(|node| node.after.is_none());
 
@@ -19,10 +25,11 @@ impl Instructions<'_> {
             _ if !kept.is_empty() => {
                 let retain = retain_claims(&self.before.model, cluster.earlier());
                 let lift = lift_partition(&self.after.model, cluster.later());
-                retain.into_iter().chain(lift).chain([self.full_stop(cluster, first)]).collect()
+                let first_steps = self.look_at_new_logs().into_iter().chain(retain).chain(lift);
+                first_steps.chain(self.full_stop(cluster, first)).collect()
             }
             Some(_) => self.for_operator(cluster, first, steps),
-            None => self.roll(first, steps).into_iter().chain(self.held_back(cluster)).collect(),
+            None => self.roll(cluster, first, steps).into_iter().chain(self.held_back(cluster)).collect(),
         };
 
         let owners: HashSet<_> = cluster.later().map(|new| owner(&self.after.model, new)).collect();
@@ -34,15 +41,20 @@ impl Instructions<'_> {
         lines
     }
 
-    fn full_stop(&self, cluster: Transition<'_>, first: &Node) -> String {
+    fn full_stop(&self, cluster: Transition<'_>, first: &Node) -> Vec<String> {
         if first.member.is_some() {
-            return general(self.after, first, Apply::AllAtOnce);
+            return vec![general(self.after, first, Apply::AllAtOnce)];
         }
         let scale = scale_to_zero(&self.before.model, &Vec::from_iter(cluster.earlier()));
-        on_kubernetes(Apply::AllAtOnce, self.applier(first), &scale)
+        let (stop, start) = stop_and_start_pods(self.applier(first), &scale);
+        let backups = self.back_up_logs();
+        if backups.is_empty() {
+            return vec![format!("{stop} {start}")];
+        }
+        [vec![stop], backups, vec![start]].concat()
     }
 
-    fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
+    fn roll<'m>(&self, cluster: Transition<'m>, first: &Node, steps: &[Step<'m>]) -> Vec<String> {
         let model = &self.after.model;
         let restarts = nodes_for(Action::Restart, steps);
         let waits = |node: &&Node| self.ignores(node, Because::OnDelete);
@@ -57,11 +69,14 @@ impl Instructions<'_> {
             Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
         };
 
-        let mut lines = vec![match is_one_command {
+        // Once the change is applied, the check would also see the pods that are being replaced.
+        let DownNodeLines { first: mut lines, before_restarts, .. } =
+            self.for_down_pods(cluster, steps, is_one_command);
+        lines.push(match is_one_command {
             true => self.apply(first),
             false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
-        }];
-        lines.extend(self.delete_down_pods(steps));
+        });
+        lines.extend(before_restarts);
         for step in steps.iter().filter(|step| step.action != Action::Stop) {
             for node in step.latest() {
                 let Some(workload) = workload(model, node) else { continue };

@@ -2,6 +2,7 @@
 
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
+use crate::rules::changes::undo::EVEN_AS_UNDO;
 use knowledge::image::dockerfile;
 use model::storage::disks::DataDir;
 use model::storage::keeper::{Keeper, image_volume_at, image_volumes, keeper};
@@ -23,7 +24,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL952, written.slice(), message)
         .label("each container gets an unnamed volume here")
         .help(format!(
-            "It covers that part of the mount at {}, so Kafka starts without its data.",
+            "It covers that part of the mount at {}, so Kafka starts without its data, {EVEN_AS_UNDO}.",
             mount.target
         ))
         .advise("Do not declare this folder as a volume: the mount already keeps it.");

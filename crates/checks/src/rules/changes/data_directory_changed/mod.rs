@@ -3,11 +3,12 @@
 mod declared_volume;
 mod options;
 
-use super::advice::{LEAVE_SHARED_DIR, TO_MOVE};
+use super::advice::TO_MOVE;
 use super::image_family_changed;
+use super::own_disk::unnamed_volume;
 use super::repairs::Repairs;
 use super::together::once_per_place;
-use super::undo::{accept_if_data_is_in, accept_if_unused};
+use super::undo::{EVEN_AS_UNDO, accept_if_data_is_in, accept_if_own_disk, accept_if_unused};
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
@@ -48,7 +49,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         None => dropped(pair.new, from, dirs.first()?),
     };
     let mut advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
-        true => LEAVE_SHARED_DIR.into(),
+        true => undo_or_leave_shared(pair.new).into(),
         false => undo_or_keep(cx, pair, from, successor).then(TO_MOVE),
     };
     // Whoever moves the data stops the node first.
@@ -63,6 +64,22 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     }))
 }
 
+/// Moving or emptying a shared directory would take the data of the other node.
+fn undo_or_leave_shared(new: &Node) -> String {
+    format!(
+        "Another node had the same directory. {} Otherwise leave the shared one to the node whose id is in its \
+         meta.properties, and format an empty directory for the other.",
+        accept_if_own_disk(new)
+    )
+}
+
+/// Whether `to` goes with its container, so that it cannot have data from before a mistake.
+fn starts_empty(cx: &OneChange<'_>, pair: Pair<'_>, to: &DataDir<'_>) -> bool {
+    to.disk == Disk::Temporary
+        && !to.may_last()
+        && unnamed_volume(cx, pair).is_none_or(|kept| kept.path != to.path)
+}
+
 fn undo_or_keep(
     cx: &OneChange<'_>,
     pair: Pair<'_>,
@@ -70,7 +87,7 @@ fn undo_or_keep(
     successor: Option<&DataDir<'_>>,
 ) -> Advice {
     let undo = match successor {
-        Some(to) if !to.may_last() => return old_place::keep(cx, pair, from, ""),
+        Some(to) if starts_empty(cx, pair, to) => return old_place::keep(cx, pair, from, ""),
         Some(to) => accept_if_data_is_in(cx, pair.old, from, to),
         None => accept_if_unused(cx, pair.old, from),
     };
@@ -93,7 +110,9 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
         _ => Finding::new(Code::KL952, to.set.unwrap_or(new.anchor), message),
     };
 
-    let outcome = if to.disk == Disk::Temporary {
+    let outcome = if starts_empty(cx, Pair { old, new }, to) {
+        format!("The node starts without its {content}, {EVEN_AS_UNDO}.")
+    } else if to.disk == Disk::Temporary {
         format!("The node starts without its {content}.")
     } else if contains(to, from) {
         "Kafka takes the old directory in there for a partition, and does not start.".to_owned()

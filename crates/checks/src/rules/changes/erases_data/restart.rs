@@ -23,8 +23,10 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let must_restart = |new: &Node| cx.settings.restarts.contains(&new.name);
-    let is_full_stop = !cx.transition().rolling(must_restart).refusals.is_empty();
-    erased.retain(|pair| is_full_stop || must_restart(pair.new) || leaves_data(cx, *pair));
+    let is_restarted = |pair: &Pair<'_>| must_restart(pair.new) || leaves_data(cx, *pair);
+    let is_full_stop = !cx.transition().rolling(must_restart).refusals.is_empty()
+        || cx.transition().moves_quorum() && !erased.iter().all(is_restarted);
+    erased.retain(|pair| is_full_stop || is_restarted(pair));
     erased.order_by_key(|pair| !pair.old.is_controller());
     out.extend(finding(cx, &erased, is_full_stop));
 }

@@ -6,8 +6,7 @@ mod steps;
 mod strays;
 mod twins;
 
-use super::advice::LEAVE_SHARED_DIR;
-use super::cluster_ids::format_id;
+use super::cluster_ids::place_of_intended_id;
 use super::own_disk;
 use super::repairs::Repairs;
 use crate::base::changes::view::Pair;
@@ -24,6 +23,10 @@ use twins::Twins;
 const IF_UNUSED: &str = "If its disk was never used with the old settings, just apply the change.";
 const IF_USED: &str =
     "Otherwise the node cannot join until you empty its directory. Only do that with these steps";
+
+/// For a node that had the directory of another one. Moving or emptying it would take that node's data.
+const LEAVE_SHARED_DIR: &str = "Another node had the same directory. Leave it to the one whose id is in its \
+    meta.properties, and format an empty directory for the other.";
 
 /// One value that was wrong.
 struct Repaired {
@@ -117,9 +120,9 @@ fn repaired_values(cx: &OneChange<'_>, repairs: &Repairs, new: &Node) -> Vec<Rep
         values.push(Repaired { what: "node id", key: "node.id", place: setting.value.place() });
     }
     if repairs.cluster_ids.contains(&new.at)
-        && let Some(id) = format_id(new, cx.cluster)
+        && let Some(place) = place_of_intended_id(new, cx.cluster)
     {
-        values.push(Repaired { what: "cluster id", key: "cluster.id", place: id.span });
+        values.push(Repaired { what: "cluster id", key: "cluster.id", place });
     }
     if repairs.stored_voters.contains(&new.at)
         && let Some((setting, _)) = new.voters()

@@ -1,8 +1,8 @@
 //! The steps that take a cluster from its earlier files to the later ones, and what happens at each.
 //!
-//! `order` proposes steps. `refusals` tries whether the old and the new nodes that run together can connect
-//! (`peer`), and `outages` counts the voters and replicas that are left. KL961 and `kraftlint changes` both
-//! ask here, so they cannot disagree.
+//! `order` decides whether the cluster can be rolled, and `steps` proposes the steps. `refusals` tries whether the
+//! old and the new nodes that run together can connect (`peer`), and `outages` counts the voters and replicas that
+//! are left. KL961, KL974 and `kraftlint changes` all ask here, so they cannot disagree.
 
 mod networks;
 mod order;
@@ -10,6 +10,7 @@ mod outages;
 pub(crate) mod partitions;
 pub(super) mod peer;
 pub(super) mod refusals;
+mod steps;
 
 use model::{Model, Node};
 

@@ -1,110 +1,107 @@
-//! The order in which the nodes get a change.
+//! Decides whether a cluster can be rolled, from its disks and from the verdict on its earlier files.
 
-use super::refusals::Refusal;
-use crate::base::changes::transition::{Action, Step, Transition};
-use crate::base::platform::rolling;
+use super::copies;
+use crate::base::changes::order::{DownNodes, MovedLog, Order};
+use crate::base::changes::transition::Transition;
+use crate::base::changes::view::Pair;
+use crate::base::context::health::Ability;
+use crate::base::context::revision::Revision;
+use crate::base::lookups::dynamic_quorum::bootstrap_servers;
+use crate::base::platform::operators::operator_keeps_claims;
 use crate::base::prelude::*;
-use model::change::NodeChange;
-
-/// Steps during which the cluster keeps running, if it can.
-#[derive(Debug)]
-pub struct Rolling<'m> {
-    /// The steps.
-    pub steps: Vec<Step<'m>>,
-    /// Where they fail. No other order does better.
-    pub refusals: Vec<Refusal<'m>>,
-}
-
-/// Who restarts first.
-#[derive(Clone, Copy)]
-enum First {
-    Controllers,
-    Brokers,
-}
+use model::storage::disks::DataDir;
 
 impl<'m> Transition<'m> {
-    /// Tries the orders in which the later nodes that `must_restart` can do so, and gives one that holds.
-    pub fn rolling(self, must_restart: impl Fn(&Node) -> bool) -> Rolling<'m> {
-        let mut restarts = self.nodes.to_vec();
-        restarts.retain(|node| node.before.is_some() && node.after.is_some_and(&must_restart));
-
-        // A broker only finds a leader that is in its voter list.
-        let (best, other) = match self.nodes.iter().any(becomes_voter) {
-            true => (First::Brokers, First::Controllers),
-            false => (First::Controllers, First::Brokers),
-        };
-        let preferred = self.try_order(&restarts, best);
-
-        if let Some(waves) = rolling::waves(self.model, &restarts) {
-            // Nobody chooses which workload is faster, so both orders must hold.
-            let worst = if preferred.holds() { self.try_order(&restarts, other) } else { preferred };
-            return Rolling { steps: self.around(waves), refusals: worst.refusals };
+    /// The order in which the nodes get the files of `after`.
+    pub fn choose_order(self, after: &Revision) -> Order<'m> {
+        let mut moved = self.moved_logs();
+        let repaired = repaired_by_hand(after);
+        moved.retain(|log| !repaired.contains(log.new.name.as_str()));
+        if self.has_half_of_voters(&moved) {
+            return Order::AllAtOnce(moved);
         }
-        if preferred.holds() {
-            return preferred;
+
+        let down = self.down_nodes(after);
+        if down.all.is_empty() { Order::NodeByNode } else { Order::DownNodesFirst(down) }
+    }
+
+    /// Whether half of the voters or more get another metadata directory.
+    pub(crate) fn moves_quorum(self) -> bool {
+        self.has_half_of_voters(&self.moved_logs())
+    }
+
+    fn moved_logs(self) -> Vec<MovedLog<'m>> {
+        self.pairs().filter_map(|pair| self.moved_log(pair)).collect()
+    }
+
+    fn moved_log(self, pair: Pair<'m>) -> Option<MovedLog<'m>> {
+        let Pair { old, new } = pair;
+        // An operator moves the log between the claims of a pod by itself.
+        if operator_keeps_claims(old) && operator_keeps_claims(new) {
+            return None;
         }
-        let second = self.try_order(&restarts, other);
-        if second.holds() { second } else { preferred }
+
+        let from = metadata_dir(&self.before.model, old)?;
+        let to = metadata_dir(self.model, new)?;
+        let has_disk = from.may_last() || to.may_last();
+        (has_disk && from.is_same(&to) == Some(false)).then_some(MovedLog { old, new, from, to })
     }
 
-    /// Brokers stop first and start last, because they need the controllers for both.
-    pub fn full_stop(self) -> Vec<Step<'m>> {
-        let steps = [
-            self.step(Action::Stop, |node| node.before.is_some_and(|old| !old.is_controller())),
-            self.step(Action::Stop, |node| node.before.is_some_and(Node::is_controller)),
-            self.step(Action::Start, |node| node.after.is_some_and(Node::is_controller)),
-            self.step(Action::Start, |node| node.after.is_some_and(|new| !new.is_controller())),
-        ];
-        steps.into_iter().flatten().collect()
+    /// With half of the voters on other logs, the rest cannot outvote them.
+    fn has_half_of_voters(self, moved: &[MovedLog<'_>]) -> bool {
+        let voters = moved.iter().filter(|log| log.old.is_controller() && log.new.is_controller());
+        let count: usize = voters.map(|log| self.voters_for(log.old)).sum();
+        count > 0 && 2 * count >= self.count_voters()
     }
 
-    /// A step for the `chosen` nodes, unless there are none.
-    pub fn step(self, action: Action, chosen: impl Fn(&NodeChange<'m>) -> bool) -> Option<Step<'m>> {
-        let nodes: Vec<_> = self.nodes.iter().copied().filter(chosen).collect();
-        (!nodes.is_empty()).then_some(Step { action, nodes })
+    /// How many voters an earlier controller stands for.
+    fn voters_for(self, old: &Node) -> usize {
+        if old.is_for_each_voter() { listed_voters(old) } else { copies(&self.before.model, old) }
     }
 
-    fn try_order(self, restarts: &[NodeChange<'m>], first: First) -> Rolling<'m> {
-        let mut order = restarts.to_vec();
-        order.order_by_key(|node| (!becomes_voter(node), rank(node, first), node.after.and_then(Node::id)));
-
-        let steps = self.around(order.into_iter().map(|node| vec![node]).collect());
-        Rolling { refusals: self.refusals(&steps), steps }
+    /// Some of the voters may not be in the files.
+    fn count_voters(self) -> usize {
+        let controllers = Vec::from_iter(self.earlier().filter(|old| old.is_controller()));
+        let in_files = controllers.iter().map(|old| self.voters_for(old)).sum();
+        controllers.into_iter().map(listed_voters).fold(in_files, usize::max)
     }
 
-    /// Adds the nodes that come and go to the restarts. A voter list counts on its new voters at once.
-    fn around(self, restarts: Vec<Vec<NodeChange<'m>>>) -> Vec<Step<'m>> {
-        let is_new = |node: &NodeChange<'_>| node.before.is_none();
-        let is_controller = |node: &NodeChange<'_>| node.after.is_some_and(Node::is_controller);
-        let was_controller = |node: &NodeChange<'_>| node.before.is_some_and(Node::is_controller);
+    fn down_nodes(self, after: &Revision) -> DownNodes {
+        // The files cannot show whether another id or directory undoes a mistake.
+        let with_other_id: HashSet<&str> = after.health.lost_ids(&self.before.health).collect();
 
-        let mut steps = Vec::new();
-        steps.extend(self.step(Action::Start, |node| is_new(node) && is_controller(node)));
-        steps.extend(restarts.into_iter().map(|nodes| Step { action: Action::Restart, nodes }));
-        steps.extend(self.step(Action::Start, |node| is_new(node) && !is_controller(node)));
-        steps.extend(self.step(Action::Stop, |node| node.after.is_none() && !was_controller(node)));
-        steps.extend(self.step(Action::Stop, |node| node.after.is_none() && was_controller(node)));
-        steps
+        let mut down = DownNodes::default();
+        for pair @ Pair { old, new } in self.pairs() {
+            let regained = after.health.regained(new.at, &self.before.health, old.at);
+            if regained.contains(&Ability::Replicate) {
+                down.without_replication.insert(new.at);
+            }
+            if !regained.is_empty() || with_other_id.contains(new.name.as_str()) || self.leaves_dir(pair) {
+                down.all.insert(new.at);
+            }
+        }
+        down
     }
-}
 
-impl Rolling<'_> {
-    fn holds(&self) -> bool {
-        self.refusals.is_empty()
+    fn leaves_dir(self, pair: Pair<'m>) -> bool {
+        self.moved_log(pair).is_some() || self.changed_dirs(pair).lost.iter().any(DataDir::may_last)
     }
 }
 
-fn becomes_voter(node: &NodeChange<'_>) -> bool {
-    let is_voter = node.after.is_some_and(|new| new.is_controller() && new.voters().is_some());
-    is_voter && !node.before.is_some_and(Node::is_controller)
+/// The nodes for which the steps of KL975 were accepted. Their new disks are meant to be empty.
+fn repaired_by_hand(after: &Revision) -> HashSet<&str> {
+    let repairs = after.accepted.iter().filter(|finding| finding.code == Code::KL975);
+    repairs.flat_map(|finding| &finding.nodes).map(String::as_str).collect()
 }
 
-/// Nodes with both roles are in the middle.
-fn rank(node: &NodeChange<'_>, first: First) -> (bool, bool) {
-    let is_controller = node.after.is_some_and(Node::is_controller);
-    let is_broker = node.after.is_some_and(Node::is_broker);
-    match first {
-        First::Controllers => (!is_controller, is_broker),
-        First::Brokers => (!is_broker, is_controller),
+fn metadata_dir<'m>(model: &'m Model, node: &'m Node) -> Option<DataDir<'m>> {
+    model.data_dirs(node).into_iter().find(|dir| dir.has_metadata)
+}
+
+/// The length of its voter list, or else of its bootstrap servers.
+fn listed_voters(node: &Node) -> usize {
+    match bootstrap_servers(node) {
+        Some(servers) => servers.value.as_str().split(',').count(),
+        None => node.voters().map_or(0, |(_, voters)| voters.len()),
     }
 }

@@ -1,0 +1,170 @@
+//! The look into the new metadata directories before a full stop, and the backups during it.
+//!
+//! The files may only suggest the name of a new volume, so a container of the later service reaches it
+//! (docs.docker.com/reference/cli/docker/compose/run). `docker cp` also reads from a stopped container.
+
+use super::Instructions;
+use super::machines::place_for_compose;
+use crate::base::changes::order::{MovedLog, Order};
+use crate::base::english::join_all;
+use crate::base::platform::rolling::{compose_name, is_erased_by_restart};
+use crate::base::prelude::*;
+use crate::base::wording::apply::uses_compose;
+use crate::base::wording::command::argument;
+use crate::base::wording::on_disk::{Container, MOST_COMMANDS, path_as_word};
+use crate::base::wording::start_variables::NodeStarts;
+use crate::base::wording::target::{ComposeCall, option_words};
+use model::storage::disks::{DataDir, dir_at};
+
+const LOG: &str = "__cluster_metadata-0";
+const AS_ROOT: &str = " on the host, as root";
+const BACKUPS: &str = "$HOME/kafka-backup";
+
+/// How a command gets to a directory.
+enum Way<'m> {
+    Host,
+    /// The container that has run with the earlier files.
+    OldContainer(Container<'m>),
+    /// A temporary container of the later service.
+    NewContainer {
+        call: ComposeCall,
+        service: &'m str,
+        place: String,
+    },
+}
+
+/// A command, and the end of its sentence.
+type Run = (String, String);
+
+impl<'i> Instructions<'i> {
+    /// Stopping the voters and starting them on empty disks leaves no topic, so this comes before any stop.
+    pub(super) fn look_at_new_logs(&self) -> Option<String> {
+        let Order::AllAtOnce(moved) = self.order else { return None };
+        let how = commands_for(moved, |log| self.list_new(log)).unwrap_or_else(|| {
+            let dirs = distinct(moved.iter().map(|log| log.to.to_string()));
+            format!("List meta.properties and {LOG} in {}.{}", join_names(&dirs), how_to_reach(moved))
+        });
+        let (directories, each, one) =
+            if moved.len() == 1 { ("directory", "it", "it") } else { ("directories", "each", "one") };
+
+        let save = match moved.iter().any(|log| is_erased_by_restart(&self.before.model, log.old)) {
+            true => {
+                "first save the data: `kraftlint explain KL974` says whether you can copy it as KL952 shows"
+            }
+            false => "first copy the data as `kraftlint explain KL952` shows",
+        };
+        Some(format!(
+            "Look into the new metadata {directories}. {how} Go on if {each} has the cluster's data: a \
+             meta.properties, and a .log file that is not empty. If {one} is empty or missing, stop nothing: a \
+             quorum that starts empty has no topics. If you need them, {save}."
+        ))
+    }
+
+    /// A start may cut a metadata log short.
+    pub(super) fn back_up_logs(&self) -> Vec<String> {
+        let Order::AllAtOnce(moved) = self.order else { return Vec::new() };
+        let old = commands_for(moved, |log| copy_log(&self.way_to_old(log)?, &log.from, "old"));
+        let new = commands_for(moved, |log| copy_log(&self.way_to_new(log)?, &log.to, "new"));
+        let Some((old, new)) = old.zip(new) else {
+            return vec![format!(
+                "When all have stopped, back up the folder {LOG} in the old and in the new metadata directory of \
+                 {}, where it exists.{}",
+                join_nodes(moved.iter().map(|log| log.new)),
+                how_to_reach(moved)
+            )];
+        };
+
+        let is_renamed = |log: &MovedLog<'_>| {
+            compose_name(&self.before.model, log.old) != compose_name(&self.after.model, log.new)
+        };
+        let files = if moved.iter().any(is_renamed) { ", with the old files" } else { "" };
+        vec![
+            format!("Back up each old metadata log that exists{files}. {old}"),
+            format!("Back up each new metadata log. {new}"),
+        ]
+    }
+
+    fn list_new(&self, log: &MovedLog<'i>) -> Option<Run> {
+        let dir = path_as_word(log.to.path)?;
+        let arguments = format!("-l {dir}/meta.properties {dir}/{LOG}");
+        Some(match self.way_to_new(log)? {
+            Way::Host => (format!("ls {arguments}"), AS_ROOT.to_owned()),
+            Way::OldContainer(old) => (old.run_beside("", &format!("ls {arguments}")), old.reminder),
+            Way::NewContainer { call, service, place } => (
+                format!("{} run --rm --no-deps --entrypoint ls {service} {arguments}", call.command),
+                with_new_files(&call, &place),
+            ),
+        })
+    }
+
+    fn way_to_old(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
+        if log.old.member.is_some() || !log.old.run_volumes.is_empty() {
+            return None;
+        }
+        match self.before.model.process_of(log.old) {
+            Some(process) => Some(Way::OldContainer(Container::of_node(self.before, log.old, process)?)),
+            None => Some(Way::Host),
+        }
+    }
+
+    fn way_to_new(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
+        let seen = dir_at(&self.before.model, log.old, log.to.path);
+        if seen.is_same(&log.to) == Some(true) || !seen.may_last() && !log.to.may_last() {
+            return self.way_to_old(log);
+        }
+
+        let (model, sources) = (&self.after.model, &self.after.report.sources);
+        let service = model.process_of(log.new)?.name.known().filter(|name| argument(name, "") == *name)?;
+        if !uses_compose(model, log.new) {
+            return None;
+        }
+        let starts = NodeStarts::new(model, sources, &[log.new]);
+        let call = ComposeCall::new(&option_words(model, sources, log.new)?, &starts);
+        Some(Way::NewContainer { call, service, place: place_for_compose(model, log.new) })
+    }
+}
+
+/// `age` tells the two backups of a container apart.
+fn copy_log(way: &Way<'_>, dir: &DataDir<'_>, age: &str) -> Option<Run> {
+    let dir = path_as_word(dir.path)?;
+    Some(match way {
+        Way::Host => (format!("cp -a {dir}/{LOG} {dir}.metadata-backup"), AS_ROOT.to_owned()),
+        Way::OldContainer(Container { name, argument, reminder, .. }) => (
+            format!("mkdir -p \"{BACKUPS}\" && docker cp {argument}:{dir}/{LOG} \"{BACKUPS}/{name}.{age}\""),
+            reminder.clone(),
+        ),
+        Way::NewContainer { call, service, place } => (
+            format!(
+                "{} run --rm --no-deps -u root -v \"{BACKUPS}:/backup\" --entrypoint cp {service} -a {dir}/{LOG} \
+                 /backup/{service}.{age}",
+                call.command
+            ),
+            with_new_files(call, place),
+        ),
+    })
+}
+
+fn with_new_files(call: &ComposeCall, place: &str) -> String {
+    format!("{place}, with the new files{}", call.reminder)
+}
+
+/// One sentence for each command. `None` if there are too many, or if there is none for some node.
+fn commands_for<'m>(moved: &[MovedLog<'m>], run: impl Fn(&MovedLog<'m>) -> Option<Run>) -> Option<String> {
+    let mut groups = Groups::default();
+    for log in moved {
+        groups.add(run(log)?, log.new.to_string());
+    }
+
+    let mut sentences = Vec::new();
+    for ((command, end), names) in groups {
+        sentences.push(format!("For {}: run `{command}`{end}.", join_all(&names)));
+    }
+    (sentences.len() <= MOST_COMMANDS).then(|| sentences.join(" "))
+}
+
+fn how_to_reach(moved: &[MovedLog<'_>]) -> &'static str {
+    match moved.iter().any(|log| log.new.process.is_some()) {
+        true => " To reach a volume or a claim, mount it in a temporary container or pod.",
+        false => "",
+    }
+}

@@ -1,0 +1,56 @@
+//! Which nodes the faults of a cluster may keep from serving. The plan for a repair asks that.
+
+use super::fault::{Fault, Impact, also_stopped};
+use super::roster::Roster;
+use crate::base::context::health::{Ability, Hindrances};
+use crate::base::prelude::*;
+
+/// Counts each of the `faults` for the nodes that have it or suffer from it.
+pub(super) fn add_hindrances(all: &mut Hindrances, roster: &Roster<'_>, faults: &[Fault<'_>]) {
+    for fault in faults {
+        let Some(ability) = lost_ability(roster, fault) else { continue };
+        for node in hindered_nodes(roster, fault) {
+            *all.entry(node).or_default().entry((ability, fault.finding.code)).or_default() += 1;
+        }
+    }
+}
+
+fn lost_ability(roster: &Roster<'_>, fault: &Fault<'_>) -> Option<Ability> {
+    match fault.finding.damage() {
+        Damage::Like(Harm::UnreachableBroker) if is_only_for_clients(roster, fault.finding) => None,
+        Damage::Like(Harm::UnreachableBroker | Harm::NoReplication) => Some(Ability::Replicate),
+        _ => fault.is_about_joining().then_some(Ability::Join),
+    }
+}
+
+/// Whether the finding marks a listener that the other brokers do not use.
+fn is_only_for_clients(roster: &Roster<'_>, finding: &Finding) -> bool {
+    let Some(node) = finding.nodes.first().and_then(|at| roster.get(*at)) else { return false };
+    let mut marked = node.advertised_listeners();
+    marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened));
+
+    let has_other = node.inter_broker().is_some() && !marked.is_empty();
+    has_other && !marked.iter().any(|one| is_between_brokers(node, one.listener.name))
+}
+
+fn is_marked(finding: &Finding, listener: Listener<'_>) -> bool {
+    let mark = finding.primary.span;
+    listener.entry.spans().iter().any(|part| part.contains(mark) || mark.contains(*part))
+}
+
+fn hindered_nodes(roster: &Roster<'_>, fault: &Fault<'_>) -> Vec<NodeRef> {
+    let mut nodes = fault.finding.culprits();
+    nodes.extend(also_stopped(fault.finding));
+    match &fault.impact {
+        Impact::Stops(others) | Impact::Clash { rivals: others, .. } => {
+            nodes.extend(others.iter().map(|node| node.at));
+        }
+        Impact::Refuses { callers, .. } => nodes.extend(callers),
+        _ => {}
+    }
+
+    if nodes.is_empty() {
+        return roster.nodes.iter().map(|node| node.at).collect();
+    }
+    distinct(nodes)
+}
