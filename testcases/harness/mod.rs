@@ -77,6 +77,7 @@ mod recorded_states;
 mod recoveries;
 mod remarks;
 mod render;
+mod repairs;
 mod repeated_edits;
 mod reversed;
 mod reviewed_edits;
@@ -114,6 +115,7 @@ mod variable_loops;
 mod verdict_first;
 mod verdicts;
 mod view;
+mod waits;
 mod with_state;
 mod writing;
 
@@ -143,6 +145,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
     trials.extend(sample::of(recoveries::trials()));
+    trials.extend(sample::of(repairs::trials()));
     trials.extend(launch::trials());
     trials.extend(spellings::trials());
     trials.extend(start_proof::trials());
@@ -187,6 +190,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
     trials.extend(reversed::trials(&subjects));
+    trials.extend(waits::trials(&subjects));
     trials.extend(repeated_edits::trials(&subjects));
     trials.extend(sample::of(called_scripts::trials()));
     trials.extend(sample::of(remarks::trials()));

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::view::text;
 use super::{Complaints, case, cli, recorded, run, trial};
 
-const REPAIRS: &str = "--select=KL951,KL952,KL975";
+const REPAIRS: &str = "--select=KL951,KL952,KL974,KL975";
 const REVISIONS: [&str; 4] = ["--isolated", "--before", "before", "after"];
 const PAGE: &str = "rules/KL975-repair-needs-format.md";
 const IN_PLACE: &str = "back in place";
@@ -75,9 +75,9 @@ fn numbered(steps: &[String]) -> String {
 fn replay(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
     let Recovery { outcome, before, after, .. } = recovery;
     c.check([IN_PLACE, AFTER_COPY].contains(&outcome.result.as_str()), || outcome.result.clone());
-    write(&folder.join("before"), before);
+    write_revision(&folder.join("before"), before);
     for asked in &recovery.asked {
-        write(&folder.join("after"), &asked.after);
+        write_revision(&folder.join("after"), &asked.after);
         let check = if asked.is_plan { check_plan } else { check_help };
         check(c, &asked.steps, folder);
     }
@@ -85,14 +85,14 @@ fn replay(c: &mut Complaints, recovery: &Recovery, folder: &Path) {
         c.equal(&format!("the section {heading:?}"), &Some(followed.clone()), &section(heading));
     }
 
-    write(&folder.join("after"), after);
+    write_revision(&folder.join("after"), after);
     check_help(c, &recovery.steps, folder);
     if !recovery.asks.is_empty() {
         check_edit(c, recovery, folder);
     }
 }
 
-fn write(folder: &Path, files: &BTreeMap<String, String>) {
+pub(super) fn write_revision(folder: &Path, files: &BTreeMap<String, String>) {
     files.iter().for_each(|(path, content)| run::write(folder, path, content));
 }
 
@@ -107,7 +107,8 @@ fn check_help(c: &mut Complaints, steps: &[String], folder: &Path) {
     }
 }
 
-fn check_plan(c: &mut Complaints, steps: &[String], folder: &Path) {
+/// Once the findings about the change are accepted, the plan has these `steps`.
+pub(super) fn check_plan(c: &mut Complaints, steps: &[String], folder: &Path) {
     run::run(folder, &[&["--add-ignore=undo", REPAIRS], REVISIONS.as_slice()].concat());
     let plan = run::run(folder, &[&["changes", "--format=json"], REVISIONS.as_slice()].concat());
     let plan: Value = serde_json::from_str(&plan.out).unwrap();

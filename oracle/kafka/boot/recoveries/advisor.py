@@ -11,7 +11,7 @@ from typing import Any
 from change import Files
 
 RULES = pathlib.Path(__file__).resolve().parents[4] / "rules"
-REPAIRS = "KL951,KL952,KL975"
+REPAIRS = "KL951,KL952,KL974,KL975"
 REVISIONS = ["--isolated", "--before", "before", "after"]
 
 

@@ -143,6 +143,17 @@ class Broken(Rollout):
     def resume(self, nodes: list[str]) -> None:
         self.bring_up([server(node) for node in nodes])
 
+    def obey(self, step: str, nodes: list[str], files: Files) -> None:
+        """Takes a step of a plan for these nodes: it stops them, or gives them the `files`."""
+        self.halt(nodes)
+        if not step.startswith("Stop"):
+            self.put({path: text for path, text in files.items() if machine_of(path) in nodes})
+            self.launch(nodes)
+
+    def copy_as_on_page(self) -> None:
+        """Takes the first two steps of KL952's page for moving a directory."""
+        raise Failed("a new directory is empty", "")
+
     @contextlib.contextmanager
     def cut_off(self, node: str) -> Iterator[None]:
         """Moves a node to an address that only the clients know, and leads it to no other node."""

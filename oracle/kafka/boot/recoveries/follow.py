@@ -9,7 +9,7 @@ from recoveries import sections
 from recoveries.advisor import Advisor, named, quoted
 from recoveries.broken import BACKUP, Broken, server, until
 from recoveries.operator import Operator, Row
-from recoveries.plan import accept_and_roll_out
+from recoveries.plan import roll_out
 
 
 class Follower(Operator):
@@ -48,18 +48,21 @@ class Follower(Operator):
             [action] = [action for start, action in actions.items() if re.match(start, step)]
             action(step)
 
+    def accept_and_roll_out(self) -> None:
+        roll_out(self.cluster, self.advisor.accept(self.files), self.files)
+
     def look_for_undone_id(self, step: str) -> None:
         [line] = re.findall(r"If it has (cluster\.id=[\w-]+)", step)
         if not all(line in disk.split() for disk in self.on_hosts(step).values()):
             raise Failed("not an undo", step)
-        accept_and_roll_out(self)
+        self.accept_and_roll_out()
 
     def look_into_both(self, step: str) -> None:
         """The listing has the old directory first, because `ls` sorts them."""
         [listing] = self.on_hosts(step).values()
         if listing.count("meta.properties") != 2 or "orders-" not in listing.split("\n\n")[0]:
             raise Failed("not an undo", listing)
-        accept_and_roll_out(self)
+        self.accept_and_roll_out()
 
     def first_look(self, step: str) -> None:
         disks = {node: text.split() for node, text in self.on_hosts(step).items()}

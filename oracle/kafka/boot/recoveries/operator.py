@@ -26,6 +26,11 @@ class Row:
         return self.status != "Observer"
 
 
+def rows_in(output: str) -> list[Row]:
+    pattern = r"^(\d+)\s+(\S+)\s+\S+\s+(\d+)\s+\S+\s+\S+\s+(\w+)"
+    return [Row(*found) for found in re.findall(pattern, output, re.MULTILINE)]
+
+
 class Operator:
     """Three answers come from the slip, because a user knows them: which node is older, whether clients have
     written since, and whether the cluster was ever used."""
@@ -63,8 +68,7 @@ class Operator:
         return ""
 
     def rows(self, command: str = f"{QUORUM} describe --replication") -> list[Row]:
-        pattern = r"^(\d+)\s+(\S+)\s+\S+\s+(\d+)\s+\S+\s+\S+\s+(\w+)"
-        return [Row(*found) for found in re.findall(pattern, self.try_tool(command), re.MULTILINE)]
+        return rows_in(self.try_tool(command))
 
     def directory_of(self, node: str) -> str:
         return self.cluster.command(node, f"sed -n 's/^directory.id=//p' {DATA}/meta.properties").strip()
