@@ -18,6 +18,7 @@
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions, and `-- hook` what the hook for changes
 //! costs beside many source files. `-- tracked` prints what it costs a plain check to ask git which of 50,000 files it tracks.
+//! `-- survey` prints what it costs to look for other clusters around `examples/three-hosts`; it needs a clone of this repository.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //! `-- ansible` does the same for a row that compares 100 hosts with `ansible-playbook`, which renders their files on this machine.
 //!
@@ -95,6 +96,7 @@ fn main() -> Outcome<()> {
         ["changes", "--bench"] => changes(),
         ["hook", "--bench"] => hook(),
         ["tracked", "--bench"] => tracked(),
+        ["survey", "--bench"] => survey(),
         ["state", "--bench"] => states(),
         ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => compare()
@@ -102,6 +104,7 @@ fn main() -> Outcome<()> {
             .and_then(|()| changes())
             .and_then(|()| hook())
             .and_then(|()| tracked())
+            .and_then(|()| survey())
             .and_then(|()| states())
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
@@ -345,6 +348,33 @@ fn tracked() -> Outcome<()> {
     println!("{:<24} {:>12} {:>9} {:>7}", "tracked files", "without git", "with git", "ratio");
     println!("{FILES:<24} {:>12.1} {:>9.1} {:>7.2}", of(|t| t.0), of(|t| t.1), of(|t| t.1 / t.0));
     println!("\nTarget: a ratio of at most 1.1.");
+    Ok(())
+}
+
+/// Prints what a run with findings costs inside this repository, against a copy of its files outside any work tree.
+fn survey() -> Outcome<()> {
+    const EXAMPLE: &str = "examples/three-hosts";
+    // One run takes only a few ticks of the clock.
+    const TURNS: usize = 10 * RUNS;
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let (inside, outside) = (Path::new(env!("CARGO_MANIFEST_DIR")), tempfile::tempdir()?);
+    for file in ["README.md", "host1/compose.yml", "host2/compose.yml", "host3/compose.yml"] {
+        let copy = outside.path().join(EXAMPLE).join(file);
+        fs::create_dir_all(copy.parent().ok_or("no folder")?)?;
+        fs::copy(inside.join(EXAMPLE).join(file), copy)?;
+    }
+
+    let check = |folder| measure(kraftlint, &[OsStr::new(EXAMPLE)], folder).map(|usage| ms(usage.cpu));
+    let mut turns = Vec::new();
+    for _ in 0..TURNS {
+        turns.push((check(outside.path())?, check(inside)?));
+    }
+
+    let of = |part: fn(&(f64, f64)) -> f64| middle(turns.iter().map(part));
+    println!("\nuser + system time in ms, median of {TURNS} runs in turns\n");
+    println!("{:<24} {:>9} {:>9} {:>7}", "PATH", "outside", "inside", "ratio");
+    println!("{EXAMPLE:<24} {:>9.1} {:>9.1} {:>7.2}", of(|t| t.0), of(|t| t.1), of(|t| t.1 / t.0));
+    println!("\nTarget: a ratio of at most 1.5.");
     Ok(())
 }
 

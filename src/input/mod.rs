@@ -30,8 +30,8 @@ use engine::diagnostic::Baseline;
 use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::{Health, Revision};
-use engine::settings::{Settings, with_outside};
-use outside::{Searched, find_outside};
+use engine::settings::{Settings, with_surveyor};
+use outside::{Searched, surveyor_for};
 use pasted::Texts;
 use reading::hash::HashSet;
 use reading::source::{
@@ -158,10 +158,7 @@ impl Input {
     ) -> Revision {
         let lint =
             |files: &dyn Files, settings: &Settings| engine::lint_since(before, files, &self.roots, settings);
-        let mut revision = self.texts.lint(files, settings, lint);
-        if let Some(outside) = find_outside(self, &revision.report) {
-            revision = lint(files, &with_outside(settings, outside));
-        }
+        let mut revision = self.texts.lint(files, &with_surveyor(settings, surveyor_for(self)), lint);
         for findings in
             [&mut revision.report.diagnostics, &mut revision.report.unread, &mut revision.accepted]
         {

@@ -37,6 +37,7 @@ const LONG: &[&str] = &[
     "advice::each exception is needed",
     "advice::fixes are where the pages promise them",
     "advice::storage",
+    "advice::survey::a search that is cut short",
     "ansible::limits",
     "cli::-o",
     "cli::a closed pipe",

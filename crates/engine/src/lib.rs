@@ -15,7 +15,7 @@ use cluster::Model;
 use reading::source::Files;
 use report::Report;
 use rules::{Health, Revision};
-use settings::{Settings, Survey};
+use settings::{Settings, Survey, with_surveyor};
 
 /// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
 /// questions that the report does not answer. Never fails or panics: invalid input leads to findings.
@@ -40,6 +40,8 @@ pub fn lint_since(
     let settings = &Settings { is_compared: before.is_some(), ..settings.clone() };
     let loaded = cluster::load_since(before.map(Revision::side), files, roots, settings);
     let mut now = rules::examine_since(before, loaded, settings);
+    // The trials of the fixes print nothing.
+    let settings = &with_surveyor(settings, None);
     let run = fixes::ReportInput { before, files, roots, settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);
     now

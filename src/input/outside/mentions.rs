@@ -1,53 +1,56 @@
 //! Finds the files that may refer to others, by the paths in their text. That is much quicker than loading them.
 
+use reading::by_name;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Role, path, role_of};
 
 /// Those of the `candidates` that may be used together with one of the `targets`. `here` is the working directory.
-pub(super) fn files_tied_to<'c>(
-    files: &dyn Files,
-    here: &str,
-    targets: &[String],
-    candidates: &'c [String],
-) -> Vec<&'c str> {
+pub(super) fn files_tied_to<'c>(here: &str, targets: &[String], candidates: &'c [Candidate]) -> Vec<&'c str> {
     let mut ways = Ways::default();
     targets.iter().for_each(|target| ways.add(&path::join(here, target)));
-    let mut open = Vec::from_iter(candidates.iter().filter_map(|name| Candidate::read(files, name)));
+    let mut open = Vec::from_iter(candidates);
 
     let mut found = Vec::new();
     loop {
-        let is_tied = |one: &mut Candidate<'_>| ways.are_named(&path::join(here, one.name), &one.parts);
+        let is_tied = |one: &mut &Candidate| ways.are_named(&path::join(here, &one.name), &one.parts);
         let new = Vec::from_iter(open.extract_if(.., is_tied));
         if new.is_empty() {
             break;
         }
         // Another project may include or extend one of these.
-        for one in new.iter().filter(|one| role_of(one.name) == Some(Role::Yaml)) {
-            ways.add(&path::join(here, one.name));
+        for one in new.iter().filter(|one| role_of(&one.name) == Some(Role::Yaml)) {
+            ways.add(&path::join(here, &one.name));
         }
         found.extend(new);
     }
 
     // A command may put an overlay on top of a target, although neither names the other.
     let named = HashSet::from_iter(found.iter().flat_map(|one| &one.parts).map(String::as_str));
-    let overlays = open
-        .iter()
-        .filter(|one| [one.name, path::parent(one.name)].iter().all(|part| named.contains(last_word(part))));
-    found.iter().chain(overlays).map(|one| one.name).collect()
+    let overlays = open.iter().filter(|one| {
+        [&one.name, path::parent(&one.name)].iter().all(|part| named.contains(last_word(part)))
+    });
+    found.iter().chain(overlays).map(|one| one.name.as_str()).collect()
 }
 
-struct Candidate<'c> {
-    name: &'c str,
+/// A file that may refer to others.
+#[derive(Debug)]
+pub(super) struct Candidate {
+    pub(super) name: String,
     /// The folders and files in all words of its text that look like paths.
     parts: HashSet<String>,
 }
 
-impl<'c> Candidate<'c> {
-    fn read(files: &dyn Files, name: &'c str) -> Option<Candidate<'c>> {
-        let text = String::from_utf8_lossy(&files.read(name).ok()?).replace('\\', "/");
+impl Candidate {
+    pub(super) fn read(files: &dyn Files, name: String) -> Candidate {
+        // Only `.env` can start Compose files by itself. Any other may hold secrets, and counts if something names it.
+        let is_env_file = by_name::is_env_file(&name) || role_of(&name) == Some(Role::Dotenv);
+        let is_opened = !is_env_file || path::file_name(&name) == ".env";
+        let bytes = if is_opened { files.read(&name).unwrap_or_default() } else { Vec::new() };
+
+        let text = String::from_utf8_lossy(&bytes).replace('\\', "/");
         let words = text.split(|sign| sign != '/' && !is_in_word(sign));
         let parts = words.filter(|word| word.contains(['/', '.'])).flat_map(|word| word.split('/'));
-        Some(Candidate { name, parts: parts.filter(|part| !part.is_empty()).map(str::to_owned).collect() })
+        Candidate { name, parts: parts.filter(|part| !part.is_empty()).map(str::to_owned).collect() }
     }
 }
 

@@ -4,32 +4,21 @@
 
 mod area;
 mod mentions;
+mod scope;
 
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::Input;
 use area::Area;
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
-use engine::settings::Outside;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Sources, fs};
-
-/// What becomes of the fixes of a run, which decides how much it may cost to look for other clusters.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum FixUse {
-    /// Those of errors and warnings are shown.
-    #[default]
-    Shown,
-    /// Those of hints, too.
-    ShownForHints,
-    /// All are applied.
-    Applied,
-}
+use engine::settings::{EditedFiles, Outside, Surveyor};
+use reading::hash::HashMap;
+use reading::source::{Sources, excludes_something, fs};
+pub(crate) use scope::FixUse;
+use scope::Scope;
 
 /// The files around the roots, once they were searched. Each trial of a fix needs the same.
-#[derive(Debug, Default)]
-pub(crate) struct Searched(Mutex<Option<Arc<Option<Area>>>>);
+#[derive(Debug, Default, Clone)]
+pub(crate) struct Searched(Arc<Mutex<Option<Arc<Area>>>>);
 
 impl Searched {
     /// Needed when files may have come or gone.
@@ -37,31 +26,56 @@ impl Searched {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
-    fn area(&self, input: &Input, sources: &Sources) -> Arc<Option<Area>> {
+    fn area(&self, scope: &Scope, sources: &Sources) -> Arc<Area> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(known.get_or_insert_with(|| Arc::new(Area::search(input, sources))))
+        Arc::clone(known.get_or_insert_with(|| Arc::new(Area::search(scope, sources))))
     }
 }
 
-/// What the run of `report` has not seen. `None` if nothing of that can change its advice.
-pub(super) fn find_outside(input: &Input, report: &Report) -> Option<Outside> {
-    let is_followed = |finding: &Diagnostic| match finding.severity {
-        Severity::Info => input.fix_use != FixUse::Shown && !finding.fixes.is_empty(),
-        _ => !finding.code.is_about_change(),
-    };
-    // A pasted text is in no folder.
-    if !report.diagnostics.iter().any(is_followed) || !input.texts.all().is_empty() {
+/// Looks for the other clusters on the disk.
+#[derive(Debug)]
+struct DiskSurveyor {
+    scope: Scope,
+    searched: Searched,
+}
+
+/// `None` for a pasted text, which is in no folder.
+pub(super) fn surveyor_for(input: &Input) -> Option<Arc<dyn Surveyor>> {
+    if !input.texts.all().is_empty() {
         return None;
     }
+    let scope = Scope {
+        roots: input.roots.clone(),
+        allowed: input.allowed.clone(),
+        settings: input.settings.clone(),
+        has_excludes: excludes_something(&input.excluded),
+        untracked: input.untracked.clone(),
+        fix_use: input.fix_use,
+    };
+    Some(Arc::new(DiskSurveyor { scope, searched: input.searched.clone() }))
+}
 
-    let mut identities = identities(&report.sources);
-    let has_links = HashSet::from_iter(identities.values()).len() < identities.len();
-    let area = input.searched.area(input, &report.sources);
-    let survey = Option::as_ref(&area).map(|area| area.survey(&input.settings, &report.sources));
-    if let Some(survey) = &survey {
-        identities.extend(self::identities(survey.sources()));
+impl Surveyor for DiskSurveyor {
+    fn counts_hints(&self) -> bool {
+        self.scope.fix_use != FixUse::Shown
     }
-    (has_links || survey.is_some()).then_some(Outside { survey, identities })
+
+    fn has_more_files(&self) -> bool {
+        self.scope.is_partial()
+    }
+
+    fn survey(&self, sources: &Sources, edited: &EditedFiles) -> Outside {
+        let mut outside = Outside { identities: identities(sources), ..Outside::default() };
+        if edited.files.is_empty() {
+            return outside;
+        }
+
+        let area = self.searched.area(&self.scope, sources);
+        outside.unsearched = area.unsearched(sources, edited);
+        outside.survey = area.survey(&self.scope, sources, edited);
+        outside.identities.extend(outside.survey.iter().flat_map(|survey| identities(survey.sources())));
+        outside
+    }
 }
 
 fn identities(sources: &Sources) -> HashMap<String, String> {

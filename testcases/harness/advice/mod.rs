@@ -8,6 +8,7 @@ mod prose;
 mod shared_lines;
 mod storage;
 mod storage_edits;
+mod survey;
 mod words;
 
 use std::collections::BTreeMap;
@@ -40,6 +41,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials.push(trial("advice::fixes are where the pages promise them", fixes::promised(subjects)));
     trials.extend(storage::trials(subjects));
     trials.extend(shared_lines::trials());
+    trials.extend(survey::trials());
     trials
 }
 

@@ -16,6 +16,7 @@ use libtest_mimic::Trial;
 const WITHOUT_TOOLS: &[(&str, Test)] = &[
     ("only the user switches it on", switch),
     ("advice overrides a default of a role", shared_lines::default_of_role),
+    ("advice spares an inventory that the run leaves out", shared_lines::unchecked_inventory),
     ("advice gives a shared template a variable", shared_lines::template_of_role),
     ("a fault of two inventories names both", shared_lines::both_inventories),
     ("advice leaves the common values of Bitnami's chart", shared_lines::common_values),
@@ -46,6 +47,8 @@ const WITH_TOOLS: &[(&str, Test)] = &[
     ("advice overrides a value of a chart", shared_lines::value_of_chart),
     ("advice gives a shared chart a value", shared_lines::template_of_chart),
     ("advice for default values keeps the others", shared_lines::defaults_of_chart),
+    ("advice spares an overlay that the run leaves out", shared_lines::unchecked_overlay),
+    ("advice spares a values file that the run leaves out", shared_lines::unchecked_values),
     ("a fault of two overlays names both", shared_lines::both_overlays),
     ("nothing is downloaded", downloads),
     ("generated overlays stay in the repository with kustomize", generated::with_kustomize),

@@ -98,6 +98,20 @@ fn append(folder: &Path, file: &str, lines: &str) {
     run::write(folder, file, fs::read_to_string(folder.join(file)).unwrap() + lines);
 }
 
+/// With each of the `ways` to leave production out of the run, a fix leaves it as it is, and the help has the `words`.
+fn spares_unchecked(c: &mut Complaints, folder: impl Fn() -> PathBuf, ways: &[&str], words: &str) {
+    for way in ways {
+        let (folder, way) = (folder(), Vec::from_iter(way.split(' ')));
+        fs::create_dir_all(folder.join(".git")).unwrap();
+        let before = production(&folder);
+        c.has(&output(&folder, &[&["--format", "json"], way.as_slice()].concat()), &[words]);
+
+        output(&folder, &[&["--fix", "--unsafe-fixes"], way.as_slice()].concat());
+        c.equal(&format!("production with {way:?}"), &before, &production(&folder));
+        c.equal("what is left", &Vec::new(), &helps(&folder));
+    }
+}
+
 fn strimzi(name: &str) -> PathBuf {
     let folder = kustomized(name);
     run::write(&folder, "base/kafka.yaml", STRIMZI);
@@ -108,6 +122,10 @@ fn strimzi(name: &str) -> PathBuf {
 pub(super) fn operator_in_base(c: &mut Complaints) {
     let words = ["base/kafka.yaml is also used for prod", "`patches` in dev/kustomization.yaml"];
     fix_cures(c, &strimzi("shared-operator"), &words);
+}
+
+pub(super) fn unchecked_overlay(c: &mut Complaints) {
+    spares_unchecked(c, || strimzi("unchecked-overlay"), &["dev", "--exclude prod"], "is also used for prod");
 }
 
 pub(super) fn both_overlays(c: &mut Complaints) {
@@ -160,6 +178,10 @@ pub(super) fn value_of_chart(c: &mut Complaints) {
     fix_cures(c, &small_dev("shared-value"), &["in values-dev.yaml", "`replicationFactor: 1`"]);
 }
 
+pub(super) fn unchecked_values(c: &mut Complaints) {
+    spares_unchecked(c, || small_dev("unchecked-values"), &["--exclude values-prod.yaml"], "values-prod");
+}
+
 pub(super) fn template_of_chart(c: &mut Complaints) {
     let folder = small_dev("shared-chart");
     without_factor(&folder);
@@ -201,8 +223,9 @@ fn small_staging(name: &str) -> PathBuf {
     folder
 }
 
-pub(super) fn default_of_role(c: &mut Complaints) {
-    let folder = small_staging("shared-default");
+/// The replication factors come from a default of the role.
+fn copies_in_role(name: &str) -> PathBuf {
+    let folder = small_staging(name);
     edit(
         &folder,
         ROLE_TEMPLATE,
@@ -210,7 +233,16 @@ pub(super) fn default_of_role(c: &mut Complaints) {
         "factor={{ copies }}\noffsets.topic.replication.factor={{ copies }}",
     );
     append(&folder, "roles/kafka/defaults/main.yml", "copies: 3\n");
-    fix_cures(c, &folder, &["also used for production", STAGING, "`copies: 1`"]);
+    folder
+}
+
+pub(super) fn default_of_role(c: &mut Complaints) {
+    fix_cures(c, &copies_in_role("shared-default"), &["also used for production", STAGING, "`copies: 1`"]);
+}
+
+pub(super) fn unchecked_inventory(c: &mut Complaints) {
+    let ways = ["--exclude inventories/production", "site.yml roles inventories/staging"];
+    spares_unchecked(c, || copies_in_role("unchecked-inventory"), &ways, "also used for production");
 }
 
 pub(super) fn template_of_role(c: &mut Complaints) {

@@ -10,7 +10,7 @@ use crate::base::diagnostic::code::META;
 use crate::base::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use crate::base::path_base::PathBase;
 use crate::base::policy::Policy;
-pub use crate::base::survey::{Outside, Survey};
+pub use crate::base::survey::{EditedFiles, Outside, Survey, Surveyor};
 use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
 pub use model::ClusterGroup;
@@ -202,7 +202,7 @@ pub struct Selection {
     caveats: Arc<Caveats>,
     unchanged: Arc<Unchanged>,
     history: Arc<History>,
-    outside: Arc<Outside>,
+    surveyor: Option<Arc<dyn Surveyor>>,
 }
 
 /// What the caller has learnt from another revision before the run.
@@ -226,15 +226,20 @@ pub fn history_mut(settings: &mut Settings) -> &mut History {
     Arc::make_mut(&mut settings.selection.history)
 }
 
-/// See [`Outside`].
-pub fn outside(settings: &Settings) -> &Outside {
-    &settings.selection.outside
+/// Whether the options leave out other ways to start the compose files.
+pub fn picks_one_start(settings: &Settings) -> bool {
+    let compose = &settings.compose;
+    !compose.files.is_empty() || !compose.profiles.is_empty() || !compose.env_files.is_empty()
 }
 
-/// `settings` for a run that knows what is `outside`.
-pub fn with_outside(settings: &Settings, outside: Outside) -> Settings {
+pub(crate) fn surveyor(settings: &Settings) -> Option<&dyn Surveyor> {
+    settings.selection.surveyor.as_deref()
+}
+
+/// `settings` for a run that asks this [`Surveyor`] for other clusters, or none.
+pub fn with_surveyor(settings: &Settings, surveyor: Option<Arc<dyn Surveyor>>) -> Settings {
     let mut settings = settings.clone();
-    settings.selection.outside = Arc::new(outside);
+    settings.selection.surveyor = surveyor;
     settings
 }
 

@@ -8,6 +8,7 @@ use super::directives::Suppressions;
 use super::report::print::repeats::{self, Printed};
 use super::report::{merge, print};
 use super::unparsed::Unparsed;
+use super::variants::other_clusters::edited::{asks_for_edit, edited_files};
 use super::{ignored, suppression};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
@@ -15,7 +16,8 @@ use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Finding, Sink};
 use crate::base::nested::{self, Owners};
-use crate::base::settings::Settings;
+use crate::base::settings::{Settings, surveyor};
+use crate::base::survey::{EditedFiles, Outside};
 use model::Loaded;
 
 /// What the settings leave of the findings.
@@ -56,7 +58,8 @@ pub(super) fn choose(
     let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
 
     found.retain(|finding| cx.is_selected(finding));
-    let mut printed = not_ignored(&cx, &owners, found);
+    let outside = look_outside(&cx, &found, |findings| is_any_shown(findings, before, loaded, &cx, &owners));
+    let mut printed = not_ignored(&cx, &outside, &owners, found);
     if let Some(Revision { model, report, .. }) = before {
         diagnostic::hide_earlier_remarks(
             printed.iter_mut().map(|one| &mut one.diagnostic),
@@ -76,7 +79,7 @@ pub(super) fn choose(
     }
     suppression::check(&suppressions, &cx, &mut about_ignoring);
     about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));
-    shown.extend(not_ignored(&cx, &owners, about_ignoring));
+    shown.extend(not_ignored(&cx, &Outside::default(), &owners, about_ignoring));
     for one in &mut shown {
         one.diagnostic.severity = severity(&one.diagnostic, owners.settings(&one.diagnostic));
     }
@@ -87,6 +90,38 @@ pub(super) fn choose(
         switched_off.remove(&heard.code);
     }
     Chosen { shown, suppressed, switched_off }
+}
+
+/// Asks for the other users of the files, if the user gets to see an edit. That takes time.
+fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Finding]) -> bool) -> Outside {
+    let Some(surveyor) = surveyor(cx.settings) else { return Outside::default() };
+    let is_followed = |finding: &&Finding| match finding.severity {
+        // The settings may make a warning of a hint.
+        Severity::Info if cx.settings_for(finding).severity.is_empty() => {
+            surveyor.counts_hints() && !finding.fixes.is_empty()
+        }
+        _ => asks_for_edit(finding),
+    };
+    let followed = Vec::from_iter(found.iter().filter(is_followed));
+    let Some((first, rest)) = followed.split_at_checked(1) else { return Outside::default() };
+
+    // The first is rarely ignored, so the rest is rarely printed twice.
+    let needs_search = surveyor.has_more_files() && (is_any_shown(first) || is_any_shown(rest));
+    let edited = if needs_search { edited_files(cx, &followed) } else { EditedFiles::default() };
+    surveyor.survey(cx.sources, &edited)
+}
+
+/// Whether the settings and the comments leave one of the `findings`.
+fn is_any_shown(
+    findings: &[&Finding],
+    before: Option<&Revision>,
+    loaded: &Loaded,
+    cx: &Context<'_>,
+    owners: &Owners<'_>,
+) -> bool {
+    let mut suppressions = comments(before, loaded, cx);
+    let printed = not_ignored(cx, &Outside::default(), owners, findings.iter().copied().cloned().collect());
+    printed.iter().any(|one| !suppressions.cover(&one.diagnostic, cx.model, cx.sources))
 }
 
 fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Suppressions {
@@ -110,16 +145,21 @@ pub(super) fn drop_accepted(
     }
     let mut suppressions = comments(before, loaded, cx);
     found.retain(|&finding| {
-        let printed = print::all(cx, merge::faults(cx, vec![finding.clone()]));
+        let printed = print::all(cx, &Outside::default(), merge::faults(cx, vec![finding.clone()]));
         !printed.iter().any(|one| suppressions.cover(&one.diagnostic, cx.model, cx.sources))
     });
 }
 
-fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {
+fn not_ignored<'m>(
+    cx: &Context<'m>,
+    outside: &Outside,
+    owners: &Owners<'_>,
+    found: Sink,
+) -> Vec<Printed<'m>> {
     let is_ignored =
         |one: &Printed<'_>| ignored::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic));
     let (ignored, mut printed): (Vec<_>, Vec<_>) =
-        print::all(cx, merge::faults(cx, found)).into_iter().partition(is_ignored);
+        print::all(cx, outside, merge::faults(cx, found)).into_iter().partition(is_ignored);
 
     let accepted = Accepted::new(ignored.iter().map(|one| &one.diagnostic));
     printed.retain(|one| !accepted.has_leader_of(&one.diagnostic));

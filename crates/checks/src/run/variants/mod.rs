@@ -15,13 +15,13 @@ use crate::base::prelude::*;
 use crate::base::wording::keep_disk;
 use change::{Change, Paste, Rewrite};
 use model::VariantKind;
-use other_clusters::reach::Reach;
+use other_clusters::reach::{Owners, Reach};
 use other_clusters::redirect::spare_other_clusters;
 use sharing::Sharing;
 
 /// Moves the advice and the fix of `finding` to the files of its variant. `fits_all` says that its pods or
 /// hosts all need the same values.
-pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_>, finding: &mut Finding, fits_all: bool) {
+pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_, '_>, finding: &mut Finding, fits_all: bool) {
     // A disk may only take another value for a key.
     for part in std::mem::take(&mut finding.advice) {
         match part {
@@ -44,15 +44,19 @@ pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_>, finding: &mut Fi
         None if finding.code == Code::KL012 => {}
         None => finding.advice.extend(in_general(cx, sharing, finding, &changes).map(Advice::from)),
     }
+    if let Some(reach) = sharing.reach {
+        finding.fixes.iter_mut().for_each(|fix| reach.name_unchecked(sharing.owners, fix));
+    }
 }
 
 /// The same for a finding without a variant, whose cluster may still share lines with others.
 pub(crate) fn keep_off_shared_lines<'m>(
     cx: &'m Context<'m>,
     reach: Option<&Reach<'m>>,
+    owners: &Owners<'m>,
     finding: &mut Finding,
 ) {
-    if reach.is_some_and(|reach| spare_other_clusters(cx, reach, finding)) {
+    if reach.is_some_and(|reach| spare_other_clusters(cx, reach, owners, finding)) {
         return;
     }
     let advice = stages::keep_off_base(cx, finding);
@@ -86,14 +90,14 @@ fn apply(finding: &mut Finding, rewrite: Rewrite) {
 /// Where a change belongs, if there are no lines to paste for it.
 fn in_general(
     cx: &Context<'_>,
-    sharing: &Sharing<'_>,
+    sharing: &Sharing<'_, '_>,
     finding: &Finding,
     changes: &[Change],
 ) -> Option<String> {
     let mut places = changes.iter().map(|change| change.place).chain([finding.primary.span]);
     let (place, warning) = places.find_map(|place| Some((place, sharing.warning(place)?)))?;
 
-    let files = sharing.files_with_fault(|variant| cx.sources.name(variant.file).to_owned());
+    let files = sharing.files_with_fault();
     let is_in_template = variables::is_template(cx.sources.name(cx.sources.origin(place).file));
     let how = match sharing.own.kind {
         VariantKind::Overlay => format!("Make the change with a patch in {files}."),

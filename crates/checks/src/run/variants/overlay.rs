@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 const PATCHES: &str = "patches";
 
 /// `None` if the base can be changed itself, or if a value is a part of a longer text.
-pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_>, changes: &[Change]) -> Option<Rewrite> {
+pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Change]) -> Option<Rewrite> {
     let warning = changes.iter().find_map(|change| sharing.warning(change.place))?;
 
     let mut by_object = Groups::default();
@@ -27,9 +27,11 @@ pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_>, changes: &[Change])
         }
     }
 
-    let files = sharing.files_with_fault(|variant| cx.sources.name(variant.file).to_owned());
+    let files = sharing.files_with_fault();
     let edits = sharing.with_fault.iter().map(|variant| add_patch(cx, variant.file, &lines));
-    let fix = edits.collect::<Option<Vec<_>>>().and_then(|edits| Fix::of("add a patch".to_owned(), edits));
+    // An overlay that builds on this one would get the patch, too.
+    let edits = edits.collect::<Option<Vec<_>>>().filter(|_| sharing.built_on_own().is_empty());
+    let fix = edits.and_then(|edits| Fix::of("add a patch".to_owned(), edits));
     let what = format!("add these lines to the end of `{PATCHES}` in {files}:");
     Some(Rewrite { warning: Some(warning), pastes: vec![Paste { what, lines }], fix })
 }

@@ -1,6 +1,8 @@
 //! The values of a chart, or the variables of an inventory, that change a setting.
 
 use super::change::{Change, NewSetting, Paste, Rewrite};
+use super::other_clusters::spared::Spared;
+use super::other_clusters::users::is_for_ansible;
 use super::sharing::Sharing;
 use crate::base::advice::yaml_lines::{Entry, Scalar, YamlFile, nested, quoted, scalar};
 use crate::base::english::{capitalized, join_all, these_lines};
@@ -29,7 +31,7 @@ struct InPlace {
 }
 
 /// `None` if the advice works as it is, or if there are no exact lines.
-pub(super) fn set(cx: &Context<'_>, sharing: &Sharing<'_>, changes: &[Change]) -> Option<Rewrite> {
+pub(super) fn set(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Change]) -> Option<Rewrite> {
     let mut lines = Lines::default();
     for change in changes {
         match variable_of(cx, sharing.own, change) {
@@ -48,10 +50,6 @@ pub(super) fn set(cx: &Context<'_>, sharing: &Sharing<'_>, changes: &[Change]) -
 
 pub(super) fn is_template(file: &str) -> bool {
     reading::jinja::is_template(file) || path::parent(file).split('/').any(|folder| folder == "templates")
-}
-
-fn is_for_ansible(variant: &Variant) -> bool {
-    matches!(variant.kind, VariantKind::Inventory | VariantKind::CpAnsible)
 }
 
 /// The variable that has the text to replace, if nothing else depends on it. For a new setting, the key
@@ -113,7 +111,7 @@ impl Lines {
     fn set_variable(
         &mut self,
         cx: &Context<'_>,
-        sharing: &Sharing<'_>,
+        sharing: &Sharing<'_, '_>,
         change: &Change,
         variable: &Scalar,
     ) -> Option<()> {
@@ -142,7 +140,12 @@ impl Lines {
     }
 
     /// A shared template gets a new variable, without which it prints what it does today.
-    fn change_template(&mut self, cx: &Context<'_>, sharing: &Sharing<'_>, change: &Change) -> Option<()> {
+    fn change_template(
+        &mut self,
+        cx: &Context<'_>,
+        sharing: &Sharing<'_, '_>,
+        change: &Change,
+    ) -> Option<()> {
         let setting = change.setting.as_ref()?;
         let template = cx.sources.origin(change.place).file;
         if !is_template(cx.sources.name(template)) || *self.template.get_or_insert(template) != template {
@@ -176,7 +179,12 @@ impl Lines {
         Some(())
     }
 
-    fn rewrite(self, cx: &Context<'_>, sharing: &Sharing<'_>, warning: Option<String>) -> Option<Rewrite> {
+    fn rewrite(
+        self,
+        cx: &Context<'_>,
+        sharing: &Sharing<'_, '_>,
+        warning: Option<String>,
+    ) -> Option<Rewrite> {
         let mut pastes = Vec::new();
         let mut say = |verb: &str, files: &str, lines: Vec<String>| {
             pastes.push(Paste { what: format!("{verb} {} in {files}:", these_lines(&lines)), lines });
@@ -205,18 +213,12 @@ impl Lines {
             }
 
             for other in sharing.built_on_own() {
-                if other.has_inline_values {
-                    return None;
-                }
-                let file = YamlFile::read(cx.sources, other.file)?;
+                let Spared::Variant(other, sources) = other else { return None };
+                let file = YamlFile::read(sources, other.file).filter(|_| !other.has_inline_values)?;
                 let inherited =
                     Vec::from_iter(self.old_values.iter().filter(|old| !file.has(&old.keys)).cloned());
                 if !inherited.is_empty() {
-                    say(
-                        "to keep the others as they are, add",
-                        cx.sources.name(other.file),
-                        nested(&inherited),
-                    );
+                    say("to keep the others as they are, add", sources.name(other.file), nested(&inherited));
                     edits.push(None);
                 }
             }
@@ -294,23 +296,20 @@ fn has_subcharts(cx: &Context<'_>, variant: &Variant) -> bool {
 }
 
 /// The file whose variables reach all nodes of `variant`, and no others. It may not exist yet.
-fn file_for_variables(cx: &Context<'_>, sharing: &Sharing<'_>, variant: &Variant) -> Option<String> {
+fn file_for_variables(cx: &Context<'_>, sharing: &Sharing<'_, '_>, variant: &Variant) -> Option<String> {
     let own = cx.sources.name(variant.file);
     if !is_for_ansible(variant) {
         return (!variant.has_inline_values).then(|| own.to_owned());
     }
 
-    // Inventories in one folder share its group_vars.
-    let folder = path::parent(own);
-    let mut others = cx.model.variants.inventories.values().filter(|other| other.file != variant.file);
-    if others.any(|other| other.inputs.iter().any(|file| path::parent(cx.sources.name(*file)) == folder)) {
+    if sharing.reach.is_some_and(|reach| reach.has_inventory_beside(variant)) {
         return None;
     }
 
     let hosts = cx.model.nodes.iter().filter_map(|node| node.host.as_ref());
     let hosts = Vec::from_iter(hosts.filter(|host| host.inventory == variant.name));
-    let group_vars = path::child(folder, "group_vars/");
-    for file in sharing.own_files(variant).map(|file| cx.sources.name(file)) {
+    let group_vars = path::child(path::parent(own), "group_vars/");
+    for file in sharing.users.own_files(variant).map(|file| cx.sources.name(file)) {
         let Some(group) = file.strip_prefix(&group_vars).and_then(|rest| rest.split(['/', '.']).next())
         else {
             continue;

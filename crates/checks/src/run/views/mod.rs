@@ -13,6 +13,7 @@ use super::weigh;
 use crate::base::context::Context;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
+use crate::base::survey::Outside;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
 use crate::run::report::{merge, odd_ones, print};
@@ -47,7 +48,9 @@ pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
                 .iter()
                 .map(|one| (one.first.own_harm.clone().filter(Damage::names_no_node), one.first.own_breaks)),
         );
-        for (printed, (own_harm, own_breaks)) in print::all(&cx, faults).into_iter().zip(declared) {
+        for (printed, (own_harm, own_breaks)) in
+            print::all(&cx, &Outside::default(), faults).into_iter().zip(declared)
+        {
             let mut finding = Finding { own_harm, own_breaks, ..transfer.finding(printed.diagnostic) };
             if view == View::Saved {
                 finding.advice = vec![AS_SAVED.into()];

@@ -13,23 +13,25 @@ mod to_change;
 use super::merge::{Fault, numbered_node};
 use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
+use crate::base::survey::Outside;
 use crate::run::variants;
 use crate::run::variants::host_variables::HostVariables;
-use crate::run::variants::other_clusters::reach::{Reach, surveyed};
-use crate::run::variants::sharing::{Sharing, Users};
+use crate::run::variants::other_clusters::edited::asks_for_edit;
+use crate::run::variants::other_clusters::reach::{Owners, Reach};
+use crate::run::variants::other_clusters::users::Users;
+use crate::run::variants::sharing::Sharing;
 use crate::run::variants::stages::stage_of;
 use clients::Clients;
 use former_names::FormerNames;
 use knowledge::script::unit_of_drop_in;
-use model::Variant;
 use model::finished::Finished;
 use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
 use stage_names::{is_proven_plain_start, stage_names};
 
 /// A diagnostic for each fault, which points into the user's own files.
-pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> {
-    let users = Users::of(cx.model);
+pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -> Vec<Printed<'m>> {
+    let users = Users::new(cx.model);
     let secrets = Secrets::new(cx.sources);
     let samples: HashSet<Span> = cx.model.nodes.iter().filter_map(|node| node.sample).collect();
 
@@ -37,7 +39,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
     let mut known = Vec::with_capacity(faults.len());
     for mut fault in faults {
         blamed::move_label(cx, &mut fault.first);
-        let variants = variants_of(cx, &users, &fault.first);
+        let variants = users.of_finding(cx, &fault.first);
         let gist = Gist::of(cx, &fault.first, !variants.is_empty());
         for variant in &variants {
             same_faults.add(&fault.first, &gist, variant);
@@ -45,15 +47,17 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         known.push((fault, gist, variants));
     }
 
-    let surveyed = surveyed(cx);
-    let reach =
-        Reach::new(cx, surveyed.as_ref(), &Vec::from_iter(known.iter().map(|(fault, ..)| &fault.first)));
+    let surveyed = outside.survey.as_ref().map(|survey| Context::new(&survey.loaded, cx.settings));
+    let findings = Vec::from_iter(known.iter().map(|(fault, ..)| &fault.first));
+    let reach = Reach::new(cx, (outside, surveyed.as_ref()), &findings);
     let former_names = FormerNames::new(cx.model);
     let host_variables = HostVariables::default();
     let clients = Clients::default();
     let earlier_nodes = help::EarlierNodes::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
+        // Other clusters are compared by their findings as the rules have made them.
+        let owners = Owners::new(cx, &fault.first);
         let has_same_help = help::is_same_for_all(cx, &fault);
         help::complete(cx, &mut fault, has_same_help, &earlier_nodes);
 
@@ -61,18 +65,26 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         if finding.blame.is_some() || finding.is_founding() {
             host_variables.take_fixes(cx, finding);
         }
-        let asks_for_edit = !finding.code.is_about_change() && finding.code != Code::KL903;
         match variants.first() {
-            Some(own) if asks_for_edit => {
+            _ if !asks_for_edit(finding) => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
+            Some(own) => {
                 let with_fault = &same_faults.variants(finding, &gist);
-                let sharing = Sharing { sources: cx.sources, users: &users, own, with_fault };
+                let owners = &owners.with_variants(own, with_fault);
+                let sharing = Sharing {
+                    sources: cx.sources,
+                    users: &users,
+                    reach: reach.as_ref(),
+                    owners,
+                    own,
+                    with_fault,
+                };
                 let fits_all = has_same_help && is_about_one_workload(cx, finding);
                 variants::redirect(cx, &sharing, finding, fits_all);
             }
-            _ => trace::drop_rendered_fixes(&mut finding.fixes, cx.sources),
-        }
-        if asks_for_edit && variants.is_empty() {
-            variants::keep_off_shared_lines(cx, reach.as_ref(), finding);
+            None => {
+                trace::drop_rendered_fixes(&mut finding.fixes, cx.sources);
+                variants::keep_off_shared_lines(cx, reach.as_ref(), &owners, finding);
+            }
         }
         if finding.former_owner.is_none() {
             finding.former_owner = former_names.owner(cx, finding);
@@ -101,18 +113,6 @@ pub(crate) fn all<'m>(cx: &Context<'m>, faults: Vec<Fault>) -> Vec<Printed<'m>> 
         printed.push(Printed { diagnostic, gist, variants, stage, to_change });
     }
     printed
-}
-
-/// The hosts of one template may be in several inventories.
-fn variants_of<'m>(cx: &Context<'m>, users: &Users<'m>, finding: &Finding) -> Vec<&'m Variant> {
-    let place = finding.primary.span;
-    if finding.nodes.is_empty() && trace::is_rendered(place, cx.sources) {
-        return users.of_file(place.file).to_vec();
-    }
-    let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at));
-    let mut variants = Vec::from_iter(nodes.filter_map(|node| cx.model.variant_of(node)));
-    variants.dedup_by_key(|variant| variant.name.as_str());
-    variants
 }
 
 fn is_about_one_workload(cx: &Context<'_>, finding: &Finding) -> bool {

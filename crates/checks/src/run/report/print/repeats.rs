@@ -5,7 +5,8 @@ use std::mem;
 use super::{names, to_change};
 use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
-use crate::run::variants::sharing::short_names;
+use crate::run::variants::other_clusters::needs::new_values;
+use crate::run::variants::other_clusters::spared::short_names;
 use crate::run::variants::stages::stage_of;
 use model::mention::{Mention, names_in, renamed, unmarked};
 use model::stage::{Stage, Stages};
@@ -89,12 +90,6 @@ impl<'m> SameFaults<'m> {
         let same = here.filter(|other| other.message == gist.message || other.new_values == values);
         each_once(same.map(|other| other.variant).collect())
     }
-}
-
-fn new_values(finding: &Finding) -> Vec<String> {
-    let advised = finding.new_values().flat_map(|new| &new.values).map(|(_, value)| value);
-    let fixed = finding.fixes.iter().filter_map(|fix| fix.edits.first()).map(|edit| &edit.replacement);
-    advised.chain(fixed).cloned().collect()
 }
 
 fn each_once(mut variants: Vec<&Variant>) -> Vec<&Variant> {

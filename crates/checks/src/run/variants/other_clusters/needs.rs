@@ -1,25 +1,44 @@
 //! The changes that a finding asks for, in a form that can be compared between clusters.
 
 use super::blocks::{block_around, block_of, line_around};
+use super::users::Users;
 use crate::base::advice::new_lines::{Sample, written};
 use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
-use crate::base::survey::{Action, Need, Needs};
+use crate::base::survey::{Action, Need, Needs, Slip};
 use crate::base::wording::set_key::Spelling;
 
 /// What each cluster needs because of `findings`.
 pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> Needs {
-    let mut all = Needs::default();
+    let (mut all, users) = (Needs::default(), Users::new(cx.model));
     for finding in findings {
         let mut needs = vec![need_of_mark(finding)];
         needs.extend(finding.fixes.iter().flat_map(|fix| &fix.edits).map(|edit| need_of_edit(cx, edit)));
         needs.extend(finding.new_values().flat_map(|new| needs_of_values(cx, new)));
 
+        let slip = slip_of_finding(cx, finding);
         for cluster in clusters_of_finding(cx, finding) {
             needs.iter().for_each(|need| all.insert(cluster, need));
+            all.of_clusters.insert((cluster, slip.clone()));
+        }
+        for variant in users.of_finding(cx, finding) {
+            all.of_variants.insert((variant.name.clone(), slip.clone()));
         }
     }
     all
+}
+
+/// What the finding corrects, as other clusters would have it.
+pub(super) fn slip_of_finding(cx: &Context<'_>, finding: &Finding) -> Slip {
+    let place = cx.sources.origin(need_of_mark(finding).place);
+    Slip { code: finding.code, place, new_values: new_values(finding) }
+}
+
+/// The values that its advice and its fixes write.
+pub(crate) fn new_values(finding: &Finding) -> Vec<String> {
+    let advised = finding.new_values().flat_map(|new| &new.values).map(|(_, value)| value);
+    let fixed = finding.fixes.iter().filter_map(|fix| fix.edits.first()).map(|edit| &edit.replacement);
+    advised.chain(fixed).cloned().collect()
 }
 
 /// The clusters with nodes that a finding is about. A fault may split one in two.

@@ -1,7 +1,8 @@
 //! Where a Compose service can get variables that no other cluster gets, and the lines that set them there.
 
 use super::blocks::{block_around, block_of};
-use super::reach::{Reach, Spared};
+use super::reach::{Owners, Reach};
+use super::spared::Spared;
 use crate::base::advice::notation::Notation;
 use crate::base::advice::yaml_lines::{Entry, YamlFile, nested};
 use crate::base::english::these_lines;
@@ -34,8 +35,8 @@ pub(super) struct OwnLines {
 pub(super) struct OwnFiles<'r, 'm> {
     pub(super) cx: &'m Context<'m>,
     pub(super) reach: &'r Reach<'m>,
-    pub(super) clusters: &'r [ClusterRef],
-    pub(super) spared: &'r [Spared],
+    pub(super) owners: &'r Owners<'m>,
+    pub(super) spared: &'r [Spared<'m>],
 }
 
 /// A place that wins over all shared ones.
@@ -79,9 +80,12 @@ impl OwnFiles<'_, '_> {
         }
     }
 
-    /// The compose file in which a change to this service reaches no other cluster, for a sentence.
-    pub(super) fn file_for(&self, service: ProcessRef) -> Option<String> {
+    /// Where a change to this service reaches no other cluster, for a sentence. A part of the file `shared` does.
+    pub(super) fn place_for(&self, service: ProcessRef, shared: FileId) -> Option<String> {
         Some(match self.own_place(service)? {
+            OwnPlace::Environment { file, .. } | OwnPlace::File(file) if file == shared => {
+                format!("the service {} itself", self.cx.model.process(service)?.name)
+            }
             OwnPlace::Environment { file, .. } | OwnPlace::File(file) => {
                 self.cx.sources.name(file).to_owned()
             }
@@ -120,7 +124,7 @@ impl OwnFiles<'_, '_> {
     }
 
     fn is_own(&self, block: Span) -> bool {
-        self.reach.spared(self.clusters, &Need { place: block, action: Action::Add(Vec::new()) }).is_empty()
+        self.reach.spared(self.owners, &Need { place: block, action: Action::Add(Vec::new()) }).is_empty()
     }
 
     fn new_file(&self, service: ProcessRef, project: &Deployment) -> Option<NewFile> {
@@ -131,7 +135,7 @@ impl OwnFiles<'_, '_> {
         if project.files.len() == 1
             && is_default_file(path::file_name(base))
             && self.cx.sources.find(&override_file).is_none()
-            && !self.spared.iter().any(|other| other.has_same_files)
+            && !self.spared.iter().any(Spared::has_same_files)
         {
             return Some(NewFile { name: override_file, is_found: true });
         }

@@ -2,76 +2,138 @@
 
 use std::borrow::Cow;
 
-use super::blocks::merging_blocks;
-use super::needs::needs_of_all;
-use super::usage::{Usage, Usages, files_of_node};
-use crate::base::platform::containers::project_with_overlays;
+use super::edited::asks_for_edit;
+use super::needs::{clusters_of_finding, need_of_edit, needs_of_all, slip_of_finding};
+use super::repeated::Repeated;
+use super::spared::{Spared, names_of_spared};
+use super::users::all_variants;
+use super::view::View;
+use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::prelude::*;
-use crate::base::settings::outside;
-use crate::base::survey::{Action, Need, Needs};
-use model::stage::{Stage, Stages};
+use crate::base::survey::{Need, Outside, Slip};
+use model::{Variant, VariantKind};
 
 /// The clusters that share the files of a run: its own, and those that a survey has found around them.
 pub(crate) struct Reach<'m> {
     run: View<'m>,
     survey: Option<View<'m>>,
-    /// The surveyed clusters that the run has, too.
-    repeated: HashSet<ClusterRef>,
+    repeated: Repeated<'m>,
+    unsearched: &'m HashSet<FileId>,
 }
 
-/// A cluster that a change must not reach.
-pub(super) struct Spared {
-    /// The name of one of its nodes.
-    pub(super) node: String,
-    /// What its stage or its overlay is called.
-    pub(super) stage: Option<String>,
-    /// It is only another way to start the same compose files, so an override file would count for it.
-    pub(super) has_same_files: bool,
-    /// It needs the change, but also in files that this run does not check.
-    pub(super) needs_more: bool,
+/// Those who need the changes of one finding.
+pub(crate) struct Owners<'m> {
+    pub(super) clusters: Vec<ClusterRef>,
+    /// The variant of the finding comes first, and then the others that have the fault.
+    variants: Vec<&'m Variant>,
+    slip: Slip,
 }
 
-/// The clusters of one model.
-struct View<'m> {
-    cx: &'m Context<'m>,
-    usages: Usages<'m>,
-    needs: Cow<'m, Needs>,
-    /// For a file of the run, each file of this model that is the same on disk.
-    same_files: HashMap<FileId, Vec<FileId>>,
-}
+impl<'m> Owners<'m> {
+    pub(crate) fn new(cx: &Context<'m>, finding: &Finding) -> Owners<'m> {
+        Owners {
+            clusters: clusters_of_finding(cx, finding),
+            variants: Vec::new(),
+            slip: slip_of_finding(cx, finding),
+        }
+    }
 
-/// The model of the survey, if the run has one.
-pub(crate) fn surveyed<'m>(cx: &Context<'m>) -> Option<Context<'m>> {
-    Some(Context::new(&outside(cx.settings).survey.as_ref()?.loaded, cx.settings))
+    /// For a finding about the variant `own`.
+    pub(crate) fn with_variants(self, own: &'m Variant, with_fault: &[&'m Variant]) -> Owners<'m> {
+        Owners { variants: [&[own], with_fault].concat(), ..self }
+    }
+
+    pub(crate) fn rule(&self) -> Code {
+        self.slip.code
+    }
 }
 
 impl<'m> Reach<'m> {
-    /// `None` if no two clusters read the same file, as in most runs.
+    /// `None` if no two clusters read the same file, as in most runs. `surveyed` is the model of the survey in `outside`.
     pub(crate) fn new(
         cx: &'m Context<'m>,
-        surveyed: Option<&'m Context<'m>>,
+        (outside, surveyed): (&'m Outside, Option<&'m Context<'m>>),
         findings: &[&Finding],
     ) -> Option<Reach<'m>> {
-        let is_alone = surveyed.is_none() && cx.clusters_with_nodes().nth(1).is_none();
-        if is_alone || findings.iter().all(|finding| finding.code.is_about_change()) {
+        let variants = all_variants(cx.model).count();
+        let has_others = surveyed.is_some() || !outside.unsearched.is_empty() || variants > 1;
+        if !has_others && cx.clusters_with_nodes().nth(1).is_none()
+            || !findings.iter().copied().any(asks_for_edit)
+        {
             return None;
         }
 
-        let mut reach = Reach { run: View::new(cx, cx), survey: None, repeated: HashSet::default() };
-        if let (Some(surveyed), Some(survey)) = (surveyed, &outside(cx.settings).survey) {
-            reach.survey = Some(View { needs: Cow::Borrowed(&survey.needs), ..View::new(cx, surveyed) });
-            reach.repeated = repeated_clusters(cx, surveyed);
-        }
-        if !cx.sources.ids().any(|file| reach.is_shared(file)) {
+        let mut run = View::new(cx, cx, outside);
+        if !has_others && variants == 0 && cx.sources.ids().all(|file| run.readers(file).len() < 2) {
             return None;
         }
-        reach.run.needs = Cow::Owned(needs_of_all(cx, findings));
+        run.needs = Cow::Owned(needs_of_all(cx, findings));
+
+        let mut reach =
+            Reach { run, survey: None, repeated: Repeated::default(), unsearched: &outside.unsearched };
+        if let (Some(surveyed), Some(survey)) = (surveyed, &outside.survey) {
+            let mut view = View::new(cx, surveyed, outside);
+            view.needs = Cow::Borrowed(&survey.needs);
+            (reach.survey, reach.repeated) = (Some(view), Repeated::find(cx, surveyed, outside));
+        }
         Some(reach)
     }
 
-    /// The clusters other than `own` that the change of `need` would reach, and that do not have the same need.
-    pub(super) fn spared(&self, own: &[ClusterRef], need: &Need) -> Vec<Spared> {
-        if !self.is_shared(need.place.file) {
+    /// All but the `owners` that the change of `need` would reach, and that do not have the same need.
+    pub(crate) fn spared(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+        let mut spared = match owners.variants.is_empty() {
+            true => self.clusters_beside_cluster(owners, need),
+            false => self.clusters_beside_variant(owners, need),
+        };
+        for view in self.views() {
+            let mut reached = self.other_variants(view, owners, need);
+            reached.retain(|variant| !view.variant_has_slip(variant, &owners.slip));
+            spared.extend(reached.into_iter().map(|variant| Spared::Variant(variant, view.cx.sources)));
+        }
+        if spared.is_empty() && self.unsearched.contains(&need.place.file) {
+            spared.push(Spared::Unknown);
+        }
+        spared
+    }
+
+    /// A run only lists the changed values and the risks of its own clusters, so an unsafe fix names the others that it changes.
+    pub(crate) fn name_unchecked(&self, owners: &Owners<'_>, fix: &mut Fix) {
+        let Some(survey) = self.survey.as_ref().filter(|_| fix.safety == Safety::Unsafe) else { return };
+        let own_files = self.compose_files_of_first(&owners.clusters);
+
+        let mut unchecked = Vec::new();
+        for need in fix.edits.iter().map(|edit| need_of_edit(self.run.cx, edit)) {
+            unchecked.extend(survey.describe_all(
+                &self.other_clusters(survey, owners, &need),
+                &need,
+                &own_files,
+            ));
+            let variants = self.other_variants(survey, owners, &need);
+            unchecked.extend(variants.into_iter().map(|variant| Spared::Variant(variant, survey.cx.sources)));
+        }
+        if !unchecked.is_empty() {
+            let names = distinct(names_of_spared(&unchecked, owners.variants.first().copied()));
+            fix.message += &format!(", also for {}, which this run does not check", join_names(&names));
+        }
+    }
+
+    /// Whether another inventory gets the `group_vars` beside this one.
+    pub(crate) fn has_inventory_beside(&self, inventory: &Variant) -> bool {
+        self.views().any(|view| view.has_inventory_beside(inventory.file))
+    }
+
+    fn views(&self) -> impl Iterator<Item = &View<'m>> {
+        [&self.run].into_iter().chain(&self.survey)
+    }
+
+    fn is_run(&self, view: &View<'m>) -> bool {
+        std::ptr::eq(view, &self.run)
+    }
+
+    /// The clusters to spare if the owners are in containers or in property files.
+    fn clusters_beside_cluster(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+        let own = &owners.clusters;
+        if !self.has_other_readers(need.place.file) {
             return Vec::new();
         }
         // If it is unknown what the text is for, it may count for all that read its file.
@@ -90,168 +152,99 @@ impl<'m> Reach<'m> {
         let mut spared = self.run.describe_all(&reached, need, &own_files);
         if let Some(survey) = &self.survey {
             let mut reached = if is_known { survey.users(need) } else { survey.readers(need.place.file) };
-            reached.retain(|cluster| !self.repeated.contains(cluster) && !survey.is_cured_by(*cluster, need));
+            reached.retain(|at| !self.repeated.clusters.contains(at) && !survey.is_cured_by(*at, need));
             spared.extend(survey.describe_all(&reached, need, &own_files));
         }
         spared
     }
 
-    /// The clusters outside the run that the change of `need` would reach.
-    pub(super) fn unchecked(&self, own: &[ClusterRef], need: &Need) -> Vec<Spared> {
-        let Some(survey) = &self.survey else { return Vec::new() };
-        let mut reached = survey.users(need);
-        reached.retain(|cluster| !self.repeated.contains(cluster));
-        survey.describe_all(&reached, need, &self.compose_files_of_first(own))
+    /// The same if they are variants, whose files a Compose project may read as well.
+    fn clusters_beside_variant(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+        let mut spared = Vec::new();
+        for view in self.views() {
+            let mut reached = self.other_clusters(view, owners, need);
+            reached.retain(|cluster| !view.cluster_has_slip(*cluster, &owners.slip));
+            spared.extend(view.describe_all(&reached, need, &[]));
+        }
+        spared
+    }
+
+    /// The clusters of `view` that the change reaches, apart from the owners and those that [`Self::other_variants`] has.
+    fn other_clusters(&self, view: &View<'m>, owners: &Owners<'_>, need: &Need) -> Vec<ClusterRef> {
+        let is_other = |cluster: &ClusterRef| {
+            let is_own = match self.is_run(view) {
+                true => owners.clusters.contains(cluster),
+                false => self.repeated.clusters.contains(cluster),
+            };
+            !is_own && (owners.variants.is_empty() || view.variant_of_cluster(*cluster).is_none())
+        };
+        if !view.readers(need.place.file).iter().any(is_other) {
+            return Vec::new();
+        }
+        view.users(need).into_iter().filter(is_other).collect()
+    }
+
+    /// The variants of `view` that the change reaches, apart from the owners.
+    fn other_variants(&self, view: &View<'m>, owners: &Owners<'_>, need: &Need) -> Vec<&'m Variant> {
+        let mut reached = view.variants_with(need.place.file);
+        if reached.is_empty() {
+            return reached;
+        }
+        let known = self.known_variants(view, owners, need);
+        reached.retain(|variant| !known.contains(variant.name.as_str()));
+        // Several releases may be written out in one file, and share nothing.
+        reached
+            .retain(|variant| owners.variants.first().is_none_or(|own| !view.is_file_of(variant, own.file)));
+
+        // A patch may or may not replace the value.
+        let is_overlay = owners.variants.first().is_some_and(|own| own.kind == VariantKind::Overlay);
+        if let Some(keys) =
+            (!is_overlay && !reached.is_empty()).then(|| self.keys_of_value(need.place)).flatten()
+        {
+            reached.retain(|variant| !view.overrides(variant, &keys));
+        }
+        reached
+    }
+
+    /// The names of the variants that are owners, or that another answer has.
+    fn known_variants<'k>(
+        &'k self,
+        view: &View<'m>,
+        owners: &'k Owners<'_>,
+        need: &Need,
+    ) -> HashSet<&'k str> {
+        let mut variants = Vec::new();
+        if owners.variants.is_empty() {
+            // Their clusters read the file as it is, so it is known which of its lines they use.
+            variants.extend(
+                view.readers(need.place.file).into_iter().filter_map(|at| view.variant_of_cluster(at)),
+            );
+        }
+        match owners.variants.as_slice() {
+            _ if !self.is_run(view) => {}
+            [] => variants.extend(owners.clusters.iter().filter_map(|at| view.variant_of_cluster(*at))),
+            own => variants.extend(own),
+        }
+
+        let mut names = HashSet::from_iter(variants.into_iter().map(|variant| variant.name.as_str()));
+        if !self.is_run(view) {
+            names.extend(&self.repeated.variants);
+        }
+        names
+    }
+
+    /// The keys that lead to the value at `place` in a YAML file.
+    fn keys_of_value(&self, place: Span) -> Option<Vec<String>> {
+        let value = YamlFile::read(self.run.cx.sources, place.file)?.scalar_at(place)?;
+        (!value.is_key).then_some(value.path)
     }
 
     fn compose_files_of_first(&self, clusters: &[ClusterRef]) -> Vec<&'m str> {
-        clusters.first().map(|cluster| compose_files(self.run.cx, *cluster)).unwrap_or_default()
+        clusters.first().map(|cluster| self.run.compose_files(*cluster)).unwrap_or_default()
     }
 
-    fn is_shared(&self, file: FileId) -> bool {
+    fn has_other_readers(&self, file: FileId) -> bool {
         let mut surveyed = self.survey.iter().flat_map(|survey| survey.readers(file));
-        self.run.readers(file).len() > 1 || surveyed.any(|cluster| !self.repeated.contains(&cluster))
-    }
-}
-
-impl<'m> View<'m> {
-    fn new(run: &Context<'_>, cx: &'m Context<'m>) -> View<'m> {
-        let mut by_identity: HashMap<&str, Vec<FileId>> = HashMap::default();
-        for file in cx.sources.ids() {
-            by_identity.entry(identity(run, cx.sources.name(file))).or_default().push(file);
-        }
-        let mut same_files = HashMap::default();
-        for file in run.sources.ids() {
-            let same = by_identity.get(identity(run, run.sources.name(file)));
-            same_files.extend(same.map(|same| (file, same.clone())));
-        }
-        View { cx, usages: Usages::new(cx), needs: Cow::default(), same_files }
-    }
-
-    /// A place of the run in the files of this model.
-    fn same_places(&self, place: Span) -> impl Iterator<Item = Span> {
-        self.same_files.get(&place.file).into_iter().flatten().map(move |file| Span { file: *file, ..place })
-    }
-
-    fn readers(&self, file: FileId) -> Vec<ClusterRef> {
-        let same_files = self.same_files.get(&file).into_iter().flatten();
-        distinct(same_files.flat_map(|file| self.usages.readers(*file)).copied())
-    }
-
-    /// Clusters in one deployment read the same files without sharing a line, so only those of other deployments count.
-    fn readers_apart_from(&self, file: FileId, own: &[ClusterRef]) -> Vec<ClusterRef> {
-        let together = HashSet::from_iter(own.iter().flat_map(|cluster| self.usages.deployments(*cluster)));
-        let is_apart = |cluster: &ClusterRef| {
-            let deployments = self.usages.deployments(*cluster);
-            !deployments.is_empty() && deployments.iter().all(|one| !together.contains(one))
-        };
-        self.readers(file).into_iter().filter(is_apart).collect()
-    }
-
-    /// The clusters for which the change makes a difference.
-    fn users(&self, need: &Need) -> Vec<ClusterRef> {
-        let mut users = Vec::new();
-        for place in self.same_places(need.place) {
-            let mut usages = self.usages.at(place);
-            if let Action::Add(entries) = &need.action {
-                let merging = merging_blocks(self.cx.sources, place);
-                usages.extend(merging.into_iter().flat_map(|block| self.usages.at(block)));
-                usages.retain(|usage| !overrides_all(usage, entries));
-            } else {
-                usages.retain(|usage| !usage.is_overridden);
-            }
-            users.extend(usages.iter().map(|usage| usage.cluster));
-        }
-        distinct(users)
-    }
-
-    /// A run fixes no other file of a surveyed cluster. So all of its brokers must get the change, or they would differ.
-    fn is_cured_by(&self, cluster: ClusterRef, need: &Need) -> bool {
-        let mut brokers = nodes(self.cx, cluster).filter(|node| node.is_broker());
-        self.has_need(cluster, need) && brokers.all(|node| self.reads(node, need.place.file))
-    }
-
-    fn reads(&self, node: &Node, file: FileId) -> bool {
-        self.same_files.get(&file).is_some_and(|same| files_of_node(node).any(|own| same.contains(&own)))
-    }
-
-    fn has_need(&self, cluster: ClusterRef, need: &Need) -> bool {
-        let mut places = self.same_places(need.place);
-        places.any(|place| self.needs.contains(cluster, &Need { place, action: need.action.clone() }))
-    }
-
-    fn describe_all(&self, clusters: &[ClusterRef], need: &Need, own_files: &[&str]) -> Vec<Spared> {
-        let mut all = Vec::new();
-        for &cluster in clusters {
-            let reader = nodes(self.cx, cluster).find(|node| self.reads(node, need.place.file));
-            let Some(node) = reader.or_else(|| nodes(self.cx, cluster).next()) else { continue };
-            let stage = Stage::of(self.cx.model, node).map(Stage::label);
-            let has_same_files = compose_files(self.cx, cluster) == own_files;
-            // An overlay keeps the names of the base's nodes, so these would not tell the clusters apart.
-            let overlay = last_overlay(self.cx, node).filter(|_| !has_same_files);
-            all.push(Spared {
-                node: node.name.clone(),
-                stage: stage.or(overlay).map(str::to_owned),
-                has_same_files: stage.is_some() && has_same_files,
-                needs_more: self.has_need(cluster, need),
-            });
-        }
-        all
-    }
-}
-
-/// Does the container have a variable of its own for each of the new `entries`? Those of an env file would lose against them.
-fn overrides_all(usage: &Usage<'_>, entries: &[(String, String)]) -> bool {
-    let Some(process) = usage.process else { return false };
-    let is_set = |name: &str| process.variable(name).is_some_and(|variable| !variable.from_file);
-    !entries.is_empty() && entries.iter().all(|(name, _)| is_set(name))
-}
-
-/// The same for all names of one file.
-fn identity<'n>(cx: &Context<'n>, name: &'n str) -> &'n str {
-    outside(cx.settings).identities.get(name).map_or(name, String::as_str)
-}
-
-fn nodes<'m>(cx: &Context<'m>, cluster: ClusterRef) -> impl Iterator<Item = &'m Node> {
-    cx.cluster_at(cluster).into_iter().flat_map(|cluster| cx.nodes(cluster))
-}
-
-fn last_overlay<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m str> {
-    let project = project_with_overlays(cx.model, node.process)?;
-    Some(cx.sources.name(*project.files.get(1..)?.last()?))
-}
-
-/// The identities of the compose files that start a cluster.
-fn compose_files<'m>(cx: &Context<'m>, cluster: ClusterRef) -> Vec<&'m str> {
-    let deployment = nodes(cx, cluster).next().and_then(|node| cx.model.deployment_of(node.process));
-    let files = deployment.into_iter().flat_map(|deployment| &deployment.files);
-    files.map(|file| identity(cx, cx.sources.name(*file))).collect()
-}
-
-fn repeated_clusters(run: &Context<'_>, survey: &Context<'_>) -> HashSet<ClusterRef> {
-    let known = HashSet::from_iter(run.model.nodes.iter().map(|node| NodeKey::new(run, node)));
-    let repeated = survey.model.nodes.iter().filter(|node| known.contains(&NodeKey::new(survey, node)));
-    repeated.filter_map(|node| survey.cluster_of(node)).collect()
-}
-
-/// What makes a node the same in two models: where it is defined, and what it is started with. Its name depends on the PATH.
-#[derive(PartialEq, Eq, Hash)]
-struct NodeKey<'m> {
-    offset: u32,
-    files: Vec<&'m str>,
-}
-
-impl<'m> NodeKey<'m> {
-    fn new(cx: &Context<'m>, node: &Node) -> NodeKey<'m> {
-        let mut files = vec![node.anchor.file];
-        if let Some(deployment) = cx.model.deployment_of(node.process) {
-            files.extend(deployment.files.iter().chain(&deployment.env_files));
-        }
-        let starts = node.process.and_then(|process| Stages::of(cx.model).starts.get(&process.deployment));
-        if let Some(start) = starts.and_then(|starts| starts.all.first()) {
-            files.extend(start.variables.iter().map(|(name, _)| name.file()));
-        }
-        let files = files.into_iter().map(|file| identity(cx, cx.sources.name(file))).collect();
-        NodeKey { offset: node.anchor.start, files }
+        self.run.readers(file).len() > 1 || surveyed.any(|cluster| !self.repeated.clusters.contains(&cluster))
     }
 }

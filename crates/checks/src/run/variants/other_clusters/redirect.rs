@@ -1,10 +1,9 @@
 //! Takes from a finding the fixes that would reach another cluster, and sends its advice to the cluster's own file.
 
-use super::needs::{
-    addressed_nodes, client_process, clusters_of_finding, need_of_edit, need_of_mark, needs_of_values,
-};
+use super::needs::{addressed_nodes, client_process, need_of_edit, need_of_mark, needs_of_values};
 use super::own_file::{OwnFiles, OwnLines, Variables};
-use super::reach::{Reach, Spared};
+use super::reach::{Owners, Reach};
+use super::spared::{Spared, is_only_suspected, who_else_uses};
 use crate::base::advice::new_lines::{Sample, written};
 use crate::base::diagnostic::Secrets;
 use crate::base::english::{sentence, these_lines};
@@ -17,18 +16,22 @@ use crate::base::wording::set_key::{Spelling, with_moved_port};
 pub(crate) fn spare_other_clusters<'m>(
     cx: &'m Context<'m>,
     reach: &Reach<'m>,
+    owners: &Owners<'m>,
     finding: &mut Finding,
 ) -> bool {
-    let redirect = Redirect { cx, reach, own: clusters_of_finding(cx, finding) };
-    if redirect.own.is_empty() {
+    if owners.clusters.is_empty() {
         return false;
     }
+    let redirect = Redirect { cx, reach, owners };
 
     let mut withheld = None;
-    for fix in std::mem::take(&mut finding.fixes) {
+    for mut fix in std::mem::take(&mut finding.fixes) {
         match redirect.first_shared(fix.edits.iter().map(|edit| need_of_edit(cx, edit))) {
             Some(shared) => _ = withheld.get_or_insert((fix, shared)),
-            None => finding.fixes.push(redirect.naming_unchecked(fix)),
+            None => {
+                reach.name_unchecked(owners, &mut fix);
+                finding.fixes.push(fix);
+            }
         }
     }
     if !finding.fixes.is_empty() {
@@ -51,19 +54,26 @@ pub(crate) fn spare_other_clusters<'m>(
 struct Redirect<'r, 'm> {
     cx: &'m Context<'m>,
     reach: &'r Reach<'m>,
-    own: Vec<ClusterRef>,
+    owners: &'r Owners<'m>,
 }
 
 /// A place that other clusters need as it is.
-struct Shared {
+struct Shared<'m> {
     file: FileId,
-    spared: Vec<Spared>,
+    spared: Vec<Spared<'m>>,
+}
+
+impl Shared<'_> {
+    /// The start of the sentence that follows the one about the other clusters.
+    fn leave_it(&self) -> &'static str {
+        if is_only_suspected(&self.spared) { "If one does, leave it as it is" } else { "Leave it as it is" }
+    }
 }
 
 impl<'m> Redirect<'_, 'm> {
-    fn first_shared(&self, needs: impl IntoIterator<Item = Need>) -> Option<Shared> {
+    fn first_shared(&self, needs: impl IntoIterator<Item = Need>) -> Option<Shared<'m>> {
         for need in needs {
-            let spared = self.reach.spared(&self.own, &need);
+            let spared = self.reach.spared(self.owners, &need);
             if !spared.is_empty() {
                 return Some(Shared { file: need.place.file, spared });
             }
@@ -71,22 +81,8 @@ impl<'m> Redirect<'_, 'm> {
         None
     }
 
-    /// A run only lists the changed values and the risks of its own clusters, so an unsafe fix names the others that it changes.
-    fn naming_unchecked(&self, mut fix: Fix) -> Fix {
-        if fix.safety != Safety::Unsafe {
-            return fix;
-        }
-        let needs = fix.edits.iter().map(|edit| need_of_edit(self.cx, edit));
-        let unchecked = Vec::from_iter(needs.flat_map(|need| self.reach.unchecked(&self.own, &need)));
-        if !unchecked.is_empty() {
-            fix.message +=
-                &format!(", also for {}, which this run does not check", join_names(&names(&unchecked)));
-        }
-        fix
-    }
-
-    fn own_files<'s>(&'s self, shared: &'s Shared) -> OwnFiles<'s, 'm> {
-        OwnFiles { cx: self.cx, reach: self.reach, clusters: &self.own, spared: &shared.spared }
+    fn own_files<'s>(&'s self, shared: &'s Shared<'m>) -> OwnFiles<'s, 'm> {
+        OwnFiles { cx: self.cx, reach: self.reach, owners: self.owners, spared: &shared.spared }
     }
 
     /// Rewords each piece of advice whose lines would replace a shared one. False if there is none.
@@ -110,7 +106,8 @@ impl<'m> Redirect<'_, 'm> {
             parts.push(sentence(&new.lead, &with_moved_port(self.cx, new, what)).into());
             parts.push(Advice::Lines(lines));
             // It comes after the lines, because a lead may go on from the sentence before it.
-            let warning = format!("{} Leave it as it is.", self.who_else(&shared, self.service_of(new.node)));
+            let warning =
+                format!("{} {}.", self.who_else(&shared, self.service_of(new.node)), shared.leave_it());
             if !warnings.contains(&warning) {
                 warnings.push(warning);
             }
@@ -126,7 +123,7 @@ impl<'m> Redirect<'_, 'm> {
         old.any(|setting| is_in(place, &setting.value))
     }
 
-    fn own_lines(&self, new: &NewValues, shared: &Shared) -> OwnLines {
+    fn own_lines(&self, new: &NewValues, shared: &Shared<'m>) -> OwnLines {
         let variables = self.variables_for_values(new);
         if let Some(lines) = variables.and_then(|variables| self.own_files(shared).lines_for(&variables)) {
             return lines;
@@ -161,32 +158,31 @@ impl<'m> Redirect<'_, 'm> {
     }
 
     /// What to add to advice that only says in words what to change.
-    fn instead_of_prose(&self, finding: &Finding, fix: Option<&Fix>, shared: &Shared) -> Advice {
+    fn instead_of_prose(&self, finding: &Finding, fix: Option<&Fix>, shared: &Shared<'m>) -> Advice {
         let services = self.services_to_change(finding);
         let who_else = self.who_else(shared, services.first().copied());
-        let own_files = self.own_files(shared);
+        let (own_files, leave_it) = (self.own_files(shared), shared.leave_it());
 
         let has_lines = finding.new_values().next().is_some();
         let variables = fix.filter(|_| !has_lines).and_then(|fix| self.variables_for_fix(&services, fix));
         if let Some(OwnLines { what, lines }) =
             variables.and_then(|variables| own_files.lines_for(&variables))
         {
-            return Advice::from(format!("{who_else} Leave it as it is, and {what}"))
-                .then(Advice::Lines(lines));
+            return Advice::from(format!("{who_else} {leave_it}, and {what}")).then(Advice::Lines(lines));
         }
 
         let own_file = services.first().filter(|service| self.can_override(**service, shared.file));
-        let how = match own_file.and_then(|service| own_files.file_for(*service)) {
-            Some(file) => format!("make the change in {file}"),
+        let how = match own_file.and_then(|service| own_files.place_for(*service, shared.file)) {
+            Some(place) => format!("make the change in {place}"),
             None => "make the change in a copy that only this cluster uses".to_owned(),
         };
-        format!("{who_else} Leave it as it is, and {how}.").into()
+        format!("{who_else} {leave_it}, and {how}.").into()
     }
 
     fn services_to_change(&self, finding: &Finding) -> Vec<ProcessRef> {
         let mut nodes = finding.culprits();
         if nodes.is_empty() {
-            nodes.extend(self.own.first().and_then(|at| self.cx.cluster_at(*at)?.nodes.first()));
+            nodes.extend(self.owners.clusters.first().and_then(|at| self.cx.cluster_at(*at)?.nodes.first()));
         }
         let of_nodes = nodes.into_iter().filter_map(|node| self.service_of(node));
         client_process(self.cx, finding).into_iter().chain(of_nodes).collect()
@@ -258,33 +254,11 @@ impl<'m> Redirect<'_, 'm> {
     }
 
     /// The sentence that names the other clusters. `service` is one of this cluster.
-    fn who_else(&self, shared: &Shared, service: Option<ProcessRef>) -> String {
-        let file = self.cx.sources.name(shared.file);
-        let names = names(&shared.spared);
-        let why = match shared.spared.iter().all(|other| other.needs_more) {
-            true => "where this change alone is not enough",
-            false => "where this change is not needed",
-        };
-        if names == [file] {
-            return format!("{file} also works alone, {why}.");
-        }
-
+    fn who_else(&self, shared: &Shared<'m>, service: Option<ProcessRef>) -> String {
         let last_file = self.cx.model.deployment_of(service).and_then(|project| project.files.last());
         let part = if last_file == Some(&shared.file) { "The marked part of " } else { "" };
-        format!("{part}{file} is also used for {}, {why}.", join_names(&names))
+        who_else_uses((part, self.cx.sources.name(shared.file)), &shared.spared, None)
     }
-}
-
-/// `prod` for a stage, and `the cluster of oak1` for any other.
-fn names(spared: &[Spared]) -> Vec<String> {
-    let mut names = distinct(spared.iter().filter_map(|other| other.stage.clone()));
-    let without_stage = spared.iter().filter(|other| other.stage.is_none());
-    match distinct(without_stage.map(|other| &other.node)).as_slice() {
-        [] => {}
-        [only] => names.push(format!("the cluster of {only}")),
-        several => names.push(format!("the clusters of {}", join_names(several))),
-    }
-    names
 }
 
 fn is_in(place: Span, value: &Text) -> bool {

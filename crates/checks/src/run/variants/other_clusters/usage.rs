@@ -62,7 +62,8 @@ impl<'m> Usages<'m> {
         self.processes.get(&cluster).into_iter().flatten().filter_map(|at| self.cx.model.process(*at))
     }
 
-    fn files(&self, at: ClusterRef, cluster: &'m Cluster) -> Vec<FileId> {
+    /// All files that a cluster reads.
+    pub(super) fn files(&self, at: ClusterRef, cluster: &'m Cluster) -> Vec<FileId> {
         let model = self.cx.model;
         let mut files = Vec::new();
         for node in self.cx.nodes(cluster) {

@@ -1,0 +1,50 @@
+//! Which variants use each file.
+
+use crate::base::diagnostic::trace;
+use crate::base::prelude::*;
+use model::{Variant, VariantKind};
+
+/// The variants that use each file.
+pub(crate) struct Users<'m>(HashMap<FileId, Vec<&'m Variant>>);
+
+impl<'m> Users<'m> {
+    pub(crate) fn new(model: &'m Model) -> Users<'m> {
+        let mut users: HashMap<FileId, Vec<&Variant>> = HashMap::default();
+        for variant in all_variants(model) {
+            for file in HashSet::from_iter(variant.inputs.iter().chain(&variant.outputs)) {
+                users.entry(*file).or_default().push(variant);
+            }
+        }
+        Users(users)
+    }
+
+    pub(crate) fn of_file(&self, file: FileId) -> &[&'m Variant] {
+        self.0.get(&file).map_or(&[], Vec::as_slice)
+    }
+
+    /// The variants that a finding is about. The hosts of one template may be in several inventories.
+    pub(crate) fn of_finding(&self, cx: &Context<'m>, finding: &Finding) -> Vec<&'m Variant> {
+        let place = finding.primary.span;
+        if finding.nodes.is_empty() && trace::is_rendered(place, cx.sources) {
+            return self.of_file(place.file).to_vec();
+        }
+        let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at));
+        let mut variants = Vec::from_iter(nodes.filter_map(|node| cx.model.variant_of(node)));
+        variants.dedup_by_key(|variant| variant.name.as_str());
+        variants
+    }
+
+    /// The files that no other variant has.
+    pub(crate) fn own_files(&self, variant: &Variant) -> impl Iterator<Item = FileId> {
+        variant.inputs.iter().copied().filter(|file| self.of_file(*file).len() == 1)
+    }
+}
+
+/// Its overlays, releases and inventories.
+pub(super) fn all_variants(model: &Model) -> impl Iterator<Item = &Variant> {
+    model.variants.made.values().chain(model.variants.inventories.values())
+}
+
+pub(crate) fn is_for_ansible(variant: &Variant) -> bool {
+    matches!(variant.kind, VariantKind::Inventory | VariantKind::CpAnsible)
+}
