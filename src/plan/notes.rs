@@ -11,12 +11,13 @@ use reading::hash::HashSet;
 use reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
-pub(super) fn on_order(nodes: &Nodes<'_>, order: &Order<'_>, steps: &[Step<'_>]) -> Vec<String> {
+pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>], has_down_nodes: bool) -> Vec<String> {
     let mut notes = Vec::new();
     if nodes.restarts.len() > 1 {
-        notes.push(match order {
-            Order::DownNodesFirst(_) => "Take the nodes that serve one at a time.",
-            _ => "Take one node at a time.",
+        notes.push(if has_down_nodes {
+            "Take the nodes that serve one at a time."
+        } else {
+            "Take one node at a time."
         });
     }
     if steps.first().is_some_and(|step| step.action == Action::Start) {

@@ -161,7 +161,11 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(verdict, &steps, &outages);
         rollout.notes.extend(self.nodes.handlers.note());
         if self.instructions().are_by_hand(&steps) {
-            rollout.notes.extend(notes::on_order(self.nodes, &self.order, &steps));
+            rollout.notes.extend(notes::on_order(
+                self.nodes,
+                &steps,
+                self.instructions().has_down_nodes(&steps),
+            ));
         }
         rollout.risks = notes::on_outages(self.nodes, &outages);
         rollout.risks.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));

@@ -58,7 +58,7 @@ fn without_replication(c: &mut Complaints) {
     }
     let plan = instructions("undo-localhost.yml", &before, &tuned(&project(3)));
     comes_before_waits(c, &plan, &format!("{START} b11 b12 b13`"));
-    c.has(&plan, &["If one of b11, b12 and b13 is among the Replicas"]);
+    c.has(&plan, &["If one of b11, b12 and b13 is alone in the Isr"]);
 }
 
 fn pods(c: &mut Complaints) {
@@ -139,6 +139,10 @@ fn broker_without_disk(c: &mut Complaints) {
     let stopped = cluster("erased-by-stop", &before, &with_other_volumes(before.clone(), &[1, 2]));
     c.has(&outline(&stopped), &["manual-steps: ."]);
     c.has(&stopped["diagnostics"].to_string(), &["KL974", "needs a stop of all nodes"]);
+
+    let refused = before.replace("PLAINTEXT://b13:9092", "PLAINTEXT://b13:port");
+    let repaired = cluster("never-deployed", &refused, &with_other_volumes(before.clone(), &[1, 2]));
+    c.has(&repaired["diagnostics"].to_string(), &["KL974"]);
 
     let rolled = cluster("kept-by-roll", &before, &with_other_volumes(before.clone(), &[1]));
     c.has(&outline(&rolled), &["rolling-restart: restart c1."]);

@@ -36,7 +36,7 @@ class PlanFollower:
             "Also run .* does not serve either": self.see_who_replicates,
             r"Update all that do not serve|If \S+ does not serve, update it": self.update_down_nodes,
             "If another node is not running": self.start_others,
-            "Wait until the nodes have started|After that,": lambda line: self.wait(line, named(line.split("`")[-1])),
+            "Wait until the nodes have started|After that,": lambda line: self.wait(line, self.not_serving),
             r"Take the next \w+ steps for each": self.take_turns,
             "Look into the new metadata": self.look_into_new_directories,
             "Back up each": self.run_for_each,
@@ -66,8 +66,11 @@ class PlanFollower:
         self.not_serving = [node for node in named(line.split("might not serve")[0]) if self.ids[node] not in serving]
 
     def see_who_replicates(self, line: str) -> None:
-        replicas = ",".join(re.findall(r"Replicas: ([\d,]+)", self.ask_brokers(line))).split(",")
-        self.not_serving += [node for node in named(line.split(" If ")[-1]) if self.ids[node] in replicas]
+        suspect = set()
+        for replicas, in_sync in re.findall(r"Replicas: ([\d,]+)\s+Isr: ([\d,]*)", self.ask_brokers(line)):
+            suspect |= set(replicas.split(",")) - set(in_sync.split(","))
+            suspect |= set() if "," in in_sync else {in_sync}
+        self.not_serving += [node for node in named(line.split(" If ")[-1]) if self.ids[node] in suspect]
 
     def update_down_nodes(self, line: str) -> None:
         self.seen.append(f"not serving: {' '.join(sorted(set(self.not_serving))) or 'none'}")

@@ -213,9 +213,8 @@ pub(crate) fn removal(cx: &Context<'_>, node: &Node, setting: &Setting) -> Optio
 }
 
 /// Publishes `target` of the container as `published`.
-pub(crate) fn port(cx: &Context<'_>, process: &Process, published: u16, target: u16) -> Option<Edit> {
-    let text = format!("{published}:{target}");
-    let Some(last) = process.instance.ports.last() else { return first_port(cx, process, &text) };
+pub(crate) fn port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Edit> {
+    let Some(last) = process.instance.ports.last() else { return first_port(cx, process, text) };
     let place = last.text.place();
     let file = cx.sources.file(place.file);
     if last.long.is_some() {

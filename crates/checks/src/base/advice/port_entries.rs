@@ -2,15 +2,33 @@
 
 use super::new_lines;
 use crate::base::prelude::*;
+use model::is_local;
 
 /// The `entry` if it leads to `target` in the container. Its address and its variables stay as they are written.
 pub(crate) fn leading_to(cx: &Context<'_>, entry: &Port, target: u16) -> Option<String> {
-    let old_target = format!(":{}", entry.target.start);
-    let written = new_lines::as_written(cx, &entry.text).filter(|_| entry.long.is_none());
-    if let Some(host_side) = written.as_deref().and_then(|text| text.strip_suffix(&old_target)) {
+    let written = written_before(cx, entry, &format!(":{}", entry.target.start));
+    if let Some(host_side) = written {
         return Some(format!("{host_side}:{target}"));
     }
     Some(on_same_address(entry, entry.published?.start, target))
+}
+
+/// The `entry` if it publishes `target` as `published` for other hosts, which do not reach a loopback address.
+pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &Port, published: u16, target: u16) -> String {
+    if is_local(entry) {
+        return format!("{published}:{target}");
+    }
+    let old_ports = entry.published.map(|old| format!(":{}:{}", old.start, entry.target.start));
+    match old_ports.and_then(|ports| written_before(cx, entry, &ports)) {
+        Some(address) => format!("{address}:{published}:{target}"),
+        None => on_same_address(entry, published, target),
+    }
+}
+
+/// What a short entry has before `end`, with its variables.
+fn written_before(cx: &Context<'_>, entry: &Port, end: &str) -> Option<String> {
+    let written = new_lines::as_written(cx, &entry.text).filter(|_| entry.long.is_none())?;
+    Some(written.trim_end_matches("/tcp").strip_suffix(end)?.to_owned())
 }
 
 /// An entry that publishes `target` as `published`, on the address of another `entry`.

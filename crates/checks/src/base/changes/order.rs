@@ -23,6 +23,8 @@ pub struct MovedLog<'m> {
     pub new: &'m Node,
     pub(crate) from: DataDir<'m>,
     pub(crate) to: DataDir<'m>,
+    /// The old directory is still one of the node's, so it must not be copied.
+    pub(crate) keeps_old_dir: bool,
 }
 
 /// The nodes that may not serve if the earlier files were deployed, by their refs in the later revision.

@@ -148,13 +148,13 @@ impl NewValues {
 }
 
 /// A port of a node that other hosts must reach.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PortToOpen {
     pub(crate) node: NodeRef,
     pub(crate) host_port: u16,
     pub(crate) container_port: u16,
-    /// The container's port is already published, but in a way that does not work.
-    pub(crate) replaces_mapping: bool,
+    /// The entry to write, if the container's port is already published in a way that does not work.
+    pub(crate) replacement: Option<String>,
 }
 
 /// A published port that must lead to another port of the container.

@@ -43,3 +43,14 @@ pub(crate) fn shown(bytes: u64) -> String {
         m => format!("{}.{} GiB", m / 1024, m % 1024 * 10 / 1024),
     }
 }
+
+/// The words after "set" that give a node this heap. The other options in the `old` value of KAFKA_HEAP_OPTS stay.
+pub(crate) fn new_heap(old: Option<&Text>, mebibytes: u64) -> String {
+    let is_size = |option: &str| option.starts_with("-Xms") || option.starts_with("-Xmx");
+    match old.is_none_or(|old| old.as_str().split_whitespace().all(is_size)) {
+        true => format!("KAFKA_HEAP_OPTS to \"-Xms{mebibytes}m -Xmx{mebibytes}m\""),
+        false => format!(
+            "the heap in KAFKA_HEAP_OPTS to \"-Xms{mebibytes}m -Xmx{mebibytes}m\", and keep its other options"
+        ),
+    }
+}

@@ -36,7 +36,7 @@ pub(super) struct Container<'m> {
     /// What `docker` finds it by.
     pub(super) argument: String,
     /// That is a command of Compose, which needs the options of the start.
-    needs_options: bool,
+    pub(super) needs_options: bool,
     /// What else it needs, as the end of a sentence.
     pub(super) reminder: String,
 }

@@ -6,9 +6,9 @@ use crate::base::prelude::*;
 use model::Platform;
 
 pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
-    let &PortToOpen { node, host_port, container_port, replaces_mapping } = port;
+    let &PortToOpen { node, host_port, container_port, ref replacement } = port;
     let Some(node) = cx.model.node(node) else { return Vec::new() };
-    let mapping = format!("{host_port}:{container_port}");
+    let mapping = replacement.clone().unwrap_or_else(|| format!("{host_port}:{container_port}"));
 
     // What starts the container decides, not the form: a play may write a compose file.
     let action = match cx.model.platform(node.process) {
@@ -21,7 +21,7 @@ pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
         Platform::Host => format!("Open port {host_port} of the host"),
     };
 
-    let sentence = if replaces_mapping {
+    let sentence = if replacement.is_some() {
         format!("{action}, in place of the current mapping of port {container_port}.")
     } else {
         format!("{action}.")

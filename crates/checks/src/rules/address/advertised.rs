@@ -434,7 +434,7 @@ impl<'m> Look<'_, 'm> {
                 finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)));
         }
         if entry.is_none() && published.is_none() {
-            finding = publish_fix::publish(self.cx, node, process, (port, own), finding);
+            finding = publish_fix::publish(self.cx, node, process, (port, own), to_machine, finding);
             if let Some(remark) = only_exposed::remark(process, own) {
                 publish = format!("{remark} {publish}");
             }

@@ -34,9 +34,12 @@ pub(super) fn judge<'m>(
         .help(
             "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",
         )
-        .advise(format!("If they need Kafka, publish \"{port}:{port}\"."));
+        .advise(format!(
+            "If they need Kafka, publish \"{}\".",
+            publish_fix::new_entry(process, (port, port), true)
+        ));
     // Baselines know the finding by the file of its listener.
     let fingerprint_file = Some(cx.sources.origin(outer.listener.entry.span()).file);
     let finding = Finding { fingerprint_file, ..finding };
-    Some(publish_fix::publish(cx, node, process, (port, port), finding))
+    Some(publish_fix::publish(cx, node, process, (port, port), true, finding))
 }

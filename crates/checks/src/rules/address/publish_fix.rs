@@ -27,10 +27,20 @@ pub(super) fn how_to_publish(
         );
     }
 
-    let similar = ports.iter().find(|entry| is_for_host && is_local(entry) && entry.target.covers(target));
-    let new =
-        similar.map_or_else(on_all_addresses, |entry| port_entries::on_same_address(entry, port, target));
+    let new = new_entry(process, (port, target), is_for_host);
     format!("Publish the port that is advertised: \"{new}\".")
+}
+
+/// A port for the host alone is on loopback if it was before, or if all others are.
+pub(super) fn new_entry(process: &Process, (port, target): (u16, u16), is_for_host: bool) -> String {
+    let ports = &process.instance.ports;
+    let are_all_local = ports.iter().all(is_local);
+    let similar =
+        ports.iter().find(|entry| is_local(entry) && (are_all_local || entry.target.covers(target)));
+    match similar.filter(|_| is_for_host) {
+        Some(entry) => port_entries::on_same_address(entry, port, target),
+        None => format!("{port}:{target}"),
+    }
 }
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
@@ -39,6 +49,7 @@ pub(super) fn publish(
     node: &Node,
     process: &Process,
     (port, target): (u16, u16),
+    is_for_host: bool,
     finding: Finding,
 ) -> Finding {
     let is_taken = node.process.is_none_or(|at| may_forward(cx.model, at.deployment, port));
@@ -46,7 +57,8 @@ pub(super) fn publish(
         return finding;
     }
 
-    let Some(edit) = new_lines::port(cx, process, port, target) else { return finding };
+    let entry = new_entry(process, (port, target), is_for_host);
+    let Some(edit) = new_lines::port(cx, process, &entry) else { return finding };
     let message = format!("publish port {port} of {node}");
     finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
 }

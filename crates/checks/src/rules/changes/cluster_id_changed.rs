@@ -1,6 +1,6 @@
 //! KL951: the id with which a node is formatted at its start is no longer the one on its disk.
 
-use super::cluster_ids::{DiskId, disk_id, format_id};
+use super::cluster_ids::{DiskId, disk_id, format_id, intended_id, place_of_intended_id};
 use super::own_disk::{self, pairs_with_disk, stored_ids};
 use super::repairs::Repairs;
 use super::together::{Found, once_per_value};
@@ -9,7 +9,7 @@ use crate::base::changes::view::Pair;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use knowledge::kafka::cluster_id::{self, ClusterId, IdSource};
 use model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -33,10 +33,15 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
     }
 
     let dir = own_disk::kept(cx, pair)?;
-    let given = format_id(new, cx.cluster)?;
-    let IdValue::Known(id) = &given.value else { return None };
-    let id = id.known()?.trim();
-    let old_id = disk_id(old, cx.old_cluster)?;
+    let given = format_id(new, cx.cluster);
+    // Kafka ignores `cluster.id` lines, so they only count if the change is meant to make them agree.
+    let read_id = if given.is_none() && cx.before.health.has_any(old.at, &[Code::KL130]) {
+        intended_id
+    } else {
+        disk_id
+    };
+    let Some(DiskId::Known { written: id, .. }) = read_id(new, cx.cluster) else { return None };
+    let old_id = read_id(old, cx.old_cluster)?;
     // A file with another node id is not from this disk.
     let on_disk = stored_ids(cx, pair)
         .filter(|ids| [old.id(), new.id()].contains(&Some(ids.node)))
@@ -45,12 +50,15 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
         return None;
     }
 
-    let finding = Finding::new(Code::KL951, given.span, message(pair, id, &old_id, &dir)).key("cluster.id");
+    let finding =
+        Finding::new(Code::KL951, place_of_intended_id(new, cx.cluster)?, message(pair, id, &old_id, &dir))
+            .key("cluster.id");
     let stored = match old_id {
         DiskId::Known { stored, .. } => Some(stored),
         DiskId::Random => None,
     };
-    let mut finding = with_outcome(finding, stored.is_some() && compares_at_each_start(new, given))
+    let certainly_stops = stored.is_some() && given.is_some_and(|given| compares_at_each_start(new, given));
+    let mut finding = with_outcome(finding, certainly_stops)
         .label(format!("was {}", stored.as_deref().unwrap_or("random")))
         .advise(advice(cx, pair, id, on_disk, stored.as_deref()));
     if cx.before.health.has_any(old.at, &[Code::KL130]) {

@@ -4,7 +4,7 @@
 //! on Java 17: with 128 MiB for the cleaner, it starts from 160 MiB on with the G1 collector, and from 220 MiB on with the serial one.
 
 use super::memory::limit_of;
-use crate::base::lookups::heap_size::{MEBIBYTE, heap_of, shown};
+use crate::base::lookups::heap_size::{MEBIBYTE, heap_of, new_heap, shown};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -27,8 +27,8 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     );
     let enough = (buffer * 3).div_ceil(100 * MEBIBYTE) * 100;
     Some(Finding::at(Code::KL625, set.slice(), message).label("too small").help(format!(
-        "Kafka stops with \"OutOfMemoryError: Java heap space\". Set KAFKA_HEAP_OPTS to \
-         \"-Xms{enough}m -Xmx{enough}m\"."
+        "Kafka stops with \"OutOfMemoryError: Java heap space\". Set {}.",
+        new_heap(Some(set), enough)
     )))
 }
 

@@ -1,6 +1,6 @@
 //! KL615: a Java heap that does not fit into the memory limit of its container.
 
-use crate::base::lookups::heap_size::{MEBIBYTE, heap, heap_of, shown};
+use crate::base::lookups::heap_size::{MEBIBYTE, heap, heap_of, new_heap, shown};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use knowledge::neighbour::{Parser, connect};
@@ -126,7 +126,7 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
             format!(", or lower -Xmx to {}m", half / MEBIBYTE)
         }
         half if half >= OVERHEAD => {
-            format!(", or set KAFKA_HEAP_OPTS to \"-Xms{0}m -Xmx{0}m\"", half / MEBIBYTE)
+            format!(", or set {}", new_heap(set, half / MEBIBYTE))
         }
         _ => String::new(),
     };

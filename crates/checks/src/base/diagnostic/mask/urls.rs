@@ -10,7 +10,22 @@ pub(super) fn private_parts(value: &str) -> Vec<Range<usize>> {
         parts.extend(own.filter(|part| !part.is_empty()).map(|part| start + part.start..start + part.end));
         start += word.len() + 1;
     }
+    parts.extend(logins_with_comma(value));
     parts
+}
+
+/// A comma usually separates two URLs, but one between `://` and `@` is part of a password.
+fn logins_with_comma(value: &str) -> Vec<Range<usize>> {
+    let (mut logins, mut start) = (Vec::new(), 0);
+    for (number, rest) in value.split("://").enumerate() {
+        let url = rest.split([' ', '\t', '\n']).next().unwrap_or(rest);
+        if let Some((login, _)) = url.rsplit_once('@').filter(|(login, _)| number > 0 && login.contains(','))
+        {
+            logins.push(start..start + login.len());
+        }
+        start += rest.len() + "://".len();
+    }
+    logins
 }
 
 /// `ann:tulip` in `amqp://ann:tulip@bus`. Oracle writes `ann/tulip@db`, and Go's drivers need no scheme.
@@ -46,6 +61,7 @@ mod tests {
             ("https://chat.example.org/hooks/tulip", &["hooks/tulip"]),
             ("http://a:8081,http://b:8081?key=4711", &["key=4711"]),
             ("jdbc:sqlserver://db;pin=tulip", &["pin=tulip"]),
+            ("mongodb://ann:tu,lip@a,b/shop", &["ann:tu,lip"]),
             ("http://registry:8081/", &[]),
             ("jdbc:postgresql://db:5432/shop", &[]),
             ("ssh://ops@box", &[]),

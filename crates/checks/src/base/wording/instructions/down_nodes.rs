@@ -6,6 +6,7 @@
 use super::Instructions;
 use crate::base::changes::order::{DownNodes, Order};
 use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::{
@@ -41,9 +42,10 @@ impl Instructions<'_> {
 
         let mut first = Vec::from_iter(self.about_compose(&update));
         first.extend(see_who_serves(cluster, down, &update));
+        first.extend(save_first(cluster, &update));
         first.push(format!("{} {}", introduce_update(&update), self.commands_for_all(&update)));
         first.extend(start_others);
-        DownNodeLines { first, before_restarts: wait_until_all_serve(cluster, &update), last: None }
+        DownNodeLines { first, before_restarts: wait_until_all_serve(cluster), last: None }
     }
 
     /// For pods; see "Forced rollback" on kubernetes.io/docs/concepts/workloads/controllers/statefulset.
@@ -73,7 +75,14 @@ impl Instructions<'_> {
             return DownNodeLines::default();
         }
         let before_restarts = before_restarts.into_iter().map(str::to_owned).collect();
-        DownNodeLines { first: see_who_serves(cluster, down, &update), before_restarts, last: None }
+        let mut first = see_who_serves(cluster, down, &update);
+        first.extend(save_first(cluster, &update));
+        DownNodeLines { first, before_restarts, last: None }
+    }
+
+    /// Whether one of the nodes that restart may not serve.
+    pub fn has_down_nodes(&self, steps: &[Step<'_>]) -> bool {
+        self.update_of_down_nodes(steps).is_some()
     }
 
     /// One step for all restarts of nodes that may not serve. `None` if there are none.
@@ -92,13 +101,13 @@ fn see_who_serves(cluster: Transition<'_>, down: &DownNodes, update: &Step<'_>) 
 
     let mut lines = vec![match has_lags(cluster) {
         true => format!(
-            "{lead} {} A node serves if it is listed with a Lag of 0. {WITHOUT_ANSWER}",
+            "{lead} {} A node serves if it is listed with a Lag of 0, which may take a few tries. {WITHOUT_ANSWER}",
             list_lags(&tools, "To check that,")
         ),
         false => format!("{lead} A node serves if its log shows that it has started, and it still runs."),
     }];
 
-    // A healthy broker is among the replicas of such partitions too, so this only counts for the suspects.
+    // A broker that the others cannot reach stays alone in the Isr of the partitions that it leads.
     let suspects = Vec::from_iter(update.latest().filter(|new| down.without_replication.contains(&new.at)));
     let who = match suspects.as_slice() {
         [] => return lines,
@@ -106,10 +115,23 @@ fn see_who_serves(cluster: Transition<'_>, down: &DownNodes, update: &Step<'_>) 
         several => format!("one of {}", join_nodes(several)),
     };
     lines.push(format!(
-        "{} If {who} is among the Replicas of a listed partition, it does not serve either.",
+        "{} If {who} is alone in the Isr of a listed partition, or is a replica that the Isr lacks, it does not serve \
+         either.",
         list_under_replicated(&tools, "Also")
     ));
     lines
+}
+
+/// A node that does not serve may still have the only copy of a partition.
+fn save_first(cluster: Transition<'_>, update: &Step<'_>) -> Option<String> {
+    let earlier = update.nodes.iter().filter_map(|node| node.before);
+    let erased = Vec::from_iter(earlier.filter(|old| is_erased_by_restart(&cluster.before.model, old)));
+    (!erased.is_empty()).then(|| {
+        format!(
+            "An update deletes the data of {}. If you need it, first save it as `kraftlint explain KL974` shows.",
+            join_nodes(&erased)
+        )
+    })
 }
 
 /// Those of a broker that should answer. Any other can only answer if it already runs with the later files.
@@ -133,14 +155,14 @@ fn introduce_update(update: &Step<'_>) -> String {
     }
 }
 
-fn wait_until_all_serve(cluster: Transition<'_>, update: &Step<'_>) -> Vec<String> {
+fn wait_until_all_serve(cluster: Transition<'_>) -> Vec<String> {
     let Some(tools) = tools_among(cluster.model, cluster.pairs().map(|pair| pair.new)) else {
         return Vec::new();
     };
     let mut lines = Vec::new();
     let mut lead = "Wait until the nodes have started, and";
     if has_lags(cluster) {
-        lines.push(wait_for_lag(&tools, lead, &join_nodes(update.latest())));
+        lines.push(wait_for_lag(&tools, lead, "each node that you have just updated"));
         lead = "After that,";
     }
     if cluster.later().any(Node::serves_clients) {

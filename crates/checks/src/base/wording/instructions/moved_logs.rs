@@ -14,7 +14,8 @@ use crate::base::wording::command::argument;
 use crate::base::wording::on_disk::{Container, MOST_COMMANDS, path_as_word};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{ComposeCall, option_words};
-use model::storage::disks::{DataDir, dir_at};
+use model::EndpointKind;
+use model::storage::disks::{DataDir, dir_at, has_guessed_name};
 
 const LOG: &str = "__cluster_metadata-0";
 const AS_ROOT: &str = " on the host, as root";
@@ -24,7 +25,10 @@ const BACKUPS: &str = "$HOME/kafka-backup";
 enum Way<'m> {
     Host,
     /// The container that has run with the earlier files.
-    OldContainer(Container<'m>),
+    OldContainer {
+        container: Container<'m>,
+        end: String,
+    },
     /// A temporary container of the later service.
     NewContainer {
         call: ComposeCall,
@@ -40,24 +44,38 @@ impl<'i> Instructions<'i> {
     /// Stopping the voters and starting them on empty disks leaves no topic, so this comes before any stop.
     pub(super) fn look_at_new_logs(&self) -> Option<String> {
         let Order::AllAtOnce(moved) = self.order else { return None };
-        let how = commands_for(moved, |log| self.list_new(log)).unwrap_or_else(|| {
-            let dirs = distinct(moved.iter().map(|log| log.to.to_string()));
-            format!("List meta.properties and {LOG} in {}.{}", join_names(&dirs), how_to_reach(moved))
-        });
+        let how = commands_for(moved, |log| self.list_new(log)).unwrap_or_else(|| self.list_in_words(moved));
         let (directories, each, one) =
             if moved.len() == 1 { ("directory", "it", "it") } else { ("directories", "each", "one") };
+        Some(format!(
+            "Look into the new metadata {directories}. {how} Go on if {each} has the cluster's data: a \
+             meta.properties, and a .log file that is not empty. If {one} is empty or missing, stop nothing: {}",
+            self.if_empty(moved)
+        ))
+    }
 
+    fn list_in_words(&self, moved: &[MovedLog<'_>]) -> String {
+        let dirs = join_names(&distinct(moved.iter().map(|log| log.to.to_string())));
+        let is_guess = moved.iter().any(|log| has_guessed_name(&self.after.model, log.new, &log.to));
+        let guess = if is_guess { " (the project's name is a guess)" } else { "" };
+        format!("List meta.properties and {LOG} in {dirs}{guess}.{}", how_to_reach(moved))
+    }
+
+    fn if_empty(&self, moved: &[MovedLog<'_>]) -> String {
+        if moved.iter().all(|log| log.keeps_old_dir) {
+            return "Kafka would find the log in the old directory, and not start. See `kraftlint explain KL953`."
+                .to_owned();
+        }
         let save = match moved.iter().any(|log| is_erased_by_restart(&self.before.model, log.old)) {
             true => {
                 "first save the data: `kraftlint explain KL974` says whether you can copy it as KL952 shows"
             }
             false => "first copy the data as `kraftlint explain KL952` shows",
         };
-        Some(format!(
-            "Look into the new metadata {directories}. {how} Go on if {each} has the cluster's data: a \
-             meta.properties, and a .log file that is not empty. If {one} is empty or missing, stop nothing: a \
-             quorum that starts empty has no topics. If you need them, {save}."
-        ))
+        format!(
+            "a quorum that starts empty has no topics. If you need them, {save}. Only if you need none, go on without \
+             the backups."
+        )
     }
 
     /// A start may cut a metadata log short.
@@ -89,7 +107,9 @@ impl<'i> Instructions<'i> {
         let arguments = format!("-l {dir}/meta.properties {dir}/{LOG}");
         Some(match self.way_to_new(log)? {
             Way::Host => (format!("ls {arguments}"), AS_ROOT.to_owned()),
-            Way::OldContainer(old) => (old.run_beside("", &format!("ls {arguments}")), old.reminder),
+            Way::OldContainer { container, end } => {
+                (container.run_beside("", &format!("ls {arguments}")), end)
+            }
             Way::NewContainer { call, service, place } => (
                 format!("{} run --rm --no-deps --entrypoint ls {service} {arguments}", call.command),
                 with_new_files(&call, &place),
@@ -101,10 +121,15 @@ impl<'i> Instructions<'i> {
         if log.old.member.is_some() || !log.old.run_volumes.is_empty() {
             return None;
         }
-        match self.before.model.process_of(log.old) {
-            Some(process) => Some(Way::OldContainer(Container::of_node(self.before, log.old, process)?)),
-            None => Some(Way::Host),
-        }
+        let model = &self.before.model;
+        let Some(process) = model.process_of(log.old) else { return Some(Way::Host) };
+        let container = Container::of_node(self.before, log.old, process)?;
+        let place = if container.needs_options {
+            place_for_compose(model, log.old)
+        } else {
+            " on its host".to_owned()
+        };
+        Some(Way::OldContainer { end: format!("{place}{}", container.reminder), container })
     }
 
     fn way_to_new(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
@@ -114,8 +139,9 @@ impl<'i> Instructions<'i> {
         }
 
         let (model, sources) = (&self.after.model, &self.after.report.sources);
-        let service = model.process_of(log.new)?.name.known().filter(|name| argument(name, "") == *name)?;
-        if !uses_compose(model, log.new) {
+        let process = model.process_of(log.new)?;
+        let service = process.name.known().filter(|name| argument(name, "") == *name)?;
+        if !uses_compose(model, log.new) || has_fixed_address(process) {
             return None;
         }
         let starts = NodeStarts::new(model, sources, &[log.new]);
@@ -124,14 +150,19 @@ impl<'i> Instructions<'i> {
     }
 }
 
+/// A second container cannot start while the old one has that address.
+fn has_fixed_address(process: &Process) -> bool {
+    process.instance.endpoints.iter().any(|endpoint| endpoint.kind == EndpointKind::Address)
+}
+
 /// `age` tells the two backups of a container apart.
 fn copy_log(way: &Way<'_>, dir: &DataDir<'_>, age: &str) -> Option<Run> {
     let dir = path_as_word(dir.path)?;
     Some(match way {
         Way::Host => (format!("cp -a {dir}/{LOG} {dir}.metadata-backup"), AS_ROOT.to_owned()),
-        Way::OldContainer(Container { name, argument, reminder, .. }) => (
+        Way::OldContainer { container: Container { name, argument, .. }, end } => (
             format!("mkdir -p \"{BACKUPS}\" && docker cp {argument}:{dir}/{LOG} \"{BACKUPS}/{name}.{age}\""),
-            reminder.clone(),
+            end.clone(),
         ),
         Way::NewContainer { call, service, place } => (
             format!(

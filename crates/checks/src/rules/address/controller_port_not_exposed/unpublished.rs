@@ -1,5 +1,6 @@
 //! A controller in a container whose port is not published where the nodes look for it.
 
+use crate::base::advice::port_entries::for_other_hosts;
 use crate::base::finding::advice::PortToOpen;
 use crate::base::lookups::projects::in_one_project;
 use crate::base::lookups::voter_lists::is_on_loopback;
@@ -51,13 +52,12 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             .iter()
             .find(|entry| entry.protocol == "tcp" && entry.target.covers(container_port)),
     };
-    let mut finding = match mapping {
-        Some(entry) if entry.long.is_some() || entry.target.count() > 1 => {
+    let replacement = mapping.map(|entry| for_other_hosts(cx, entry, host_port, container_port));
+    let mut finding = match mapping.zip(replacement.as_ref()) {
+        Some((entry, _)) if entry.long.is_some() || entry.target.count() > 1 => {
             controller.wrongly_published(entry)
         }
-        Some(entry) => controller
-            .wrongly_published(entry)
-            .replacing(entry.text.slice(), format!("{host_port}:{container_port}")),
+        Some((entry, new)) => controller.wrongly_published(entry).replacing(entry.text.slice(), new),
         None => controller.not_published(cx),
     };
 
@@ -77,7 +77,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     {
         finding = finding.advise(remark);
     }
-    let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
+    let port = PortToOpen { node: node.at, host_port, container_port, replacement };
     finding = finding.advise(Advice::OpenPort(port));
 
     // A name server may have the address of the container for a name.
@@ -131,7 +131,7 @@ impl Controller<'_> {
             }
             None => Finding::new(Code::KL240, process.name.span(), message).label("publishes no ports"),
         };
-        publish(cx, node, process, (host_port, container_port), finding)
+        publish(cx, node, process, (host_port, container_port), false, finding)
     }
 
     fn wrongly_published(&self, entry: &Port) -> Finding {

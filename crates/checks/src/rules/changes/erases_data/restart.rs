@@ -18,6 +18,10 @@ pub fn has_data_at_stake(revision: &Revision) -> bool {
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut erased = erased_by_restart(cx);
+    let moves_quorum = cx.transition().moves_quorum();
+    if moves_quorum {
+        erased.extend(cx.pairs().filter(|pair| may_run_without_disk(cx, *pair)));
+    }
     if erased.is_empty() {
         return;
     }
@@ -25,7 +29,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let must_restart = |new: &Node| cx.settings.restarts.contains(&new.name);
     let is_restarted = |pair: &Pair<'_>| must_restart(pair.new) || leaves_data(cx, *pair);
     let is_full_stop = !cx.transition().rolling(must_restart).refusals.is_empty()
-        || cx.transition().moves_quorum() && !erased.iter().all(is_restarted);
+        || moves_quorum && !erased.iter().all(is_restarted);
     erased.retain(|pair| is_full_stop || is_restarted(pair));
     erased.order_by_key(|pair| !pair.old.is_controller());
     out.extend(finding(cx, &erased, is_full_stop));
@@ -43,6 +47,13 @@ pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<Pair<'m>> {
 
     let running = cx.pairs().filter(|pair| !health.fails(&pair.old.name));
     running.filter(|pair| is_erased_by_restart(before, pair.old) || leaves_data(cx, *pair)).collect()
+}
+
+/// A node that fails with the earlier files still has data if those were never deployed.
+fn may_run_without_disk(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+    cx.before.health.fails(&old.name)
+        && is_erased_by_restart(&cx.before.model, old)
+        && is_erased_by_restart(cx.model, new)
 }
 
 fn has_volume(model: &Model, health: &Health, node: &Node) -> bool {

@@ -44,7 +44,11 @@ impl<'m> Transition<'m> {
         let from = metadata_dir(&self.before.model, old)?;
         let to = metadata_dir(self.model, new)?;
         let has_disk = from.may_last() || to.may_last();
-        (has_disk && from.is_same(&to) == Some(false)).then_some(MovedLog { old, new, from, to })
+        if !has_disk || from.is_same(&to) != Some(false) {
+            return None;
+        }
+        let keeps_old_dir = self.model.data_dirs(new).iter().any(|dir| from.is_same(dir) == Some(true));
+        Some(MovedLog { old, new, from, to, keeps_old_dir })
     }
 
     /// With half of the voters on other logs, the rest cannot outvote them.
