@@ -49,9 +49,18 @@ impl Candidate {
 
         let text = String::from_utf8_lossy(&bytes).replace('\\', "/");
         let words = text.split(|sign| sign != '/' && !is_in_word(sign));
-        let parts = words.filter(|word| word.contains(['/', '.'])).flat_map(|word| word.split('/'));
+        let paths =
+            words.filter(|word| word.contains(['/', '.'])).chain(text.lines().filter_map(deployed_folder));
+        let parts = paths.flat_map(|word| word.split('/'));
         Candidate { name, parts: parts.filter(|part| !part.is_empty()).map(str::to_owned).collect() }
     }
+}
+
+/// `kafka` in `path: kafka`. Argo CD and Flux name a chart or an overlay like that, even without a slash.
+fn deployed_folder(line: &str) -> Option<&str> {
+    let (key, value) = line.split_once(':')?;
+    matches!(key.trim_start_matches([' ', '-']), "path" | "chart")
+        .then(|| value.trim().trim_matches(['"', '\'']))
 }
 
 /// For each folder, the entries that lead to a target.

@@ -17,6 +17,8 @@ pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("advice::survey::a cluster shares no line with itself", started_from_above),
         trial("advice::survey::two stages from above are other clusters", stages_from_above),
+        trial("advice::survey::other values from above make another cluster", other_values_from_above),
+        trial("advice::survey::a typo of both clusters is corrected in place", typo_of_both),
         trial("advice::survey::a search that is cut short proves nothing", cut_short),
         trial("advice::survey::an env file that nothing names is not opened", unnamed_env_file),
         trial("advice::survey::the service gets what its anchor cannot", shared_anchor),
@@ -87,6 +89,38 @@ fn stages_from_above(c: &mut Complaints) {
     let found = json(folder.path(), &["--select", "KL310", "bus"]);
     c.has(&found, &["KL310", "is also used for"]);
     c.lacks(&found, &[&fix_in("bus/compose.yml")]);
+}
+
+/// The same lines give dev one cluster id and prod another, and the third node has that of prod written out.
+fn other_values_from_above(c: &mut Complaints) {
+    let (of_dev, of_prod) = ("b3RoZXItY2x1c3Rlci1pZA", "dGhyZWUtb2Frcy1pbi1vbg");
+    let base = project("elm", 3, "").replacen(of_prod, &format!("${{ID:-{of_dev}}}"), 2);
+    let script = "docker compose -f bus/compose.yml --env-file prod.env up -d\n";
+    let variables = format!("ID={of_prod}\n");
+    let folder = work_tree(&[("bus/compose.yml", &base), ("prod.env", &variables), ("start.sh", script)]);
+    let found = json(folder.path(), &["--select", "KL130", "bus"]);
+    c.has(&found, &["KL130", "is also used for"]);
+    c.lacks(&found, &[&fix_in("bus/compose.yml")]);
+}
+
+/// The finding of one node has a fix, and that of three nodes only advice.
+fn typo_of_both(c: &mut Complaints) {
+    let listeners = "      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093\n";
+    let names = "      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER\n";
+    let folder = dev_and_prod();
+    for file in ["dev/compose.yml", "prod/compose.yml"] {
+        let text = fs::read_to_string(folder.path().join(file)).unwrap();
+        run::write(folder.path(), file, text.replace(listeners, "").replace(names, ""));
+    }
+    let shared =
+        "KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLER://:9093\nKAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER\n";
+    run::write(folder.path(), "kafka.env", shared);
+
+    for path in [".", "dev"] {
+        let found = json(folder.path(), &["--select", "KL211", path]);
+        c.has(&found, &["KL211"]);
+        c.lacks(&found, &["is not needed"]);
+    }
 }
 
 fn dev_and_prod() -> TempDir {

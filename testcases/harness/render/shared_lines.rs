@@ -128,6 +128,15 @@ pub(super) fn unchecked_overlay(c: &mut Complaints) {
     spares_unchecked(c, || strimzi("unchecked-overlay"), &["dev", "--exclude prod"], "is also used for prod");
 }
 
+pub(super) fn base_as_path(c: &mut Complaints) {
+    let folder = strimzi("base-as-path");
+    fs::create_dir(folder.join(".git")).unwrap();
+    edit(&folder, "base/kafka.yaml", "name: plain", "name: plain-text");
+    let printed = output(&folder, &["--format", "json", "base"]);
+    c.has(&printed, &["plain-text"]);
+    c.lacks(&printed, &["also used for"]);
+}
+
 pub(super) fn both_overlays(c: &mut Complaints) {
     let folder = strimzi("shared-fault");
     run::write(&folder, "dev/kustomization.yaml", "resources: [../base]\n");
@@ -243,6 +252,13 @@ pub(super) fn default_of_role(c: &mut Complaints) {
 pub(super) fn unchecked_inventory(c: &mut Complaints) {
     let ways = ["--exclude inventories/production", "site.yml roles inventories/staging"];
     spares_unchecked(c, || copies_in_role("unchecked-inventory"), &ways, "also used for production");
+}
+
+pub(super) fn override_of_other_group(c: &mut Complaints) {
+    let folder = copies_in_role("other-group");
+    append(&folder, "inventories/production/hosts.ini", "\n[web]\nwww\n");
+    run::write(&folder, "inventories/production/group_vars/web.yml", "copies: 2\n");
+    fix_cures(c, &folder, &["also used for production"]);
 }
 
 pub(super) fn template_of_role(c: &mut Complaints) {

@@ -98,7 +98,9 @@ fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Fi
     let is_followed = |finding: &&Finding| match finding.severity {
         // The settings may make a warning of a hint.
         Severity::Info if cx.settings_for(finding).severity.is_empty() => {
-            surveyor.counts_hints() && !finding.fixes.is_empty()
+            // A variant gets its fix later, from the advice.
+            let may_get_fix = finding.code.meta().fix.is_some() && finding.new_values().next().is_some();
+            surveyor.counts_hints() && (may_get_fix || !finding.fixes.is_empty())
         }
         _ => asks_for_edit(finding),
     };

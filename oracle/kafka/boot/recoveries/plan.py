@@ -117,7 +117,9 @@ class PlanFollower:
 
     def look_into_new_directories(self, line: str) -> None:
         def have_data() -> bool:
-            return all(re.search(r" [1-9]\d* \S+ +\S+ +\S+ \d+\.log$", ls, re.MULTILINE) for ls in self.run_for_each(line))
+            return all(
+                re.search(r" [1-9]\d* \S+ +\S+ +\S+ \d+\.log$", ls, re.MULTILINE) for ls in self.run_for_each(line)
+            )
 
         if have_data():
             self.seen.append("the new directories have data")

@@ -35,7 +35,10 @@ def undone(name: str, right: Project, wrong: Project, boots: int = 1) -> Repair:
 def of_disks(right: Project) -> list[Repair]:
     renamed = right.with_volumes("kafka-data-1", "kafka-data-2", "kafka-data-3")
     in_container = right.with_variables(KAFKA_LOG_DIRS=None)
-    with_log_dir, misspelt = in_container.with_variables(KAFKA_LOG_DIR=DATA), in_container.with_variables(KAFKA_LOGS_DIR=DATA)
+    with_log_dir, misspelt = (
+        in_container.with_variables(KAFKA_LOG_DIR=DATA),
+        in_container.with_variables(KAFKA_LOGS_DIR=DATA),
+    )
     return [
         undone("volumes put back", right, renamed, BOOTS_OF_A_RACE),
         undone("misspelt log.dir", with_log_dir, misspelt, BOOTS_OF_A_RACE),

@@ -72,7 +72,7 @@ class Containers(Broken):
             is_closed = self.project.is_spread and int(port) not in service.published
             listeners.append(f"{name}://{'localhost' if is_closed else node}:{port}")
         own = {"listeners": ",".join(listeners), "log.dirs": self.outside(node, service, service.log_dir())}
-        return properties(dict(service.settings()) | own)
+        return properties({**service.settings(), **own})
 
     def outside(self, node: str, service: Service, word: str) -> str:
         """Where a path of the container is on this machine. Other words stay as they are."""
@@ -118,5 +118,7 @@ class Containers(Broken):
         copy = quoted((RULES / "KL952-data-directory-changed.md").read_text(), "cp -a")
         self.halt(self.nodes)
         for node in self.nodes:
-            old, new = (self.outside(node, one, one.log_dir()) for one in (self.containers[node], self.project.services[node]))
+            old, new = (
+                self.outside(node, one, one.log_dir()) for one in (self.containers[node], self.project.services[node])
+            )
             self.command(node, copy.replace("OLD", old).replace("NEW", new))

@@ -47,7 +47,9 @@ class Project:
 
     def with_volumes(self, *volumes: str) -> Project:
         pairs = zip(self.services.items(), volumes, strict=True)
-        return dataclasses.replace(self, services={host: dataclasses.replace(one, volume=new) for (host, one), new in pairs})
+        return dataclasses.replace(
+            self, services={host: dataclasses.replace(one, volume=new) for (host, one), new in pairs}
+        )
 
     def on_three_hosts(self, *published: int) -> Project:
         services = {host: dataclasses.replace(one, published=published) for host, one in self.services.items()}

@@ -1,6 +1,7 @@
 //! What a finding wants to change in the files that a variant makes.
 
 use crate::base::advice::new_lines::{Sample, written};
+use crate::base::advice::protocols;
 use crate::base::diagnostic::Secrets;
 use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
@@ -85,7 +86,8 @@ fn of_fix(cx: &Context<'_>, fix: &Fix) -> Option<Vec<Change>> {
 fn of_advice(cx: &Context<'_>, new: &NewValues) -> Option<Vec<Change>> {
     let node = cx.model.node(new.node)?;
     let is_for_one_node = new.values.iter().any(|(key, _)| OF_ONE_NODE.contains(&key.as_str()));
-    if new.moved_port.is_some() || new.has_blank || is_for_one_node {
+    let has_blank = new.has_blank || new.values.iter().any(|(_, value)| value.contains(protocols::UNKNOWN));
+    if new.moved_port.is_some() || has_blank || is_for_one_node {
         return None;
     }
 

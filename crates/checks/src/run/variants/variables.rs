@@ -2,7 +2,7 @@
 
 use super::change::{Change, NewSetting, Paste, Rewrite};
 use super::other_clusters::spared::Spared;
-use super::other_clusters::users::is_for_ansible;
+use super::other_clusters::users::{is_for_all_hosts, is_for_ansible};
 use super::sharing::Sharing;
 use crate::base::advice::yaml_lines::{Entry, Scalar, YamlFile, nested, quoted, scalar};
 use crate::base::english::{capitalized, join_all, these_lines};
@@ -306,17 +306,14 @@ fn file_for_variables(cx: &Context<'_>, sharing: &Sharing<'_, '_>, variant: &Var
         return None;
     }
 
-    let hosts = cx.model.nodes.iter().filter_map(|node| node.host.as_ref());
-    let hosts = Vec::from_iter(hosts.filter(|host| host.inventory == variant.name));
     let group_vars = path::child(path::parent(own), "group_vars/");
-    for file in sharing.users.own_files(variant).map(|file| cx.sources.name(file)) {
-        let Some(group) = file.strip_prefix(&group_vars).and_then(|rest| rest.split(['/', '.']).next())
-        else {
-            continue;
-        };
-        let has_all = group == "all" || hosts.iter().all(|host| host.groups.iter().any(|own| own == group));
-        if has_all && !file.contains("vault") {
-            return Some(file.to_owned());
+    for file in sharing.users.own_files(variant) {
+        let name = cx.sources.name(file);
+        let fits =
+            name.starts_with(&group_vars) && !name.contains("vault") && is_for_all_hosts(cx, variant, file);
+        // Another inventory may have a link to it.
+        if fits && sharing.spared(Span::new(file, 0..0)).is_empty() {
+            return Some(name.to_owned());
         }
     }
     Some(group_vars + "all.yml")

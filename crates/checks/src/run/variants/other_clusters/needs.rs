@@ -28,17 +28,26 @@ pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> Needs {
     all
 }
 
-/// What the finding corrects, as other clusters would have it.
+/// What the finding corrects, as other clusters would have it. Theirs may have the same advice, but no fix.
 pub(super) fn slip_of_finding(cx: &Context<'_>, finding: &Finding) -> Slip {
-    let place = cx.sources.origin(need_of_mark(finding).place);
-    Slip { code: finding.code, place, new_values: new_values(finding) }
+    let mut new_values = Vec::from_iter(advised_values(finding).cloned());
+    if new_values.is_empty() {
+        new_values.extend(fixed_values(finding).cloned());
+    }
+    Slip { code: finding.code, place: cx.sources.origin(need_of_mark(finding).place), new_values }
 }
 
 /// The values that its advice and its fixes write.
 pub(crate) fn new_values(finding: &Finding) -> Vec<String> {
-    let advised = finding.new_values().flat_map(|new| &new.values).map(|(_, value)| value);
-    let fixed = finding.fixes.iter().filter_map(|fix| fix.edits.first()).map(|edit| &edit.replacement);
-    advised.chain(fixed).cloned().collect()
+    advised_values(finding).chain(fixed_values(finding)).cloned().collect()
+}
+
+fn advised_values(finding: &Finding) -> impl Iterator<Item = &String> {
+    finding.new_values().flat_map(|new| &new.values).map(|(_, value)| value)
+}
+
+fn fixed_values(finding: &Finding) -> impl Iterator<Item = &String> {
+    finding.fixes.iter().filter_map(|fix| fix.edits.first()).map(|edit| &edit.replacement)
 }
 
 /// The clusters with nodes that a finding is about. A fault may split one in two.

@@ -146,13 +146,18 @@ impl<'m> Reach<'m> {
         if is_known && !reached.iter().any(|cluster| own.contains(cluster)) {
             return Vec::new();
         }
-        reached.retain(|cluster| !own.contains(cluster) && !self.run.has_need(*cluster, need));
+        reached
+            .retain(|cluster| !own.contains(cluster) && !self.run.needs_it_too(*cluster, need, &owners.slip));
+        reached.retain(|cluster| self.run.reads_as_written(*cluster, need.place.file));
 
         let own_files = self.compose_files_of_first(own);
         let mut spared = self.run.describe_all(&reached, need, &own_files);
         if let Some(survey) = &self.survey {
             let mut reached = if is_known { survey.users(need) } else { survey.readers(need.place.file) };
-            reached.retain(|at| !self.repeated.clusters.contains(at) && !survey.is_cured_by(*at, need));
+            reached.retain(|at| {
+                !self.repeated.clusters.contains(at) && !survey.is_cured_by(*at, need, &owners.slip)
+            });
+            reached.retain(|cluster| survey.reads_as_written(*cluster, need.place.file));
             spared.extend(survey.describe_all(&reached, need, &own_files));
         }
         spared
@@ -201,7 +206,9 @@ impl<'m> Reach<'m> {
         if let Some(keys) =
             (!is_overlay && !reached.is_empty()).then(|| self.keys_of_value(need.place)).flatten()
         {
-            reached.retain(|variant| !view.overrides(variant, &keys));
+            let of_owners = owners.variants.iter().flat_map(|own| &own.inputs).copied();
+            let shared = Vec::from_iter(of_owners.chain([need.place.file]));
+            reached.retain(|variant| !view.overrides(variant, &keys, &shared));
         }
         reached
     }
@@ -215,10 +222,10 @@ impl<'m> Reach<'m> {
     ) -> HashSet<&'k str> {
         let mut variants = Vec::new();
         if owners.variants.is_empty() {
-            // Their clusters read the file as it is, so it is known which of its lines they use.
-            variants.extend(
-                view.readers(need.place.file).into_iter().filter_map(|at| view.variant_of_cluster(at)),
-            );
+            // It is known which lines of the file these clusters use.
+            let mut readers = view.readers(need.place.file);
+            readers.retain(|cluster| view.reads_as_written(*cluster, need.place.file));
+            variants.extend(readers.into_iter().filter_map(|cluster| view.variant_of_cluster(cluster)));
         }
         match owners.variants.as_slice() {
             _ if !self.is_run(view) => {}

@@ -5,6 +5,7 @@ use super::view::nodes;
 use crate::base::prelude::*;
 use crate::base::settings::picks_one_start;
 use crate::base::survey::Outside;
+use knowledge::kafka::cluster_id::IdValue;
 use model::stage::Stages;
 
 /// What a survey has in common with its run.
@@ -31,6 +32,9 @@ struct NodeKey<'m> {
 
 /// The file and the offset of each node of a cluster and of each of their settings.
 type Lines<'m> = Vec<(&'m str, u32)>;
+
+/// By the file and the offset of the node, and the key.
+type Values<'m> = HashMap<((&'m str, u32), &'m str), &'m str>;
 
 impl<'m> Repeated<'m> {
     pub(super) fn find(run: &Context<'m>, survey: &Context<'m>, outside: &'m Outside) -> Repeated<'m> {
@@ -59,12 +63,17 @@ fn started_from_above<'m>(run: Side<'_, 'm>, survey: Side<'_, 'm>) -> Vec<Cluste
     let mut repeated = Vec::new();
     for (lines, clusters) in &own {
         if let ([own], Some([only])) = (clusters.as_slice(), surveyed.get(lines).map(Vec::as_slice))
-            && run.voters(*own).zip(survey.voters(*only)).is_none_or(|(one, other)| one == other)
+            && do_not_differ(&run.known_values(*own), &survey.known_values(*only))
         {
             repeated.push(*only);
         }
     }
     repeated
+}
+
+/// Other variables can make another cluster from the same lines.
+fn do_not_differ(one: &Values<'_>, other: &Values<'_>) -> bool {
+    one.iter().all(|(key, value)| other.get(key).is_none_or(|same| same == value))
 }
 
 impl<'m> Side<'_, 'm> {
@@ -105,8 +114,24 @@ impl<'m> Side<'_, 'm> {
         distinct(places.into_iter().map(|place| (self.identity(place.file), place.start)))
     }
 
-    /// Variables can make a cluster of another size from the same lines.
-    fn voters(self, cluster: ClusterRef) -> Option<Vec<i32>> {
-        nodes(self.cx, cluster).find_map(Node::voter_ids)
+    fn known_values(self, cluster: ClusterRef) -> Values<'m> {
+        let mut values = Values::default();
+        for node in nodes(self.cx, cluster) {
+            let anchor = (self.identity(node.anchor.file), node.anchor.start);
+            let written = node.settings.iter().filter(|setting| setting.origin != Origin::Image);
+            for (key, value) in
+                written.map(|setting| (setting.key(), &setting.value)).chain(cluster_ids(node))
+            {
+                values.extend(value.known().map(|value| ((anchor, key), value)));
+            }
+        }
+        values
     }
+}
+
+fn cluster_ids(node: &Node) -> impl Iterator<Item = (&str, &Text)> {
+    node.cluster_ids.iter().filter_map(|id| match &id.value {
+        IdValue::Known(text) => Some(("cluster.id", text)),
+        _ => None,
+    })
 }

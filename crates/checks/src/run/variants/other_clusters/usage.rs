@@ -23,6 +23,7 @@ pub(super) struct Usages<'m> {
     by_file: HashMap<FileId, Vec<ClusterRef>>,
     /// Empty until a finding is in a shared file, which is rare.
     by_line: OnceCell<HashMap<(FileId, usize), Vec<Usage<'m>>>>,
+    with_places: OnceCell<HashSet<(ClusterRef, FileId)>>,
 }
 
 impl<'m> Usages<'m> {
@@ -32,6 +33,7 @@ impl<'m> Usages<'m> {
             processes: processes_by_cluster(cx),
             by_file: HashMap::default(),
             by_line: OnceCell::new(),
+            with_places: OnceCell::new(),
         };
         for (at, cluster) in cx.clusters_with_nodes() {
             for file in usages.files(at, cluster) {
@@ -51,6 +53,15 @@ impl<'m> Usages<'m> {
         let by_line = self.by_line.get_or_init(|| self.index());
         let on_lines = self.lines(place).filter_map(|line| by_line.get(&(place.file, line))).flatten();
         on_lines.filter(|usage| overlap(usage.place, place)).copied().collect()
+    }
+
+    /// Whether a cluster uses a place in this very file.
+    pub(super) fn has_place_in(&self, cluster: ClusterRef, file: FileId) -> bool {
+        let by_file = self.with_places.get_or_init(|| {
+            let usages = self.by_line.get_or_init(|| self.index()).values().flatten();
+            usages.map(|usage| (usage.cluster, usage.place.file)).collect()
+        });
+        by_file.contains(&(cluster, file))
     }
 
     /// The deployments that start the containers of a cluster.

@@ -48,3 +48,14 @@ pub(super) fn all_variants(model: &Model) -> impl Iterator<Item = &Variant> {
 pub(crate) fn is_for_ansible(variant: &Variant) -> bool {
     matches!(variant.kind, VariantKind::Inventory | VariantKind::CpAnsible)
 }
+
+/// Whether the variables in one of its files reach all nodes of `variant`. Those of a host or of a group may not.
+pub(crate) fn is_for_all_hosts(cx: &Context<'_>, variant: &Variant, file: FileId) -> bool {
+    let name = cx.sources.name(file);
+    let Some((_, below)) = name.rsplit_once("group_vars/") else { return !name.contains("host_vars/") };
+    let group = below.split(['/', '.']).next().unwrap_or(below);
+
+    let hosts = cx.model.nodes.iter().filter_map(|node| node.host.as_ref());
+    let mut own_hosts = hosts.filter(|host| host.inventory == variant.name);
+    group == "all" || own_hosts.all(|host| host.groups.iter().any(|own| own == group))
+}

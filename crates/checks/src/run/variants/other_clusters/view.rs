@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::blocks::merging_blocks;
 use super::spared::{OtherCluster, Spared};
 use super::usage::{Usage, Usages, files_of_node};
-use super::users::Users;
+use super::users::{Users, is_for_all_hosts};
 use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
@@ -84,16 +84,23 @@ impl<'m> View<'m> {
     }
 
     /// A run fixes no other file of a surveyed cluster. So all of its brokers must get the change, or they would differ.
-    pub(super) fn is_cured_by(&self, cluster: ClusterRef, need: &Need) -> bool {
+    pub(super) fn is_cured_by(&self, cluster: ClusterRef, need: &Need, slip: &Slip) -> bool {
         let mut brokers = nodes(self.cx, cluster).filter(|node| node.is_broker());
-        self.has_need(cluster, need) && brokers.all(|node| self.reads(node, need.place.file))
+        self.needs_it_too(cluster, need, slip) && brokers.all(|node| self.reads(node, need.place.file))
     }
 
     fn reads(&self, node: &Node, file: FileId) -> bool {
         self.same_files.get(&file).is_some_and(|same| files_of_node(node).any(|own| same.contains(&own)))
     }
 
-    pub(super) fn has_need(&self, cluster: ClusterRef, need: &Need) -> bool {
+    /// Whether the cluster asks for this very change, or for the same values at the line of the `slip` that it corrects.
+    pub(super) fn needs_it_too(&self, cluster: ClusterRef, need: &Need, slip: &Slip) -> bool {
+        let replaces_text = matches!(need.action, Action::Write(_));
+        self.has_need(cluster, need)
+            || replaces_text && !slip.new_values.is_empty() && self.cluster_has_slip(cluster, slip)
+    }
+
+    fn has_need(&self, cluster: ClusterRef, need: &Need) -> bool {
         let mut places = self.same_places(need.place);
         places.any(|place| self.needs.contains(cluster, &Need { place, action: need.action.clone() }))
     }
@@ -149,12 +156,21 @@ impl<'m> View<'m> {
         self.same_files.get(&file).is_some_and(|same| same.contains(&variant.file))
     }
 
-    /// Whether a file that only `variant` has sets these keys for all of its nodes.
-    pub(super) fn overrides(&self, variant: &Variant, keys: &[String]) -> bool {
-        let sources = self.cx.sources;
-        let for_all =
-            self.users.own_files(variant).filter(|file| !sources.name(*file).contains("host_vars/"));
-        for_all.filter_map(|file| YamlFile::read(sources, file)).any(|file| file.has(keys))
+    /// Whether the cluster gets the file as it is written. A variant may only get what is rendered from it.
+    pub(super) fn reads_as_written(&self, cluster: ClusterRef, file: FileId) -> bool {
+        let Some(variant) = self.variant_of_cluster(cluster) else { return true };
+        let mut same_files = self.same_files.get(&file).into_iter().flatten();
+        variant.outputs.is_empty() && same_files.any(|file| self.usages.has_place_in(cluster, *file))
+    }
+
+    /// Whether a file that only `variant` has sets these keys for all of its nodes. The run's `shared` files do not count.
+    pub(super) fn overrides(&self, variant: &Variant, keys: &[String], shared: &[FileId]) -> bool {
+        let shared = HashSet::from_iter(shared.iter().filter_map(|file| self.same_files.get(file)).flatten());
+        let mut own = self.users.own_files(variant).filter(|file| !shared.contains(file));
+        own.any(|file| {
+            YamlFile::read(self.cx.sources, file).is_some_and(|file| file.has(keys))
+                && is_for_all_hosts(self.cx, variant, file)
+        })
     }
 
     /// Whether another inventory has a file in the folder of this one, and so gets the same `group_vars`.
