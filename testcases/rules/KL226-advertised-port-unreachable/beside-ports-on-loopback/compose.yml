@@ -2,7 +2,7 @@ services:
   bus:
     image: apache/kafka:4.1.0
     ports:
-      - "127.0.0.1:9404:9404"
+      - "127.0.0.1:9092:9092"
     volumes: [data:/var/lib/kafka/data]
     environment:
       CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
