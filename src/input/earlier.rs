@@ -94,7 +94,10 @@ impl Input {
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {
         self.follow_releases(files, roots);
-        let before = step::earlier(&self.texts, files, roots, &mut self.settings);
+        let mut before = step::earlier(&self.texts, files, roots, &mut self.settings);
+        if let Some((revision, settings)) = step::with_plain_starts(&before, self, files, roots) {
+            (before, self.settings) = (revision, settings);
+        }
         self.known.old =
             Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
         self.known.before = Some(before);

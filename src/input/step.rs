@@ -3,9 +3,10 @@
 use super::Input;
 use super::pasted::Texts;
 use crate::plan;
-use engine::rules::Revision;
+use engine::cluster::stage::{ReplacedValues, Stages};
 use engine::rules::rollout::has_data_at_stake;
-use engine::settings::Settings;
+use engine::rules::{Revision, needs_plain_start};
+use engine::settings::{self, Settings};
 use reading::source::Files;
 
 /// Reads the earlier revision, and prepares `settings` for [`later`].
@@ -25,6 +26,24 @@ pub(crate) fn earlier(
     // KL974 must see every cause of a restart.
     settings.is_for_plan = true;
     texts.lint(files, settings, read)
+}
+
+/// The earlier revision and the settings for assumed plain starts, if such a start gets a fault of its own in the later files.
+///
+/// Both revisions must have that stage, or neither.
+pub(super) fn with_plain_starts(
+    before: &Revision,
+    input: &Input,
+    files: &dyn Files,
+    roots: &[String],
+) -> Option<(Revision, Settings)> {
+    if Stages::of(&before.model).replaced_values == ReplacedValues::None {
+        return None;
+    }
+    let mut settings = settings::with_plain_starts(&input.settings);
+    let before = earlier(&input.texts, files, roots, &mut settings);
+    let after = later(&before, input, &input.disk(), &settings);
+    needs_plain_start(&after, Some(&before)).then_some((before, settings))
 }
 
 /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.

@@ -1,4 +1,4 @@
-//! The changed lines that no reader has followed, although they run Compose for a node, name its data or call a task that removes it.
+//! The changed lines that no reader has followed, although they run Compose for a node, set its variables, name its data or call a task that removes it.
 
 use std::collections::BTreeMap;
 
@@ -83,6 +83,10 @@ impl<'r> Found<'r> {
 
     /// The sentence that asks for a review of these `lines`, and quotes the first.
     fn doubt(&self, file: &str, lines: &[&Line], edit: &str) -> Option<String> {
+        // A command may do more harm than a variable.
+        let (variables, others): (Vec<&Line>, Vec<&Line>) =
+            lines.iter().partition(|line| line.reason == Reason::SetsVariable);
+        let lines = [others, variables].concat();
         let (first, more) = lines.split_first()?;
         let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
         let others = match more {
@@ -155,6 +159,7 @@ fn effect(reason: Reason) -> &'static str {
         Reason::RunsCompose => "affects how Compose runs Kafka",
         Reason::NamesData => "names a data directory of Kafka",
         Reason::CallsRemoval => "calls a task that can delete the volumes or the data of Kafka",
+        Reason::SetsVariable => "sets a variable that Kafka uses, for a start that kraftlint does not know",
         Reason::LongValue => "uses variables that add more than the 300 characters that kraftlint follows",
     }
 }

@@ -1,4 +1,4 @@
-//! A changed line that runs Compose for a node, or names its data, makes the plan uncertain in any file.
+//! A changed line that runs Compose for a node, sets its variables or names its data makes the plan uncertain in any file.
 
 use libtest_mimic::Trial;
 use serde_json::Value;
@@ -94,6 +94,29 @@ const WITH_OVERLAY: &[Edit] = &[
     (".env", "A=«1¦2»\nCOMPOSE_FILE=compose.yml:compose.fast.yml", 0),
 ];
 
+/// Beside a `deploy.sh` that sources `./.env.$1`. The node uses `DATA`.
+const WITH_VARIABLE: &[Edit] = &[
+    (".env.live", "A=1\nDATA=«/a¦/b»", 2),
+    ("site.mk", "export DATA ?= «/a¦/b»", 1),
+    ("vars.sh", "export A=1 DATA=«/a¦/b»", 1),
+    (".gitlab-ci.yml", ".up:\n  script: DC up -d\nship:\n  extends: .up\n  variables:\n    DATA: «/a¦/b»", 6),
+    (".env.live", "A=«1¦2»\nDATA=/a", 0),
+    ("docs/Makefile", "DATA = «a¦b»\nhtml:\n\tsphinx-build $(DATA)", 0),
+    (".env.template", "DATA=«/a¦/b»", 0),
+    (".env.example", "DATA=«/a¦/b»", 0),
+    ("report.sh", "DATA=«/a¦/b»\nwc -l \"$DATA\"", 0),
+    ("tests/.env", "DATA=«/a¦/b»", 0),
+];
+
+const WITH_WRAPPER: &[Edit] = &[
+    ("up.sh", "dc() {\n  DC \"$@\"\n}\ndc down«¦ -v»", 4),
+    ("up.sh", ". ./lib.sh\nif true; then stack down«¦ -v»; fi", 2),
+    ("up.sh", "dc() {\n  DC \"$@\"\n}\ndc logs«¦ -f»", 0),
+    ("up.sh", "web() {\n  DC -f web/compose.yml \"$@\"\n}\nweb down«¦ -v»", 0),
+    ("up.sh", "dc() {\n  DC \"$@\"\n}\nlive() {\n  dc -p live \"$@\"\n}\nlive down«¦ -v»", 7),
+    ("other.sh", "stack down«¦ -v»", 0),
+];
+
 const WITH_FOLDER: &[Edit] = &[
     ("justfile", "«¦a:\n  rm -rf ./data/*»", 2),
     ("crontab", "«¦@daily tidy /srv/shop/data»", 1),
@@ -143,6 +166,14 @@ pub(super) fn trials() -> Vec<Trial> {
         }),
         trial("unfollowed::folder", |c| {
             check(c, &[("compose.yml", COMPOSE), (".env", "DATA=./data\n")], WITH_FOLDER)
+        }),
+        trial("unfollowed::variables", |c| {
+            let script = "set -a\n. \"./.env.$1\"\ndocker compose up -d\n";
+            check(c, &[("compose.yml", COMPOSE), ("deploy.sh", script)], WITH_VARIABLE)
+        }),
+        trial("unfollowed::wrappers", |c| {
+            let library = "stack() {\n  docker compose -f compose.yml \"$@\"\n}\n";
+            check(c, &[("compose.yml", COMPOSE), ("web/compose.yml", WEB), ("lib.sh", library)], WITH_WRAPPER)
         }),
         trial("unfollowed::limits", limits),
         trial("unfollowed::the line is quoted", quoted),

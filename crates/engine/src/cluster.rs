@@ -45,6 +45,7 @@ pub(crate) fn load_since(
         unchanged: checks::settings::unchanged(settings),
         compose: &compose,
         is_for_plan: settings.is_for_plan,
+        assumes_plain_starts: checks::settings::assumes_plain_starts(settings),
         clusters: &clusters,
         one_cluster: settings.one_cluster,
         renderer: settings.renderer.as_deref(),

@@ -12,10 +12,11 @@ pub use load::is_in_data_folder;
 pub use model::{change, connections, effective, file_note, handling, homes, mention, started, subject};
 
 use cluster::Model;
+use model::stage::{ReplacedValues, Stages};
 use reading::source::Files;
 use report::Report;
 use rules::{Health, Revision};
-use settings::{Settings, Survey, with_surveyor};
+use settings::{Settings, Survey, with_plain_starts, with_surveyor};
 
 /// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
 /// questions that the report does not answer. Never fails or panics: invalid input leads to findings.
@@ -37,11 +38,26 @@ pub fn lint_since(
     roots: &[String],
     settings: &Settings,
 ) -> Revision {
-    let settings = &Settings { is_compared: before.is_some(), ..settings.clone() };
-    let loaded = cluster::load_since(before.map(Revision::side), files, roots, settings);
-    let mut now = rules::examine_since(before, loaded, settings);
+    let examine = |settings: &Settings| {
+        rules::examine_since(
+            before,
+            cluster::load_since(before.map(Revision::side), files, roots, settings),
+            settings,
+        )
+    };
+    let mut settings = Settings { is_compared: before.is_some(), ..settings.clone() };
+    let mut now = examine(&settings);
+    // A stage that is only assumed would be noise, unless it has a fault of its own. In a comparison, the caller decides for both revisions.
+    if before.is_none() && Stages::of(&now.model).replaced_values == ReplacedValues::ProbablyUsed {
+        let wider = with_plain_starts(&settings);
+        let revision = examine(&wider);
+        if rules::needs_plain_start(&revision, None) {
+            (now, settings) = (revision, wider);
+        }
+    }
+
     // The trials of the fixes print nothing.
-    let settings = &with_surveyor(settings, None);
+    let settings = &with_surveyor(&settings, None);
     let run = fixes::ReportInput { before, files, roots, settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);
     now

@@ -42,6 +42,8 @@ pub struct Options<'s> {
     pub is_compared: bool,
     /// The model also gets its `inputs`.
     pub is_for_plan: bool,
+    /// A project also gets a stage with the values that each of its known starts replaces.
+    pub assumes_plain_starts: bool,
 }
 
 /// The options that may differ from folder to folder.

@@ -3,6 +3,7 @@
 use std::sync::OnceLock;
 
 use crate::listed_doubt::Aspect;
+use crate::node::Node;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use reading::hash::HashMap;
 use reading::sort::Order as _;
@@ -36,6 +37,8 @@ pub struct Doubt {
     pub cause: Cause,
     /// The evidence. An assumption has none.
     pub place: Option<Span>,
+    /// The project that it is limited to. Stages share their lines, but not their commands.
+    pub project: Option<DeploymentRef>,
 }
 
 /// What raises a doubt.
@@ -82,6 +85,10 @@ pub enum About {
     Merged(Vec<FileId>),
     /// Its target takes effect as it is written: the command runs, or the value is final.
     AsWritten,
+    /// Someone uses this value, although each known command replaces it.
+    Replaced,
+    /// A value in an example of an env file is meant as it is, and does not only show what to write.
+    Example,
     /// The node gets the files that it was read with. They are certainly for some node.
     Placed,
     /// A node runs with this property file. See [`crate::spares`].
@@ -144,7 +151,14 @@ struct SortedText {
 impl Cause {
     /// A doubt about any subject of this aspect.
     pub fn may_change(self, aspect: Aspect, place: Span) -> Doubt {
-        Doubt { about: About::Aspect(aspect), subject: None, workload: None, cause: self, place: Some(place) }
+        Doubt {
+            about: About::Aspect(aspect),
+            subject: None,
+            workload: None,
+            cause: self,
+            place: Some(place),
+            project: None,
+        }
     }
 
     /// A doubt about one setting.
@@ -161,7 +175,24 @@ impl Cause {
 impl Doubt {
     /// One about what loading has assumed.
     pub fn assumed(about: About, text: impl Into<String>) -> Doubt {
-        Doubt { about, subject: None, workload: None, cause: Cause::Assumption(text.into()), place: None }
+        Doubt {
+            about,
+            subject: None,
+            workload: None,
+            cause: Cause::Assumption(text.into()),
+            place: None,
+            project: None,
+        }
+    }
+
+    /// Whether another text may take the place of its target.
+    pub fn may_replace_text(&self) -> bool {
+        matches!(self.about, About::AsWritten | About::Replaced)
+    }
+
+    /// Whether it may concern this node.
+    pub fn is_for(&self, node: &Node) -> bool {
+        self.project.is_none_or(|project| node.process.is_none_or(|at| at.deployment == project))
     }
 
     /// Limits it to one subject, if that is known.
@@ -183,7 +214,7 @@ impl Doubts {
 
     /// The same for several.
     pub fn add_all(&mut self, doubts: Vec<Doubt>, targets: impl IntoIterator<Item = Target>) {
-        let may_replace_text = doubts.iter().any(|doubt| doubt.about == About::AsWritten);
+        let may_replace_text = doubts.iter().any(Doubt::may_replace_text);
         for target in targets {
             self.by_target.entry(target).or_default().push(self.groups.len());
             self.may_replace_text |= may_replace_text;

@@ -5,6 +5,7 @@ use crate::node::Node;
 use crate::tables::{Cluster, Model};
 use crate::{Resolved, machine, quorum};
 use knowledge::kafka::address;
+use reading::text::HOLE;
 
 /// Do the files show that? Each pod, and each task of a swarm, counts as a machine of its own.
 pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
@@ -26,6 +27,24 @@ pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
         return true;
     }
     share_address(first, &nodes) || nodes.iter().all(|node| has_controllers_beside(model, node))
+}
+
+/// Whether all nodes are in one Compose project, and only a missing value keeps their voter list from showing that there are no others.
+pub fn may_be_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
+    let nodes = Vec::from_iter(crate::spares::without_spares(model, cluster));
+    let Some((first, at)) = nodes.first().and_then(|first| Some((first, first.process?))) else {
+        return false;
+    };
+    // One node without an id is usually the file for each of several hosts.
+    if nodes.len() == 1 && first.id().is_none() {
+        return false;
+    }
+    nodes.iter().all(|node| {
+        node.process.is_some_and(|own| own.deployment == at.deployment)
+            && !is_scheduled(model, node)
+            && named_machine(node).is_none()
+            && quorum::list(node).is_some_and(|list| list.as_str().chars().all(|c| c == HOLE))
+    })
 }
 
 /// Kubernetes or Swarm chooses its machine.

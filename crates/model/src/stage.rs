@@ -60,6 +60,18 @@ impl Selection {
     }
 }
 
+/// Which values in `.env`, and which defaults, each known start of a project replaces.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReplacedValues {
+    /// There are none.
+    #[default]
+    None,
+    /// Defaults that a deployment replaces. They only matter once they are edited.
+    OnlyDefaults,
+    /// Values in `.env`, or defaults that only builds, tests and demos replace.
+    ProbablyUsed,
+}
+
 /// How the Compose projects of a run are started.
 #[derive(Debug, Default)]
 pub struct Stages {
@@ -67,6 +79,8 @@ pub struct Stages {
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, Starts>,
+    /// What a run misses unless it assumes plain starts.
+    pub replaced_values: ReplacedValues,
     /// For a project with profiles, each way to switch some of them on.
     pub selections: HashMap<DeploymentRef, Vec<Selection>>,
     /// The starts of the projects with nodes. Only collected when two revisions are compared.

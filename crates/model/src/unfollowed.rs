@@ -56,6 +56,8 @@ pub enum Reason {
     NamesData,
     /// It calls a task or a script that removes one of these.
     CallsRemoval,
+    /// It sets a variable that a node uses, but no known start gets it from there.
+    SetsVariable,
     /// It uses a variable whose value is too long to fill in, so it may do any of that.
     LongValue,
 }

@@ -129,6 +129,11 @@ fn only_known_variables(pair: &Pair<'_, '_>, part: &Changed<'_>) -> Option<bool>
 /// Do the two revisions of a Dockerfile only differ in what is harmless, or is judged elsewhere, as Kafka's release is?
 pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
     let Some(files) = documents(pair, part) else { return false };
+    // An agent runs its own code in Kafka's JVM, and no rule knows what that does.
+    let [old_agents, new_agents] = files.map(java_agents);
+    if !new_agents.is_subset(&old_agents) {
+        return false;
+    }
     let [old, new] =
         files.map(|file| dockerfile::effective_steps(file.bytes(), &|name| is_known_variable(pair, name)));
     let releases = release_number(pair.old).zip(release_number(pair.new));
@@ -136,6 +141,17 @@ pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
         old == new || releases.is_some_and(|(was, is)| old.replace(was, is) == *new)
     };
     old.len() == new.len() && old.iter().zip(&new).all(is_same)
+}
+
+/// Each `-javaagent:…` in a file.
+fn java_agents(file: Document<'_>) -> HashSet<String> {
+    let mut agents = HashSet::default();
+    for line in file.lines() {
+        for rest in String::from_utf8_lossy(&line.code).split("-javaagent:").skip(1) {
+            agents.extend(rest.split([' ', '"', '\'', '\\']).next().map(str::to_owned));
+        }
+    }
+    agents
 }
 
 /// Does the start only print this variable, or pass it to the JVM, where the rules see it?

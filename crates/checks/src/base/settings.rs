@@ -202,6 +202,7 @@ pub struct Selection {
     caveats: Arc<Caveats>,
     unchanged: Arc<Unchanged>,
     history: Arc<History>,
+    assumes_plain_starts: bool,
     surveyor: Option<Arc<dyn Surveyor>>,
 }
 
@@ -251,6 +252,18 @@ pub fn unchanged(settings: &Settings) -> &Unchanged {
 /// The same, to replace it.
 pub fn unchanged_mut(settings: &mut Settings) -> &mut Arc<Unchanged> {
     &mut settings.selection.unchanged
+}
+
+/// Whether a project also gets a stage with the values that each of its known starts replaces.
+pub fn assumes_plain_starts(settings: &Settings) -> bool {
+    settings.selection.assumes_plain_starts
+}
+
+/// The `settings` for a run that does.
+pub fn with_plain_starts(settings: &Settings) -> Settings {
+    let mut settings = settings.clone();
+    settings.selection.assumes_plain_starts = true;
+    settings
 }
 
 /// What is known about the files of this run that are not on a disk.

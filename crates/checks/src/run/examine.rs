@@ -139,7 +139,8 @@ impl<'r> Run<'r> {
         let mut of_change = search::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
         weigh::spares::lower_changes(&mut of_change, &loaded.model);
-        weigh::provisional::lower_provisional_changes(&mut of_change, &loaded.model);
+        weigh::provisional::lower_provisional_changes(&mut of_change, &loaded.model, &loaded.sources);
+        weigh::plain_starts::lower_changes_of_plain_starts(&mut of_change, &Context::new(loaded, settings));
         health.add_change(&of_change, &loaded.model);
         of_change
     }
@@ -155,7 +156,9 @@ impl<'r> Run<'r> {
     }
 
     /// Chooses what the user sees, and prints it.
-    fn report(mut self, health: Health) -> Revision {
+    fn report(mut self, mut health: Health) -> Revision {
+        let cx = Context::new(&self.loaded, self.settings);
+        health.faults_of_plain_starts = weigh::plain_starts::keep_own_faults(&mut self.found, &cx);
         let Chosen { shown, suppressed, switched_off } =
             choose(self.found, self.before, &mut self.loaded, self.settings);
         let Loaded { sources, notes, comments, model, clusters } = self.loaded;

@@ -5,11 +5,12 @@ use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use model::Clusters;
 use model::connections::audience::{self, Audience};
-use model::spread::is_on_one_machine;
+use model::spread::{is_on_one_machine, may_be_on_one_machine};
 
 const TEST_DATA: &str = "This is only a hint because the file is test data; to check it as a deployment, pass its folder as PATH.";
 const ONE_MACHINE: &str =
     "This is only a hint because the cluster runs on one machine; with `--deployment prod`, it is a warning.";
+const ONE_PROJECT: &str = "This is only a hint because the cluster may run on one machine; with `--deployment prod`, it is a warning.";
 
 /// Makes hints of the findings that cost nothing here.
 pub(super) fn lower(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
@@ -27,7 +28,7 @@ pub(super) fn lower(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters
 struct Stakes<'m> {
     cx: &'m Context<'m>,
     clusters: &'m Clusters,
-    trials: HashMap<ClusterRef, bool>,
+    trials: HashMap<ClusterRef, Option<&'static str>>,
     audiences: HashMap<ClusterRef, HashMap<&'m str, Audience>>,
 }
 
@@ -40,9 +41,9 @@ impl Stakes<'_> {
         if finding.severity == Severity::Error {
             return None;
         }
-        if durable_cluster(finding).is_some_and(|cluster| self.is_for_a_trial(cluster)) {
+        if let Some(why) = durable_cluster(finding).and_then(|cluster| self.why_for_a_trial(cluster)) {
             finding.options.push(ProgramOption::Deployment);
-            return Some(ONE_MACHINE.into());
+            return Some(why.into());
         }
 
         let reason = match finding.correction.as_ref()? {
@@ -59,12 +60,16 @@ impl Stakes<'_> {
     }
 
     /// A cluster whose state someone has saved is in use, wherever it runs.
-    fn is_for_a_trial(&mut self, at: ClusterRef) -> bool {
-        let Some(cluster) = self.clusters.get(at) else { return false };
+    fn why_for_a_trial(&mut self, at: ClusterRef) -> Option<&'static str> {
+        let (cx, cluster) = (self.cx, self.clusters.get(at)?);
         *self.trials.entry(at).or_insert_with(|| {
-            cluster.state.is_none()
-                && !self.cx.is_production(cluster)
-                && is_on_one_machine(self.cx.model, cluster)
+            if cluster.state.is_some() || cx.is_production(cluster) {
+                return None;
+            }
+            if is_on_one_machine(cx.model, cluster) {
+                return Some(ONE_MACHINE);
+            }
+            may_be_on_one_machine(cx.model, cluster).then_some(ONE_PROJECT)
         })
     }
 

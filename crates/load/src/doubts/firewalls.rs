@@ -94,13 +94,21 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             notes.add(Whom::Machines, doubt(place));
         }
         if let Some(place) = packet_filter(reader, file).or_else(|| first(reader, file, &ALLOW_LISTS)) {
-            notes.add(Whom::BareMachines, doubt(place));
+            // Only this chain sees the connections to a published port.
+            let is_for_docker = reader.says(file, &["DOCKER-USER"]);
+            notes.add(if is_for_docker { Whom::Machines } else { Whom::BareMachines }, doubt(place));
+        }
+        for (place, port) in denied_ports(reader, file) {
+            if !is_followed(notes, place) {
+                notes.add(Whom::BareMachines, doubt(place).subject(port.as_deref()));
+            }
         }
         if let Some(place) = first(reader, file, &MANAGED).or_else(|| first(reader, file, &MANAGED_BY_TASKS))
             // All scripts of a setup get the same answer.
             && judged.insert((model.setup(notes.path(place)), is_playbook(notes, place)))
+            && !is_followed(notes, place)
         {
-            managed(notes, place);
+            notes.add(Whom::BareMachines, doubt(place));
         }
     }
 }
@@ -114,17 +122,34 @@ fn packet_filter(reader: &Reader<'_>, file: FileId) -> Option<Span> {
     first(reader, file, &CLOSING)
 }
 
-/// ufw or firewalld only counts if no reader has found out what it does to these nodes.
-fn managed(notes: &mut Notes<'_>, place: Span) {
+/// Each port behind `ufw deny`, which counts once somebody enables ufw. `None` stands for a range, or for too many.
+fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<(Span, Option<String>)> {
+    const MOST: usize = 16;
+    let (code, mut found) = (reader.code(file), Vec::new());
+    for line in code.slice().split(b'\n').filter(|line| line.as_str().contains("ufw ")) {
+        let words = line.as_str().split([' ', ',', '/']);
+        let mut behind_verb = words.skip_while(|word| !matches!(*word, "deny" | "reject")).peekable();
+        if behind_verb.peek().is_none() || line.as_str().contains(" delete ") {
+            continue;
+        }
+        for word in behind_verb.filter(|word| word.split(':').all(|port| port.parse::<u16>().is_ok())) {
+            let is_named = !word.contains(':') && found.len() < MOST;
+            found.push((line.trim().span(), is_named.then(|| word.to_owned())));
+        }
+    }
+    found.truncate(MOST + 1);
+    found
+}
+
+/// Whether a reader has found out what ufw or firewalld at this place does to the nodes near it.
+fn is_followed(notes: &mut Notes<'_>, place: Span) -> bool {
     let model = notes.model;
     let is_playbook = is_playbook(notes, place);
     let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
         Some(host) => is_playbook || Inferred::of(model).firewalls.contains_key(&host.machine),
         None => Scripted::of(model, node.at).firewalls.is_some(),
     };
-    if !notes.near(&Whom::BareMachines, place).iter().any(is_followed) {
-        notes.add(Whom::BareMachines, doubt(place));
-    }
+    notes.near(&Whom::BareMachines, place).iter().any(is_followed)
 }
 
 fn is_playbook(notes: &Notes<'_>, place: Span) -> bool {

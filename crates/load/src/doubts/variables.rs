@@ -1,12 +1,17 @@
 //! Scripts, pipelines and env files that give another value to a variable of a compose file.
 
+use std::rc::Rc;
+
 use super::notes::{Aspect, Cause, Notes, Whom};
+use crate::shared::compose_calls::{Action, RoutineCalls};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
+use crate::shared::resolved::exports::Export;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Form;
 use model::doubts::KEYS;
 use model::stage::Stages;
+use reading::compose::Basis;
 use reading::source::role_of;
 
 /// A value of a node that depends on a variable.
@@ -35,6 +40,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
     }
 
     let followed = Stages::of(model).followed_variables();
+    let handed_over = handed_over(reader);
     let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
         if !notes.budget.spend(users.len())
@@ -43,17 +49,16 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         {
             continue;
         }
-        let code = reader.code(file);
-        for (name, value) in code
-            .slice()
-            .split(b'\n')
-            .flat_map(assignments)
-            .filter(|(name, _)| !followed.contains(&name.span()))
-        {
+        let is_script =
+            role_of(reader.sources.name(file)).is_some() && !by_name::is_env_file(reader.sources.name(file));
+        let (code, handed_over) = (reader.code(file), handed_over.get(&file));
+        let set =
+            handed_over.cloned().unwrap_or_else(|| code.slice().split(b'\n').flat_map(assignments).collect());
+        for (name, value) in set.into_iter().filter(|(name, _)| !followed.contains(&name.span())) {
             let Some(users) = users.get(name.as_str()).filter(|users| notes.budget.spend(users.len())) else {
                 continue;
             };
-            for user in users {
+            for user in users.iter().filter(|user| !is_script || !is_started_by_user(model, user.node)) {
                 if model.concerns(reader.sources.name(file), user.node) && !user.has(value) {
                     let aspect = if user.key.is_some() { Aspect::Settings } else { Aspect::Count };
                     notes.give(user.node, Cause::Variable.may_change(aspect, name.span()).subject(user.key));
@@ -61,6 +66,35 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             }
         }
     }
+}
+
+/// Whether the user has named the files of its project. No script has a say then.
+fn is_started_by_user(model: &Model, node: &Node) -> bool {
+    let starts = node.process.and_then(|at| Stages::of(model).starts.get(&at.deployment));
+    starts.is_some_and(|starts| starts.basis() == Basis::User)
+}
+
+/// For each parsed script that runs Compose, the variables that reach Compose or another routine, each with its value.
+fn handed_over<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<(Slice<'r>, &'r str)>> {
+    let is_script = |one: &&RoutineCalls| role_of(reader.sources.name(one.routine.file)) != Some(Role::Yaml);
+    let with_compose =
+        reader.calls.iter().filter(is_script).filter(|one| one.compose_calls().next().is_some());
+    let mut by_file: HashMap<_, Vec<_>> = with_compose.map(|one| (one.routine.file, Vec::new())).collect();
+
+    let (mut lists, mut places) = (HashSet::default(), HashSet::default());
+    for one in reader.calls.iter() {
+        let Some(found) = by_file.get_mut(&one.routine.file) else { continue };
+        let all = one.actions.iter().map(Action::handover).flat_map(|own| [&own.exports, &own.inherited]);
+        for list in all.filter(|list| lists.insert(Rc::as_ptr(list))) {
+            let exports = list.variables.values().flatten();
+            // The included file that replaces a `?=` is read by Compose, or has a doubt of its own.
+            let counts = |export: &&Export| !export.is_default || list.loads.is_empty();
+            for export in exports.filter(counts).filter(|export| places.insert(export.name.span())) {
+                found.push((export.name.slice(), export.value.as_str()));
+            }
+        }
+    }
+    by_file
 }
 
 impl User<'_> {

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use super::resolved::exports::Exports;
+use super::resolved::exports::{BYTES_OF_VARIABLE, Exports, Load};
 use super::resolved::inherited::Surroundings;
 use super::resolved::variables::{Loader, Value, Variables};
 use super::resolved::{self, Folder, ResolvedCommand};
@@ -12,6 +12,7 @@ use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
 use super::transfers::{self, Transfer};
 use knowledge::script::{self, Word};
 use model::commands::Origin;
+use reading::budget::Budget;
 use reading::by_name;
 use reading::compose::{self, Basis, CommandLine};
 use reading::hash::HashMap;
@@ -29,6 +30,15 @@ pub(crate) struct RoutineCalls {
 pub(crate) enum Action {
     Compose(Box<ComposeCall>),
     Run(Callee, Handover),
+}
+
+impl Action {
+    pub(crate) fn handover(&self) -> &Handover {
+        match self {
+            Action::Compose(call) => &call.handover,
+            Action::Run(_, handover) => handover,
+        }
+    }
 }
 
 /// A routine that another one runs.
@@ -58,6 +68,10 @@ pub(crate) struct ComposeCall {
     /// The whole command.
     pub(crate) span: Span,
     pub(crate) origin: Origin,
+    /// See [`Routine::is_trial`].
+    pub(crate) is_trial: bool,
+    /// The function of the shell that it is in.
+    pub(crate) function: Option<String>,
     pub(crate) verb: Text,
     /// The words after the verb.
     pub(crate) arguments: Vec<Word>,
@@ -90,13 +104,20 @@ impl ComposeCall {
 }
 
 impl RoutineCalls {
-    pub(crate) fn read(routine: &Routine, around: &Surroundings, loader: &mut Loader<'_>) -> RoutineCalls {
-        let (actions, series, originals) = Default::default();
-        let mut search =
-            Search { sources: loader.sources, routine, around, loader, actions, series, originals };
+    /// Once the `budget` is used up, no further commands are listed.
+    pub(crate) fn read(
+        routine: &Routine,
+        around: &Surroundings,
+        loader: &Loader<'_>,
+        budget: &Budget,
+    ) -> RoutineCalls {
+        let (sources, (actions, series, originals)) = (loader.sources, Default::default());
+        let mut search = Search { sources, routine, around, loader, budget, actions, series, originals };
         search.add_prerequisites();
         for shell in &routine.shells {
-            resolved::commands_of(shell).for_each(|command| search.add(shell, &command));
+            for command in resolved::commands_as_called(shell, budget).take_while(|_| budget.spend(1)) {
+                search.add(shell, &command);
+            }
             // The next step may be for another host.
             if shell.is_remote {
                 search.series.clear();
@@ -122,7 +143,8 @@ struct Search<'s, 'l> {
     sources: &'l Sources,
     routine: &'s Routine,
     around: &'s Surroundings,
-    loader: &'s mut Loader<'l>,
+    loader: &'s Loader<'l>,
+    budget: &'s Budget,
     actions: Vec<Action>,
     /// The first `up` for each project whose containers still run.
     series: HashMap<ProjectKey, Span>,
@@ -206,7 +228,57 @@ impl Search<'_, '_> {
     fn handover(&self, place: Span, exports: Rc<Exports>, is_conditional: bool) -> Handover {
         let inherited =
             if exports.is_cut_off { Rc::default() } else { self.around.exports_at(self.routine, place) };
-        Handover { place, exports, inherited, is_conditional }
+        let handover = Handover { place, exports, inherited, is_conditional };
+        self.pay_for_copies(&handover);
+        handover
+    }
+
+    /// Commands share their lists of variables, unless something between them changes one.
+    fn pay_for_copies(&self, handover: &Handover) {
+        for list in [&handover.exports, &handover.inherited] {
+            if self.loader.is_new(list) {
+                self.budget.keep((list.variables.len() + list.loads.len()) * BYTES_OF_VARIABLE);
+            }
+        }
+    }
+
+    /// The variables that reach a call with this `line`.
+    fn variables(
+        &self,
+        handover: &Handover,
+        line: &CommandLine<'_>,
+        resolved: &ResolvedCommand<'_>,
+    ) -> Variables {
+        let layers = [&*handover.inherited, &*handover.exports];
+        let own_files = self.own_env_files(line, resolved);
+        let is_own = |load: &Load| {
+            load.possible_paths(self.sources).first().is_some_and(|path| own_files.contains(path))
+        };
+        let mut variables = self.loader.variables(layers, &is_own);
+        self.budget.spend(layers.iter().map(|exports| self.loader.count(exports)).sum());
+        self.budget.keep(variables.by_name.len() * BYTES_OF_VARIABLE);
+
+        if !handover.inherited.variables.is_empty() && !variables.by_name.is_empty() {
+            let job = self.sources.text(self.routine.place);
+            variables.doubt(|name, _| {
+                !handover.exports.variables.contains_key(name) && is_set_by_step(&job, name)
+            });
+        }
+        variables
+    }
+
+    /// The path of each env file that Compose reads by itself for this call, in the repository and on its host.
+    fn own_env_files(&self, line: &CommandLine<'_>, resolved: &ResolvedCommand<'_>) -> Vec<String> {
+        if line.values("--env-file").next().is_some() {
+            return Vec::new();
+        }
+        let beside_file = line.files().next().map(path::parent);
+        let directory = line.values("--project-directory").last().or(beside_file).unwrap_or_default();
+        let in_repository =
+            resolved.folder.candidates(self.sources.name(self.routine.file)).into_iter().next();
+        let on_host = resolved::path_on_host(&resolved.folder.path, directory);
+        let folders = in_repository.map(|folder| path_in(&folder, directory)).into_iter().chain([on_host]);
+        folders.map(|folder| path::child(&folder, ".env")).collect()
     }
 
     fn compose_call(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Option<ComposeCall> {
@@ -219,13 +291,7 @@ impl Search<'_, '_> {
         let (verb, arguments) = resolved.bare.arguments.get(line.verb - 1..)?.split_first()?;
 
         let handover = self.handover(verb.span, resolved.exports(), resolved.is_conditional);
-        let mut variables = self.loader.variables([&handover.inherited, &handover.exports]);
-        if !handover.inherited.variables.is_empty() {
-            let job = self.sources.text(self.routine.place);
-            variables.doubt(|name, _| {
-                !handover.exports.variables.contains_key(name) && is_set_by_step(&job, name)
-            });
-        }
+        let variables = self.variables(&handover, &line, resolved);
         let file = self.sources.name(self.routine.file);
         let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
         (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
@@ -237,6 +303,8 @@ impl Search<'_, '_> {
         Some(ComposeCall {
             span: resolved.command.span,
             origin: shell.origin,
+            is_trial: self.routine.is_trial(self.sources),
+            function: script::function_of(resolved.command).map(str::to_owned),
             verb: verb.text.clone(),
             arguments: arguments.to_vec(),
             options: options_of(&line),
@@ -322,15 +390,18 @@ fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: boo
 fn add_variables(command: &mut compose::Command, variables: &Variables, span: Span) {
     command.has_unread_source = variables.unread.is_some();
     command.has_open_variables = variables.unread.is_some()
+        || variables.absent.is_some()
         || variables.by_name.values().any(|value| matches!(value, Value::MayBeLoaded(_)));
     for (key, value) in &variables.by_name {
         match value {
-            Value::Written { name, value } if value.known().is_some() => {
+            Value::Written { name, value, .. } if value.known().is_some() => {
                 command.set(key, value.as_str());
                 command.variables.push((name.clone(), value.clone()));
             }
             // The known part of a path right before the command still says something about its files.
-            Value::Written { name, value } if span.contains(name.span()) => command.set(key, value.as_str()),
+            Value::Written { name, value, .. } if span.contains(name.span()) => {
+                command.set(key, value.as_str())
+            }
             Value::Loaded(assignment) => {
                 command.set(key, &assignment.value);
                 command.assignments.push(assignment.clone());

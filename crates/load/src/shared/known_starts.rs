@@ -1,6 +1,6 @@
 //! The calls of Compose that certainly start one known project, as the rules about starts get them.
 
-use super::compose_calls::{ComposeCall, path_in};
+use super::compose_calls::{Action, ComposeCall, RoutineCalls, path_in};
 use super::pipelines;
 use super::prelude::*;
 use super::resolved::is_on_host;
@@ -16,12 +16,44 @@ pub(crate) fn find<'r>(reader: &'r Reader<'_>, model: &Model) -> Vec<(FileId, &'
         return Vec::new();
     }
     let (projects, mut found) = (projects(model, &reader.sources), Vec::new());
+    let with_profiles = files_with_profiles(reader);
     for one in reader.calls.iter() {
         for call in one.compose_calls().filter(|call| call.is_start() && !call.is_in_variable) {
-            found.extend(start(reader, model, &projects, call).map(|start| (one.routine.file, call, start)));
+            let Some(mut start) = start(reader, model, &projects, call) else { continue };
+            start.may_have_profiles |= with_profiles.contains(&one.routine.file);
+            found.push((one.routine.file, call, start));
         }
     }
     found
+}
+
+/// The files in which a call of Compose gets a profile. A plain call beside it may be meant to start only a part.
+fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
+    // A step may leave the variable to later ones, and a script may demand it of its caller.
+    let is_from_outside = |file| {
+        reader.says(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
+            || reader.says(file, &["COMPOSE_PROFILES"]) && reader.says(file, &["GITHUB_ENV"])
+    };
+    let files = distinct(reader.calls.iter().map(|one| one.routine.file));
+    let has_profiles = |one: &&RoutineCalls| one.actions.iter().any(passes_profiles);
+    let with_calls = reader.calls.iter().filter(has_profiles).map(|one| one.routine.file);
+    with_calls.chain(files.into_iter().filter(|file| is_from_outside(*file))).collect()
+}
+
+fn passes_profiles(action: &Action) -> bool {
+    const PROFILES: &str = "COMPOSE_PROFILES";
+    match action {
+        Action::Compose(call) => {
+            // An unknown word in place of the verb may be an option.
+            let may_have_options = call.is_in_variable || call.verb.known().is_none();
+            !call.command.profiles.is_empty()
+                || call.variables.by_name.contains_key(PROFILES)
+                || may_have_options
+        }
+        Action::Run(_, handover) => [&handover.exports, &handover.inherited]
+            .iter()
+            .any(|exports| exports.variables.contains_key(PROFILES)),
+    }
 }
 
 fn projects<'m>(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
@@ -48,7 +80,6 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &Com
         return None;
     }
 
-    let mut files = project.env_files.iter().chain([&call.span.file]);
     Some(Start {
         deployment,
         span: call.span,
@@ -56,10 +87,9 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &Com
         is_stack: call.is_stack(),
         scaled: scaled(&call.arguments),
         may_have_profiles: is_guess
-            || !call.command.profiles.is_empty()
             || call.variables.unread.is_some()
             || call.arguments.iter().any(|word| may_be_service(project, &word.text))
-            || files.any(|file| reader.says(*file, &["--profile", "COMPOSE_PROFILES"])),
+            || project.env_files.iter().any(|file| reader.says(*file, &["COMPOSE_PROFILES"])),
     })
 }
 

@@ -26,6 +26,7 @@ pub(crate) mod log;
 pub(crate) mod names;
 pub(crate) mod owner;
 pub(crate) mod pipelines;
+pub(crate) mod plain_values;
 pub(crate) mod prelude;
 pub(crate) mod program;
 pub(crate) mod reader;

@@ -10,6 +10,33 @@ pub(crate) fn is_in_name(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
+/// Each `$NAME` and `${NAME…}` in a text of Compose, also in the default of another one.
+pub(crate) fn variables_in(text: &str) -> Vec<(&str, std::ops::Range<usize>)> {
+    let mut found = Vec::new();
+    let mut signs = text.match_indices('$').map(|(at, _)| at);
+    while let Some(at) = signs.next() {
+        let behind = text.get(at + 1..).unwrap_or_default();
+        if behind.starts_with('$') {
+            signs.next();
+            continue;
+        }
+        let inside = behind.strip_prefix('{');
+        let name = inside.unwrap_or(behind).split(|c| !is_in_name(c)).next();
+        let Some(name) = name.filter(|name| name.starts_with(|c: char| !c.is_ascii_digit())) else {
+            continue;
+        };
+        let length = inside.and_then(end_of_reference).map_or(name.len(), |end| end + "{}".len());
+        found.push((name, at..at + 1 + length));
+    }
+    found
+}
+
+/// The position of the next `}` in the same line.
+fn end_of_reference(inside: &str) -> Option<usize> {
+    const LONGEST: usize = 4096;
+    inside.bytes().take(LONGEST).take_while(|byte| *byte != b'\n').position(|byte| byte == b'}')
+}
+
 /// Without the references that another program replaces, from `open` to `close`.
 pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text {
     replaced(value, open, close, |_| None)

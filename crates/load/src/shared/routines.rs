@@ -129,13 +129,18 @@ const WORDS: [(Purpose, &[&str]); 3] = [
     (Purpose::Test, &["bench", "benchmark", "e2e", "integration", "smoke", "test", "tests"]),
 ];
 
+/// The words for a routine that is no test, but whose cluster is not the one that people work with either.
+const FOR_TRIALS: [&str; 6] = ["build", "check", "ci", "demo", "lint", "verify"];
+
 impl Purpose {
     fn of(name: &str) -> Option<Purpose> {
-        let name = name.to_ascii_lowercase();
-        let words = Vec::from_iter(name.split(|c: char| !c.is_ascii_alphanumeric()));
-        let (purpose, _) = WORDS.iter().find(|(_, known)| words.iter().any(|word| known.contains(word)))?;
+        let (purpose, _) = WORDS.iter().find(|(_, words)| has_word(name, words))?;
         Some(*purpose)
     }
+}
+
+fn has_word(name: &str, words: &[&str]) -> bool {
+    name.to_ascii_lowercase().split(|c: char| !c.is_ascii_alphanumeric()).any(|word| words.contains(&word))
 }
 
 impl Routine {
@@ -149,6 +154,13 @@ impl Routine {
 
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
         self.shells.iter().flat_map(Shell::commands)
+    }
+
+    /// Whether it is a build, a test or a demo. Their values say nothing about those that the cluster runs with.
+    pub(crate) fn is_trial(&self, sources: &Sources) -> bool {
+        // All jobs of GitLab are in `.gitlab-ci.yml`, so the name of a file only counts for a whole script.
+        let name = if self.name.is_empty() { path::file_name(sources.name(self.file)) } else { &self.name };
+        self.purpose == Purpose::Test || self.purpose == Purpose::Unknown && has_word(name, &FOR_TRIALS)
     }
 
     /// Is it from a playbook or the like? Then it is not known where its commands run.

@@ -278,17 +278,8 @@ impl<'m> Sorter<'m> {
     }
 
     fn add_runs(&mut self, application: &SpringApplication, mention: &Mention, program: &Program) {
-        let mut of_containers = Vec::new();
         for run in &application.runs {
-            let cluster = self.cluster_of_run(application, run, program.file);
-            // The profiles in its files only count for a cluster to which none of its containers may write.
-            if run.container.is_some() {
-                of_containers.push(cluster);
-            } else if of_containers.contains(&cluster) || of_containers.contains(&None) {
-                continue;
-            }
-
-            if let Some(cluster) = cluster
+            if let Some(cluster) = self.cluster_of_run(application, run, program.file)
                 && let Some(size) = self.record_use(application, run, cluster, mention)
                 && application.is_in_container(self.sources, run, mention.place)
             {
@@ -359,12 +350,12 @@ impl<'m> Sorter<'m> {
         file: FileId,
     ) -> Option<ClusterRef> {
         let address = application.address(run);
-        match run.container.and_then(|at| self.programs.client_in(at)) {
+        match self.programs.client_in(run.container) {
             // The code may read the address from a variable of its own.
             Some(member) if !member.clues.brokers.is_empty() => {
-                self.targets.of_start(file, run.container, &member.clues)
+                self.targets.of_start(file, Some(run.container), &member.clues)
             }
-            _ => self.targets.of_start(file, run.container, &address),
+            _ => self.targets.of_start(file, Some(run.container), &address),
         }
     }
 

@@ -3,13 +3,15 @@
 use super::uses::Uses;
 use crate::shared::compose_calls::Handover;
 use crate::shared::prelude::*;
-use crate::shared::resolved::exports::Load;
+use crate::shared::resolved::exports::{Export, Exports, Load};
+use crate::shared::resolved::sourced::SourcedFiles;
 use model::start_environment::{StartEnvironment, StartVariable, VariableSource};
 use reading::source::is_makefile;
 
 /// The environment of one start, as far as it is collected.
 pub(super) struct Collector<'c, 'r> {
     reader: &'c Reader<'r>,
+    files: &'c SourcedFiles<'c>,
     project: &'c Deployment,
     uses: &'c Uses,
     settled: HashSet<String>,
@@ -17,9 +19,15 @@ pub(super) struct Collector<'c, 'r> {
 }
 
 impl<'c, 'r> Collector<'c, 'r> {
-    pub(super) fn new(reader: &'c Reader<'r>, project: &'c Deployment, uses: &'c Uses) -> Self {
+    pub(super) fn new(
+        reader: &'c Reader<'r>,
+        files: &'c SourcedFiles<'c>,
+        project: &'c Deployment,
+        uses: &'c Uses,
+    ) -> Self {
         Collector {
             reader,
+            files,
             project,
             uses,
             settled: HashSet::default(),
@@ -29,25 +37,23 @@ impl<'c, 'r> Collector<'c, 'r> {
 
     /// Adds what a command passes on. It `is_certain` unless the start may also run without that command.
     pub(super) fn add_handover(&mut self, handover: &Handover, is_certain: bool) {
-        let loaded =
-            Vec::from_iter(handover.exports.loads.iter().map(|load| self.add_load(load, is_certain)));
+        let loaded = self.add_loads(&handover.exports, is_certain);
         for (name, values) in &handover.exports.variables {
             for export in values {
-                let is_replaced = loaded.iter().skip(export.earlier_loads).any(|names| names.contains(name));
-                let is_known = !is_replaced && !self.is_from_make(&export.name, &export.value);
+                let is_known =
+                    !is_replaced(export, &loaded) && !self.is_from_make(&export.name, &export.value);
                 let value = Some(&export.value).filter(|_| is_known);
                 self.add_variable(name, value, export.name.span(), is_certain && export.is_certain);
             }
         }
         self.settle();
 
+        let loaded = self.add_loads(&handover.inherited, is_certain);
         for (name, values) in &handover.inherited.variables {
-            for export in values {
+            // The value of an included file replaces that of the makefile.
+            for export in values.iter().filter(|export| !is_replaced(export, &loaded)) {
                 self.add_variable(name, None, export.place, is_certain && values.len() == 1);
             }
-        }
-        for load in &handover.inherited.loads {
-            self.add_load(load, is_certain);
         }
         self.settle();
     }
@@ -83,16 +89,26 @@ impl<'c, 'r> Collector<'c, 'r> {
         self.environment
     }
 
-    /// Adds a load unless it sets nothing for Compose. Returns the names that it is known to set.
-    fn add_load(&mut self, load: &Load, is_certain: bool) -> HashSet<String> {
-        let found = load.read(self.reader.files, &self.reader.sources);
-        let variables = found.iter().flat_map(|file| &file.variables);
-        let names: HashSet<String> = variables.map(|variable| variable.name.clone()).collect();
+    /// Adds the loads that set something for Compose. Returns, for each load, the names for Compose that it is known to set.
+    fn add_loads(&mut self, exports: &Exports, is_certain: bool) -> Vec<HashSet<String>> {
+        exports.loads.iter().map(|load| self.add_load(load, exports, is_certain)).collect()
+    }
+
+    fn add_load(&mut self, load: &Load, exports: &Exports, is_certain: bool) -> HashSet<String> {
+        let found = self.files.read(load);
+        let passes_all = load.may_export_any();
+        let mut names = HashSet::default();
+        for variable in found.iter().flat_map(|file| &file.variables) {
+            let is_passed = passes_all || variable.is_exported || exports.is_exported(&variable.name);
+            if is_passed && self.uses.places(&variable.name).is_some() {
+                names.insert(variable.name.clone());
+            }
+        }
 
         let matters = match &found {
             Some(file) if self.is_read_by_compose(&file.path) => false,
-            Some(file) if !file.loads_more => names.iter().any(|name| self.uses.places(name).is_some()),
-            _ => !self.uses.is_empty(),
+            Some(file) if !file.loads_more => !names.is_empty(),
+            _ => (passes_all || !exports.passed_on.is_empty()) && !self.uses.is_empty() || !names.is_empty(),
         };
         if matters {
             let (file, is_certain) = (load.written_path(&self.reader.sources), is_certain && load.is_certain);
@@ -104,4 +120,9 @@ impl<'c, 'r> Collector<'c, 'r> {
     fn is_read_by_compose(&self, path: &str) -> bool {
         self.project.env_files.iter().any(|file| self.reader.sources.name(*file) == path)
     }
+}
+
+/// Whether one of the later loads sets the same variable. `loaded` has the names of each load.
+fn is_replaced(export: &Export, loaded: &[HashSet<String>]) -> bool {
+    loaded.iter().skip(export.earlier_loads).any(|names| names.contains(export.name.as_str()))
 }

@@ -6,6 +6,7 @@ mod uses;
 
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
+use crate::shared::resolved::sourced::SourcedFiles;
 use collector::Collector;
 use model::inferred::Inferred;
 use model::stage::Stages;
@@ -18,6 +19,7 @@ use uses::Uses;
 /// A Compose project with nodes, and what is known about all starts.
 struct Project<'p, 'r> {
     reader: &'p Reader<'r>,
+    files: &'p SourcedFiles<'p>,
     model: &'p Model,
     routes: &'p Routes<'p>,
     deployment: &'p Deployment,
@@ -30,7 +32,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     if started.is_empty() {
         return;
     }
-    let routes = Routes::new(&reader.calls);
+    let (routes, files) = (Routes::new(&reader.calls), SourcedFiles::new(reader.files, &reader.sources));
 
     let mut all = HashMap::default();
     for at in started {
@@ -38,7 +40,8 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         let uses = Uses::find(&reader.sources, deployment);
         all.insert(
             at,
-            Project { reader, model, routes: &routes, deployment, uses }.environments(original(model, at)),
+            Project { reader, files: &files, model, routes: &routes, deployment, uses }
+                .environments(original(model, at)),
         );
     }
     StartEnvironment::record(model, all);
@@ -105,7 +108,7 @@ impl Project<'_, '_> {
 
     fn of_command(&self, up: Span) -> Option<StartEnvironment> {
         let (routine, ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
-        let mut collector = Collector::new(self.reader, self.deployment, &self.uses);
+        let mut collector = Collector::new(self.reader, self.files, self.deployment, &self.uses);
         collector.add_handover(handover, true);
         if !handover.exports.is_cut_off {
             for caller in self.routes.callers(&self.reader.sources, routine) {
@@ -125,7 +128,7 @@ impl Project<'_, '_> {
 
     /// For a start from a guide or from the settings.
     fn of_unparsed_start(&self, start: &Start) -> StartEnvironment {
-        let mut collector = Collector::new(self.reader, self.deployment, &self.uses);
+        let mut collector = Collector::new(self.reader, self.files, self.deployment, &self.uses);
         for (name, value) in &start.variables {
             collector.add_variable(name.as_str(), Some(value), name.span(), true);
         }

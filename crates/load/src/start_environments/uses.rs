@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
+use crate::shared::references::variables_in;
 use crate::shared::resolved::exports::is_name;
 use model::start_environment::VariableUse;
 
@@ -85,7 +86,7 @@ fn add_references(sources: &Sources, file: FileId, found: &mut HashMap<String, V
             continue;
         }
         let start = context.len() - line.len();
-        for (name, range) in references(line) {
+        for (name, range) in variables_in(line) {
             let usage = VariableUse {
                 context: Arc::clone(&context),
                 reference: start + range.start..start + range.end,
@@ -93,23 +94,4 @@ fn add_references(sources: &Sources, file: FileId, found: &mut HashMap<String, V
             found.entry(name.to_owned()).or_default().push(usage);
         }
     }
-}
-
-/// Each `$NAME` and `${NAME…}` in a line, also in the default of another one.
-fn references(line: &str) -> Vec<(&str, std::ops::Range<usize>)> {
-    let mut found = Vec::new();
-    let mut signs = line.match_indices('$').map(|(at, _)| at);
-    while let Some(at) = signs.next() {
-        let behind = line.get(at + 1..).unwrap_or_default();
-        if behind.starts_with('$') {
-            signs.next();
-            continue;
-        }
-        let inside = behind.strip_prefix('{');
-        let name = inside.unwrap_or(behind).split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next();
-        let Some(name) = name.filter(|name| is_name(name)) else { continue };
-        let length = inside.and_then(|inside| inside.find('}')).map_or(name.len(), |end| end + "{}".len());
-        found.push((name, at..at + 1 + length));
-    }
-    found
 }

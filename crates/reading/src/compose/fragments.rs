@@ -9,6 +9,7 @@ use std::ops::Bound;
 
 use super::consistency::{Lack, Need};
 use super::finder::Finder;
+use super::includer::Includer;
 use super::load::Loaded;
 use super::options::Spec;
 use super::recognise::{MAIN, OVERRIDE};
@@ -73,11 +74,15 @@ impl Finder<'_> {
         }
         self.leave_out(&mut loaded);
         let givers = Givers::new(&loaded);
-        let sources = &*self.store.sources;
+        let (sources, files) = (&*self.store.sources, self.files);
         let lost: Vec<Vec<bool>> = loaded
             .iter()
             .map(|one| {
-                let is_lost = |lack: &Lack| one.is_chosen() || is_lost(sources, one, &givers, lack);
+                let above = Includer::find(files, sources, one);
+                let is_lost = |lack: &Lack| {
+                    let is_given_above = above.as_ref().is_some_and(|above| above.may_provide(&lack.need));
+                    one.is_chosen() || !is_given_above && is_lost(sources, one, &givers, lack)
+                };
                 one.lacks.iter().map(is_lost).collect()
             })
             .collect();

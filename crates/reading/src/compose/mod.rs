@@ -34,6 +34,7 @@ mod extends;
 mod field;
 mod file_checks;
 mod include;
+mod includer;
 mod model;
 mod named;
 mod tags;

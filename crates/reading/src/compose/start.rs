@@ -77,6 +77,8 @@ pub enum Basis {
     Rival,
     /// No command shows all of its files, and the base works without its overlays.
     BaseAlone,
+    /// No command shows it. It has the values in `.env` and the defaults that each known start replaces.
+    Plain,
 }
 
 impl Basis {

@@ -45,6 +45,8 @@ pub struct Health {
     pub(crate) hindrances: Hindrances,
     /// The files that are not valid YAML.
     pub(crate) unparsed: Vec<String>,
+    /// The rule of each error and warning that only an assumed plain start has.
+    pub(crate) faults_of_plain_starts: Vec<Code>,
 }
 
 impl Health {

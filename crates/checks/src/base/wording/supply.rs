@@ -166,6 +166,12 @@ pub(crate) fn has_unset_variable(cx: &Context<'_>, node: &Node, place: Span) -> 
     unset_variable_at(cx, node, place).is_some()
 }
 
+/// Whether Compose fills in nothing there. With `${NAME:?}`, it would refuse to start instead.
+pub(crate) fn becomes_empty(cx: &Context<'_>, node: &Node, place: Span) -> bool {
+    let is_there = |problem: &Problem| matches!(problem, Problem::Unset { span, .. } if place.contains(*span) || span.contains(place));
+    cx.model.deployment_of(node.process).is_some_and(|project| project.problems.iter().any(is_there))
+}
+
 /// The name of the variable of Compose that lacks a value there.
 pub(crate) fn unset_variable_at<'m>(cx: &Context<'m>, node: &Node, place: Span) -> Option<&'m str> {
     let overlaps = |own: Span| own.file == place.file && own.start < place.end && place.start < own.end;

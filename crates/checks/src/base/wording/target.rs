@@ -37,6 +37,10 @@ impl ComposeCall {
 /// The options of the node's script on the host, or else what Compose does not find by itself in the folder of the
 /// project. Each has a space before it.
 pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
+    // No command is known for it, and one without the variables of the others may move their data.
+    if Stage::of(model, node).is_some_and(|stage| stage.basis == Basis::Plain) {
+        return None;
+    }
     let project = model.deployment_of(node.process)?;
     let options = match ProjectName::of(model, node).and_then(|name| name.site.as_ref()) {
         Some(site) => site.options.clone(),

@@ -166,7 +166,7 @@ fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     }
     guard.reliance.keys.iter().filter(|key| guard.may_change(node, key)).find_map(|key| {
         let place = node.settings.get(key)?.value.span();
-        let doubt = doubts.at(place).find(|doubt| doubt.about == About::AsWritten)?;
+        let doubt = doubts.at(place).find(|doubt| doubt.may_replace_text() && doubt.is_for(node))?;
         let (what, help) = explain(doubt, &format!("{key} of {node}"));
         Some(Missing::to_supply(what, place, help))
     })

@@ -5,6 +5,7 @@
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
+pub(crate) mod plain_starts;
 pub(super) mod provisional;
 pub(super) mod spares;
 mod stages;
@@ -16,6 +17,7 @@ use crate::base::prelude::*;
 use model::Clusters;
 use model::doubts::{About, Cause, Doubt, Program, Target};
 use model::inferred::Inferred;
+use plain_starts::is_of_plain_start;
 
 pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
     let places = Places::new();
@@ -23,9 +25,12 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
     for (position, finding) in found.iter_mut().enumerate().filter(|(_, finding)| is_weighed(finding)) {
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
-        let beneath =
-            beneath.chain(about_ids(finding, cx.model)).chain(&unset).chain(of_stages.get(&position));
-        let Some(doubt) = beneath.min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
+        let mut beneath = Vec::from_iter(beneath.chain(about_ids(finding, cx.model)).chain(&unset));
+        // The doubt about the value says how much a fault of an assumed plain start counts.
+        if !beneath.iter().any(|doubt| doubt.about == About::Replaced && is_of_plain_start(cx, finding)) {
+            beneath.extend(of_stages.get(&position));
+        }
+        let Some(doubt) = beneath.into_iter().min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
         lower(finding, doubt, cx);
     }
 }
@@ -55,7 +60,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.is_guessed = finding.severity > Severity::Info;
     }
     // With other files, the node may run, and then the fix changes it.
-    if doubt.about == About::Placed {
+    if matches!(doubt.about, About::Placed | About::Replaced) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
     if finding.severity < ceiling {
@@ -69,10 +74,12 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// The highest severity that a finding keeps with this doubt beneath it.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        About::AsWritten => Severity::Info,
-        About::AllNodes { is_likely: true } | About::Placed | About::InUse | About::WholeFile(_) => {
-            Severity::Warning
-        }
+        About::AsWritten | About::Example => Severity::Info,
+        About::AllNodes { is_likely: true }
+        | About::Placed
+        | About::Replaced
+        | About::InUse
+        | About::WholeFile(_) => Severity::Warning,
         // A script whose default is `localhost` runs against whichever cluster its user names.
         About::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
         About::Together if doubt.subject.is_some() => Severity::Warning,
@@ -102,10 +109,11 @@ fn about_ids<'m>(finding: &Finding, model: &'m Model) -> Vec<&'m Doubt> {
     for node in finding.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| node.is_controller()) {
         let is_unlisted = node.voter_ids().zip(node.id()).is_some_and(|(ids, id)| !ids.contains(&id));
         if let Some(id) = node.id_setting().filter(|_| is_unlisted) {
-            doubts.extend(Inferred::of(model).doubts.at(id.place().span()));
+            doubts
+                .extend(Inferred::of(model).doubts.at(id.place().span()).filter(|doubt| doubt.is_for(node)));
         }
     }
-    doubts.retain(|doubt| doubt.about == About::AsWritten && doubt.subject.is_none());
+    doubts.retain(|doubt| doubt.may_replace_text() && doubt.subject.is_none());
     doubts
 }
 
@@ -117,6 +125,7 @@ fn rests_on(
     places: &Places,
 ) -> bool {
     match &doubt.about {
+        _ if !is_in_project(finding, doubt, cx.model, clusters) => false,
         // The rules ask for these, and so does `unset`.
         About::Aspect(_) => false,
         About::AsWritten | About::Placed
@@ -124,7 +133,8 @@ fn rests_on(
         {
             false
         }
-        About::AsWritten => true,
+        About::AsWritten | About::Replaced => true,
+        About::Example => provisional::may_be_left_to_fill_in(finding),
         // The platform never looks at the settings.
         About::Placed | About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Compose) => false,
         About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
@@ -140,6 +150,15 @@ fn rests_on(
         About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
         About::AllNodes { .. } => finding.counts_brokers,
     }
+}
+
+/// False if the doubt is limited to another project than those of the finding.
+fn is_in_project(finding: &Finding, doubt: &Doubt, model: &Model, clusters: &Clusters) -> bool {
+    let of_cluster = finding.cluster.and_then(|at| clusters.get(at)).map(|cluster| &cluster.nodes);
+    let nodes = if finding.nodes.is_empty() { of_cluster } else { Some(&finding.nodes) };
+    doubt.project.is_none()
+        || nodes
+            .is_none_or(|nodes| nodes.iter().filter_map(|at| model.node(*at)).any(|node| doubt.is_for(node)))
 }
 
 /// Whether it keeps containers of one deployment from starting. They run together, whichever clusters they belong to.

@@ -27,7 +27,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
     for (cluster, first) in
         stages.first_clusters.iter().filter_map(|(at, first)| Some((clusters.get(*at)?, first)))
     {
-        if basis(cx.model, cluster) != Basis::BaseAlone {
+        if basis(cx.model, cluster) < Basis::BaseAlone {
             *siblings.entry(*first).or_default() += 1;
             files_outside(cx.model, cluster)
                 .into_iter()
@@ -57,6 +57,11 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                     "This assumes that {} is also started alone, which no command shows. {SETTLE}",
                     stage.title
                 ),
+            ),
+            (Basis::Plain, _) if count == 1 => (
+                About::AsWritten,
+                "This assumes that the project is also started without the variables of its commands."
+                    .to_owned(),
             ),
             (_, Some(file)) => {
                 let file = cx.sources.name(file);

@@ -33,6 +33,7 @@ fn add_doubts(node: &Node, provisional: &Provisional, doubts: &mut Doubts) {
         own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING.contains(key))));
     }
     doubts.add_all(own, [Target::Node(node.at)]);
+    doubts.add(Doubt { about: About::Example, ..placed.clone() }, provisional.file.map(Target::File));
     doubts.add(placed, provisional.file.map(Target::File));
 }
 

@@ -2,38 +2,39 @@
 
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::known_starts;
+use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source, Usage};
 use crate::shared::prelude::*;
 use crate::shared::resolved::variables::Value;
 use crate::shared::search::Search;
 use model::DeploymentRef;
 use model::doubts::{About, Doubt, Doubts, Target};
 use model::stage::Stages;
-use reading::compose::Starts;
+use reading::compose::{Basis, Starts};
 use reading::text::HOLE;
 
 /// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
 pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;
-    let (followed, mut seen) = (Stages::of(model).followed_variables(), HashSet::default());
-    for (at, calls) in calls_by_project(reader, model) {
-        let Some(project) =
-            model.deployments.get(at).filter(|_| calls.iter().any(|call| has_variables(call)))
-        else {
+    let index = CallIndex::new(reader);
+    for (at, starts) in starts_by_project(reader, model, &index) {
+        let Some(project) = model.deployments.get(at).filter(|_| starts.may_set_variables()) else {
             continue;
         };
-        for (name, place) in project.files.iter().flat_map(|file| variables_in(reader, *file)) {
-            if reader.options.compose.env.iter().any(|(own, _)| *own == name) {
-                continue;
+        let followed = followed_names(model, at);
+        // The nodes of a project repeat most variables.
+        let mut known = HashMap::default();
+        for usage in plain_values::usages(reader, &project.files, &project.env_files) {
+            let doubt = known.entry(reader.sources.text(usage.place)).or_insert_with(|| {
+                if followed.contains(usage.name.as_str()) {
+                    return replaced_default_of_make(reader, &starts, &index, &usage);
+                }
+                starts.doubt(reader, &usage, &project.env_files)
+            });
+            if let Some(doubt) = doubt {
+                let mounted = mounted_through(&reader.sources, project, usage.place).map(Target::File);
+                let value = Target::Text(with_quotes(&reader.sources, usage.place));
+                doubts.add(Doubt { project: Some(at), ..doubt.clone() }, mounted.chain([value]));
             }
-            let usage = Usage { reader, project, name: &name, place };
-            let why = usage.set_by_one(&calls, &followed).or_else(|| usage.open_in_all(&calls));
-            let Some(why) = why.filter(|_| seen.insert(place)) else { continue };
-
-            let text =
-                format!("This assumes that {name} keeps this value, but {why}. Pass its value with --env.");
-            let mounted = mounted_through(&reader.sources, project, place).map(Target::File);
-            let value = Target::Text(with_quotes(&reader.sources, place));
-            doubts.add(Doubt::assumed(About::AsWritten, text), mounted.chain([value]));
         }
     }
 }
@@ -48,10 +49,10 @@ pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts)
         let mut targets =
             Vec::from_iter(earlier.iter().filter_map(|name| reader.sources.find(name)).map(Target::File));
 
-        for (name, place) in project.files.iter().flat_map(|file| variables_in(reader, *file)) {
-            let is_given = start.variables.iter().any(|(own, _)| own.as_str() == name);
-            if !is_given && !(Usage { reader, project, name: &name, place }).is_in_env_file() {
-                targets.push(Target::Text(with_quotes(&reader.sources, place)));
+        for usage in plain_values::usages(reader, &project.files, &project.env_files) {
+            let is_given = start.variables.iter().any(|(own, _)| own.as_str() == usage.name);
+            if !is_given && usage.source != Source::EnvFile {
+                targets.push(Target::Text(with_quotes(&reader.sources, usage.place)));
             }
         }
         let missing = path::file_name(missing).replace(HOLE, "*");
@@ -60,88 +61,62 @@ pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts)
     }
 }
 
-/// The calls that start each project.
-fn calls_by_project<'r>(reader: &'r Reader<'_>, model: &Model) -> Groups<DeploymentRef, &'r ComposeCall> {
-    let calls = reader.calls.iter().flat_map(|one| one.compose_calls());
-    let by_place: HashMap<Span, &ComposeCall> = calls.map(|call| (call.handover.place, call)).collect();
-
-    let mut by_project = Groups::default();
+/// The starts of each project, in the order of the projects. An assumed one has those of its files.
+fn starts_by_project<'r>(
+    reader: &'r Reader<'_>,
+    model: &'r Model,
+    index: &CallIndex<'r>,
+) -> Vec<(DeploymentRef, KnownStarts<'r>)> {
+    let stages = Stages::of(model);
+    let mut all: HashMap<DeploymentRef, KnownStarts<'_>> = HashMap::default();
     for (_, call, start) in known_starts::find(reader, model) {
-        by_project.add(start.deployment, call);
+        all.entry(start.deployment).or_default().calls.push(call);
     }
-    for (at, starts) in &Stages::of(model).starts {
-        let own = starts.all.iter().filter(|start| start.basis.is_proved());
-        own.filter_map(|start| by_place.get(&start.place?)).for_each(|call| by_project.add(*at, *call));
-    }
-    by_project
-}
-
-fn has_variables(call: &ComposeCall) -> bool {
-    !call.variables.by_name.is_empty() || call.variables.unread.is_some()
-}
-
-/// A `${NAME…}` in a compose file.
-struct Usage<'u> {
-    reader: &'u Reader<'u>,
-    project: &'u Deployment,
-    name: &'u str,
-    place: Span,
-}
-
-impl Usage<'_> {
-    /// Says which of the `calls` sets the variable in a way that was not followed.
-    fn set_by_one(&self, calls: &[&ComposeCall], followed: &HashSet<Span>) -> Option<String> {
-        let call = calls.iter().find(|call| {
-            call.variables.by_name.get(self.name).is_some_and(|value| self.may_differ(value, followed))
-        })?;
-        Some(format!("{} sets it", path::file_name(&call.command.file)))
-    }
-
-    fn may_differ(&self, value: &Value, followed: &HashSet<Span>) -> bool {
-        let written = self.reader.sources.text(self.place);
-        let is_default = value.known().is_some_and(|own| written.ends_with(&format!("-{own}}}")));
-        match value {
-            Value::Written { name, .. } => !is_default && !followed.contains(&name.span()),
-            Value::Loaded(_) => false,
-            Value::MayBeLoaded(file) => {
-                self.reader.sources.find(file).is_none_or(|file| !self.project.env_files.contains(&file))
-            }
-            Value::MayBeWritten => true,
+    for at in model.deployments.refs() {
+        let Some(starts) = stages.starts.get(&at) else { continue };
+        let owners = if starts.basis() == Basis::Plain { with_same_files(model, at) } else { vec![at] };
+        for start in owners.iter().filter_map(|owner| stages.starts.get(owner)).flat_map(|own| &own.all) {
+            all.entry(at).or_default().add(start, index);
         }
     }
-
-    /// Says why the default may not count, if each of the `calls` loads variables that were not read.
-    fn open_in_all(&self, calls: &[&ComposeCall]) -> Option<String> {
-        let is_open = |call: &&ComposeCall| {
-            call.variables.unread.is_some() && !call.variables.by_name.contains_key(self.name)
-        };
-        let has_default = self.reader.sources.text(self.place).contains('-');
-        if !has_default || !calls.iter().all(is_open) || self.is_in_env_file() {
-            return None;
-        }
-        Some(format!("{} loads variables that were not read", path::file_name(&calls.first()?.command.file)))
-    }
-
-    fn is_in_env_file(&self) -> bool {
-        let assignment = format!("{}=", self.name);
-        self.project.env_files.iter().any(|file| self.reader.says(*file, &[&assignment]))
-    }
+    let mut all = Vec::from_iter(all);
+    all.order_by_key(|(at, _)| *at);
+    all
 }
 
-/// The name and the place of each `${NAME…}` in a file.
-fn variables_in(reader: &Reader<'_>, file: FileId) -> Vec<(String, Span)> {
-    let code = reader.code(file);
-    let mut found = Vec::new();
-    let mut start = 0;
-    for part in code.as_str().split_inclusive('}') {
-        if let Some((before, inside)) = part.rsplit_once("${") {
-            let name =
-                inside.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or_default();
-            found.push((name.to_owned(), Span::new(file, start + before.len()..start + part.len())));
-        }
-        start += part.len();
+fn with_same_files(model: &Model, at: DeploymentRef) -> Vec<DeploymentRef> {
+    let files = model.deployments.get(at).map(|project| &project.files);
+    model.deployments.entries().filter(|(_, other)| Some(&other.files) == files).map(|(at, _)| at).collect()
+}
+
+/// The variables with whose values from a command the project was read.
+fn followed_names(model: &Model, at: DeploymentRef) -> HashSet<&str> {
+    let first = Stages::of(model).starts.get(&at).and_then(|starts| starts.all.first());
+    first.into_iter().flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
+}
+
+/// A value behind make's `?=` gives way to an included file, and to a caller.
+fn replaced_default_of_make(
+    reader: &Reader<'_>,
+    starts: &KnownStarts<'_>,
+    index: &CallIndex<'_>,
+    usage: &Usage,
+) -> Option<Doubt> {
+    let may_give_way = |call: &&ComposeCall| {
+        let is_default =
+            matches!(call.variables.by_name.get(&usage.name), Some(Value::Written { is_default: true, .. }));
+        is_default && (call.variables.unread.is_some() || call.variables.absent.is_some())
+    };
+    if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_give_way)) {
+        let (name, file) = (&usage.name, path::file_name(&call.command.file));
+        let text = format!(
+            "This assumes that {name} keeps this value, but {file} includes a file that was not read."
+        );
+        return Some(Doubt::assumed(About::Placed, text));
     }
-    found
+    let callers = starts.calls.iter().map(|call| index.replaces_default(call, &usage.name));
+    let caller = *callers.collect::<Option<Vec<_>>>()?.first()?;
+    Some(plain_values::replaced_by(&usage.name, path::file_name(reader.sources.name(caller))))
 }
 
 /// An empty value has no text of its own, so a finding points to all of `"${NAME:-}"`.

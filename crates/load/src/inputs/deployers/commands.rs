@@ -110,6 +110,14 @@ pub(super) fn add(
         add(*file, words);
     }
 
+    // Compose reads it anyway, so the plan compares what it does.
+    let own = model
+        .deployments
+        .iter()
+        .flat_map(|project| &project.env_files)
+        .map(|file| reader.sources.name(*file));
+    let own: HashSet<&str> = own.filter(|name| path::file_name(name) == ".env").collect();
+    env_files.retain(|(name, _)| !own.contains(name.as_str()));
     for (name, place) in env_files {
         let part = opener.part(&name, place, Takes::NoRestart);
         let title = "the variables of the commands that deploy Kafka".to_owned();

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::statements::{Line, Statement, words};
 use super::variables::assignment;
+use super::wrappers::Wrappers;
 use crate::inputs::harmless::Harmless;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
@@ -39,6 +40,7 @@ pub(super) struct Projects<'p> {
     by_folder: Table<'p>,
     /// By the last part of the path of their files and folders, and by their own names.
     by_name: Table<'p>,
+    wrappers: Wrappers,
     harmless: Harmless<'p>,
     all: Nodes,
 }
@@ -47,6 +49,8 @@ pub(super) struct Projects<'p> {
 pub(super) struct Caller<'c> {
     projects: &'c Projects<'c>,
     file: &'c str,
+    /// It sources another file, so it may call the functions of any.
+    has_library: bool,
     /// The nodes for a command that names neither a file nor a folder.
     usual: &'c Nodes,
 }
@@ -54,7 +58,9 @@ pub(super) struct Caller<'c> {
 impl<'p> Projects<'p> {
     pub(super) fn new(reader: &'p Reader<'p>, model: &'p Model) -> Projects<'p> {
         let (by_file, by_folder, by_name, all) = Default::default();
-        let mut found = Projects { reader, by_file, by_folder, by_name, harmless: Harmless::new(model), all };
+        let wrappers = Wrappers::find(reader);
+        let mut found =
+            Projects { reader, by_file, by_folder, by_name, wrappers, harmless: Harmless::new(model), all };
         for (at, project) in model.deployments.entries() {
             if matches!(project.platform, Platform::Compose) {
                 found.add(project, &Vec::from_iter(model.nodes_of(at).map(|node| node.at)));
@@ -83,7 +89,8 @@ impl<'p> Projects<'p> {
 
     /// A quick test for a whole file.
     pub(super) fn may_be_in(&self, text: &str) -> bool {
-        !self.all.is_empty() && contains_any(text, &["ompose", "COMPOSE", "prune"])
+        !self.all.is_empty()
+            && (contains_any(text, &["ompose", "COMPOSE", "prune"]) || self.wrappers.may_be_in(text))
     }
 
     /// All nodes, if the statement removes every volume that is not in use at that moment.
@@ -96,7 +103,8 @@ impl<'p> Projects<'p> {
     /// It is not known how far a `cd` in another line reaches, so that can only add nodes.
     pub(super) fn caller<'c>(&'c self, file: &'c str, lines: &[Line]) -> Caller<'c> {
         let nearest = path::folders_above(file).find_map(|folder| self.by_folder.get(folder));
-        let caller = Caller { projects: self, file, usual: &self.all };
+        let has_library = lines.iter().any(|line| matches!(words(&line.text).next(), Some("source" | ".")));
+        let caller = Caller { projects: self, file, has_library, usual: &self.all };
 
         let entered = lines.iter().filter_map(|line| caller.entered_in(&line.text));
         let usual = with_nodes(nearest.into_iter().chain(entered)).unwrap_or(&self.all);
@@ -115,6 +123,8 @@ impl<'c> Caller<'c> {
         for command in text.split([';', '&', '|']) {
             here = self.entered_in(command).unwrap_or(here);
 
+            let unwrapped = self.projects.wrappers.unwrap_call(command, self.file, self.has_library);
+            let command = unwrapped.as_deref().unwrap_or(command);
             let (all, is_value) = (Vec::from_iter(words(command)), assignment(command).is_some());
             for (at, word) in all.iter().enumerate().filter(|(_, word)| is_about_compose(word)) {
                 let rest = all.get(at + 1..all.len().min(at + MOST_WORDS))?;

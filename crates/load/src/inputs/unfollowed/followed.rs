@@ -88,7 +88,7 @@ impl InFile {
                 self.is_test || (is_compared && !removes(&statement.text))
             }
             _ if self.is_test || self.tests.contains(line) => true,
-            Reason::CallsRemoval => false,
+            Reason::CallsRemoval | Reason::SetsVariable => false,
             // A file that leaves the list may still be read with the others, as their overlay.
             Reason::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
         }

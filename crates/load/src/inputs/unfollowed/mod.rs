@@ -1,7 +1,8 @@
-//! Searches files of any format for lines that run Compose for a node, name its data, or call a task that removes it.
+//! Searches files of any format for lines that run Compose for a node, set its variables, name its data, or call a task that removes it.
 //!
 //! Nothing here knows what such a line does. If it differs between two revisions, the plan is uncertain.
 
+mod assignments;
 mod compose;
 mod data;
 mod followed;
@@ -9,12 +10,14 @@ mod reviews;
 mod statements;
 mod tasks;
 mod variables;
+mod wrappers;
 
 use super::harmless_options::{self, GAP};
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::code_search;
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
+use assignments::Assignments;
 use compose::{Caller, Nodes, Projects};
 use data::DataNames;
 use followed::Followed;
@@ -38,6 +41,7 @@ const STEPS_PER_LINE: usize = 40;
 struct Search<'s> {
     reader: &'s Reader<'s>,
     projects: Projects<'s>,
+    assignments: Assignments<'s>,
     data: DataNames,
     followed: Followed<'s>,
     /// The variables of env files and inventories that lead to data. Any file may use them.
@@ -57,7 +61,17 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
     let shared = shared_variables(reader, &data);
     let (projects, followed) = (Projects::new(reader, model), Followed::new(reader, model, objects));
     let all_nodes = Nodes::new(model.nodes.iter().map(|node| node.at).collect());
-    let search = Search { reader, projects, data, followed, shared, all_nodes, budget: Budget::default() };
+    let assignments = Assignments::new(reader, model);
+    let search = Search {
+        reader,
+        projects,
+        assignments,
+        data,
+        followed,
+        shared,
+        all_nodes,
+        budget: Budget::default(),
+    };
 
     // A file that the user has named is in no list of a folder.
     let written = reader.sources.ids().filter(|file| reader.sources.template_of(*file) == *file);
@@ -175,6 +189,7 @@ impl Search<'_> {
         let is_worth_it = || {
             self.projects.may_be_in(&text)
                 || self.data.may_be_in(&text)
+                || self.assignments.may_be_in(&text)
                 || self.shared.are_used_in(&text)
                 || tasks.may_be_in(&text)
         };
@@ -195,6 +210,7 @@ impl Search<'_> {
             return Vec::new();
         }
         let (followed, caller) = (self.followed.in_file(name), self.projects.caller(name, &lines));
+        let may_reach_compose = self.assignments.may_reach_compose(name, bytes, &lines);
 
         let (mut found, mut rest) = (Vec::new(), lines.as_slice());
         while let Some(statement) = Statement::first_in(rest) {
@@ -206,12 +222,16 @@ impl Search<'_> {
                 ),
                 (Reason::CallsRemoval, tasks.called_by(name, &statement.text)),
                 (Reason::LongValue, self.behind_long_value(&statement.text)),
+                (
+                    Reason::SetsVariable,
+                    self.assignments.nodes_for(name, &statement).filter(|_| may_reach_compose),
+                ),
             ];
             let mut taken = statement.length;
             for (reason, nodes) in reasons {
                 let Some(nodes) = nodes.filter(|_| !followed.has(&statement, reason)) else { continue };
 
-                if reason != Reason::CallsRemoval {
+                if !matches!(reason, Reason::CallsRemoval | Reason::SetsVariable) {
                     taken = statement.length_with_block();
                 }
                 found.extend(compared(name, rest.get(..taken).unwrap_or(rest), reason, nodes));

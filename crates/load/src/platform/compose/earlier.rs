@@ -30,7 +30,8 @@ pub(super) fn record(sources: &Sources, one: &Started) -> Vec<Recorded> {
 
 fn starts_of(one: &Started) -> Vec<Start> {
     let is_copy = one.stage.as_ref().is_some_and(|stage| !stage.name.is_empty()) && one.starts.all.is_empty();
-    if one.host.is_some() || is_copy || nodes::of(&one.project).next().is_none() {
+    let is_assumed = one.starts.basis() == Basis::Plain;
+    if one.host.is_some() || is_copy || is_assumed || nodes::of(&one.project).next().is_none() {
         return Vec::new();
     }
     // A base that another start stands for may have other values than the project.
@@ -106,7 +107,7 @@ fn likeness(old: &Recorded, new: &Recorded) -> (usize, usize) {
 fn match_starts(news: &mut [New<'_>]) {
     // The most telling first. Each earlier start is only given once.
     let signs: [fn(&Recorded, &Recorded) -> bool; 4] = [
-        |old, new| old.routine == new.routine && has_same_inputs(old, new),
+        |old, new| old.routine == new.routine && has_same_inputs(old, new) && !has_become_guess(old, new),
         // Its command was edited, moved, or both.
         |old, new| old.routine == new.routine && are_commands(old, new),
         |old, new| !new.basis.is_guess() && has_same_inputs(old, new),
@@ -123,6 +124,11 @@ fn match_starts(news: &mut [New<'_>]) {
     for new in news.iter_mut().filter(|new| new.was.is_none()) {
         new.was = new.related.iter().copied().find(|(_, old)| has_same_inputs(old, &new.recorded));
     }
+}
+
+/// An overlay that has left `COMPOSE_FILE` may still seem to go on top of the base.
+fn has_become_guess(old: &Recorded, new: &Recorded) -> bool {
+    old.basis == Basis::Dotenv && new.basis.is_guess()
 }
 
 fn are_commands(old: &Recorded, new: &Recorded) -> bool {

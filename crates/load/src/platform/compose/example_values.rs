@@ -31,6 +31,7 @@ fn is_placeholder(name: &str, value: &str) -> bool {
     value.is_empty()
         || is_secret_key(name)
         || placeholder::is_blanked(value)
+        || ["/path/to", "path/to/", "/your/"].iter().any(|words| value.contains(words))
         || ends_with_any(name, &nodes::IDS)
         || name.ends_with("CLUSTER_ID") && cluster_id::canonical(value).is_err()
 }

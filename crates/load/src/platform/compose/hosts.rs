@@ -159,7 +159,11 @@ pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
     }
 }
 
-fn earlier_copy(reader: &Reader<'_>, original: DeploymentRef, name: &str) -> Option<DeploymentRef> {
+pub(super) fn earlier_copy(
+    reader: &Reader<'_>,
+    original: DeploymentRef,
+    name: &str,
+) -> Option<DeploymentRef> {
     let stages = &Stages::of(reader.options.earlier?.model).all;
     let first = stages.get(&original)?.first;
     stages.iter().find(|(_, stage)| stage.first == first && stage.name == name).map(|(at, _)| *at)

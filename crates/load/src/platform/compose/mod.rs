@@ -6,6 +6,7 @@ mod example_values;
 mod extended;
 mod hosts;
 mod nodes;
+mod plain_starts;
 mod selections;
 mod stages;
 
@@ -78,6 +79,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     for family in stages::families(&all) {
         stages::name(&reader.sources, &mut all, &family);
     }
+    Inferred::of_mut(model).stages.replaced_values = plain_starts::add_plain_starts(reader, &mut all);
     hosts::add_peers(reader, &mut all);
 
     let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));

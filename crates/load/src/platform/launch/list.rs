@@ -1,10 +1,13 @@
 //! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
 
+use super::deploys::NOT_FOLLOWED;
 use crate::shared::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
 use crate::shared::resolved::inherited::Surroundings;
+use crate::shared::resolved::make::MakeExports;
 use crate::shared::resolved::variables::Loader;
 use crate::shared::routines::Routine;
+use reading::budget::{Budget, beyond};
 use reading::compose;
 use reading::source::is_makefile;
 
@@ -20,28 +23,60 @@ pub(crate) fn list_calls(
     candidates: &[(Candidate, FileId)],
 ) -> Vec<compose::Command> {
     let (mut all, mut commands) = (Vec::new(), Vec::new());
-    let mut loader = Loader::new(reader.files, &reader.sources);
-    for (candidate, file) in candidates.iter().filter(|(one, file)| may_lead_to_compose(reader, one, *file)) {
-        let around = surroundings(reader, candidate, *file);
-        let routines = reader.routines(candidate.role, *file);
-        for routine in routines.iter().filter(|routine| is_worth_parsing(reader, candidate.role, routine)) {
-            let calls = RoutineCalls::read(routine, &around, &mut loader);
-            // Other YAML has the commands of containers or of unknown tools.
-            if candidate.role == Role::Script || by_name::has_commands(&candidate.path) {
-                commands.extend(calls.compose_calls().map(|call| call.command.clone()));
-            }
-            all.push(calls);
+    let (loader, budget) = (Loader::new(reader.files, &reader.sources), Budget::default());
+    let follows_callers = reader.options.is_compared || has_defaults_of_make(reader, candidates);
+    let mut left_out = None;
+    for (candidate, file) in candidates {
+        if !may_lead_to_compose(reader, candidate, *file, follows_callers) {
+            continue;
         }
+        let calls = match budget.part(|| calls_in(reader, candidate, *file, &loader, &budget)) {
+            Ok((calls, _)) => calls,
+            Err(limit) => {
+                left_out.get_or_insert_with(|| beyond(limit, Span::new(*file, 0..0), NOT_FOLLOWED));
+                continue;
+            }
+        };
+        // Other YAML has the commands of containers or of unknown tools.
+        if candidate.role == Role::Script || by_name::has_commands(&candidate.path) {
+            commands
+                .extend(calls.iter().flat_map(RoutineCalls::compose_calls).map(|call| call.command.clone()));
+        }
+        all.extend(calls);
     }
+    reader.log.left_out.extend(left_out);
     reader.calls = all.into();
     commands
 }
 
-/// Only a comparison follows one file into another.
-fn may_lead_to_compose(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> bool {
-    let has_sign = || {
-        reader.mentions(file, &OF_COMPOSE) || reader.options.is_compared && reader.mentions(file, &OF_CALLERS)
-    };
+fn calls_in(
+    reader: &Reader<'_>,
+    candidate: &Candidate,
+    file: FileId,
+    loader: &Loader<'_>,
+    budget: &Budget,
+) -> Vec<RoutineCalls> {
+    let (around, routines) = (surroundings(reader, candidate, file), reader.routines(candidate.role, file));
+    let parsed = routines.iter().filter(|routine| is_worth_parsing(reader, candidate.role, routine));
+    parsed.map(|routine| RoutineCalls::read(routine, &around, loader, budget)).collect()
+}
+
+/// A value behind `?=` gives way to the one that a caller of make has.
+fn has_defaults_of_make(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> bool {
+    let mut makefiles = candidates.iter().filter(|(one, _)| is_makefile(&one.path));
+    makefiles.any(|(_, file)| {
+        [&["?="][..], &["export"], &OF_COMPOSE].iter().all(|any| reader.mentions(*file, any))
+    })
+}
+
+fn may_lead_to_compose(
+    reader: &Reader<'_>,
+    candidate: &Candidate,
+    file: FileId,
+    follows_callers: bool,
+) -> bool {
+    let has_sign =
+        || reader.mentions(file, &OF_COMPOSE) || follows_callers && reader.mentions(file, &OF_CALLERS);
     match candidate.role {
         Role::Script => has_sign(),
         // The trees of compose files are not kept.
@@ -68,8 +103,8 @@ fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool 
 
 fn surroundings(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Surroundings {
     match candidate.role {
-        Role::Yaml => Surroundings::Pipeline(reader.yaml(file)),
-        _ if is_makefile(&candidate.path) => Surroundings::of_makefile(&reader.code(file)),
+        Role::Yaml => Surroundings::of_pipeline(reader.yaml(file)),
+        _ if is_makefile(&candidate.path) => Surroundings::Makefile(MakeExports::read(&reader.code(file))),
         _ => Surroundings::Plain,
     }
 }

@@ -4,9 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::folder::Folder;
-use knowledge::script::{Command, Word};
+use knowledge::script::{self, Command, Word};
+use reading::hash::HashMap;
 use reading::source::{Span, path};
 use reading::text::Text;
+
+/// About the memory that a variable takes for each command that gets it, and for each list that commands share.
+pub(crate) const BYTES_OF_VARIABLE: usize = 1000;
 
 /// The variables that a command gets from its script.
 #[derive(Clone, Default)]
@@ -16,6 +20,8 @@ pub(crate) struct Exports {
     pub(crate) loads: Vec<Load>,
     /// The names that the shell has unset, or set without `export`. A loaded file or the caller may have exported them.
     pub(super) changed: BTreeSet<String>,
+    /// The names that make exports without giving them a value. An included file or the caller may have one.
+    pub(crate) passed_on: BTreeSet<String>,
     /// `ssh` or `sudo` has dropped the variables that the script itself was started with.
     pub(crate) is_cut_off: bool,
 }
@@ -28,6 +34,8 @@ pub(crate) struct Export {
     /// Where people find it: its name, or the line or section that exports it.
     pub(crate) place: Span,
     pub(crate) is_certain: bool,
+    /// It is from make's `?=`, so it gives way to any other value.
+    pub(crate) is_default: bool,
     /// How many loads came before it. The others may replace its value.
     pub(crate) earlier_loads: usize,
 }
@@ -42,6 +50,8 @@ pub(crate) struct Load {
     /// The folder in which it runs.
     pub(super) folder: Rc<Folder>,
     pub(crate) is_certain: bool,
+    /// The command goes on without the file: `-include`, `[ -f FILE ] && . FILE` or `EnvironmentFile=-FILE`.
+    pub(super) is_optional: bool,
     /// Each variable of the file may be exported, and not only those behind `export`.
     pub(super) exports_all: bool,
 }
@@ -61,16 +71,31 @@ pub(super) struct Environment {
     pub(super) exports: Rc<Exports>,
     /// `set -a`, with whether that has certainly run.
     exports_all: Option<bool>,
+    /// The file whose existence was tested last.
+    tested: Option<String>,
+    /// The functions so far, by their names.
+    functions: Rc<HashMap<String, Rc<Function>>>,
+}
+
+#[derive(Clone, Default)]
+struct Function {
+    exports: Vec<Export>,
+    /// The programs that it runs. They may be functions that are defined further down.
+    programs: BTreeSet<String>,
 }
 
 impl Environment {
     pub(super) fn new(exports: Rc<Exports>) -> Environment {
-        Environment { exports, exports_all: None }
+        Environment { exports, ..Environment::default() }
     }
 
     /// Takes in the next command of the shell.
     pub(super) fn follow(&mut self, command: &Command, folder: &Rc<Folder>) {
+        if let Some(name) = script::function_of(command) {
+            self.function_mut(name).programs.insert(command.program().to_owned());
+        }
         match command.program() {
+            "[" | "[[" | "test" => self.tested = tested_file(command).or(self.tested.take()),
             "set" => {
                 let is_certain = !command.is_conditional;
                 self.exports_all =
@@ -82,14 +107,42 @@ impl Environment {
                 self.load_output(command, folder)
             }
             _ if command.is_export || command.words.is_empty() => self.assign(command, folder),
+            name if self.functions.contains_key(name) => self.call_function(name),
             _ => {}
         }
     }
 
+    /// A call may export what the function does, and what those do that it calls.
+    fn call_function(&mut self, name: &str) {
+        const MOST_FUNCTIONS: usize = 64;
+        let functions = Rc::clone(&self.functions);
+        let (mut open, mut seen) = (vec![name], vec![name]);
+        while let Some(function) = open.pop().and_then(|name| functions.get(name)) {
+            for export in &function.exports {
+                if !self.exports.has(export) {
+                    self.exports_mut().add_possible(export);
+                }
+            }
+            for called in function.programs.iter().filter(|program| functions.contains_key(*program)) {
+                if seen.len() < MOST_FUNCTIONS && !seen.contains(&called.as_str()) {
+                    seen.push(called);
+                    open.push(called);
+                }
+            }
+        }
+    }
+
+    fn function_mut(&mut self, name: &str) -> &mut Function {
+        Rc::make_mut(Rc::make_mut(&mut self.functions).entry(name.to_owned()).or_default())
+    }
+
     fn source(&mut self, command: &Command, folder: &Rc<Folder>) {
+        let written = command.texts().nth(1);
         let load = Load {
+            path: written.map(|path| path.trim_start_matches('-').to_owned()),
             // In a unit, a `-` says that the file is optional.
-            path: command.texts().nth(1).map(|path| path.trim_start_matches('-').to_owned()),
+            is_optional: written.is_some_and(|path| path.starts_with('-'))
+                || self.is_behind_test(command, written),
             kind: LoadKind::Source,
             is_certain: !command.is_conditional && self.exports_all != Some(false),
             // Only the `EnvironmentFile` of a unit delegates.
@@ -100,8 +153,18 @@ impl Environment {
     }
 
     fn load_output(&mut self, command: &Command, folder: &Rc<Folder>) {
-        let load = Load { is_certain: !command.is_conditional, ..Load::of_lines(command.span, folder) };
+        let load = Load {
+            is_certain: !command.is_conditional,
+            is_optional: self.is_behind_test(command, None),
+            ..Load::of_lines(command.span, folder)
+        };
         self.exports_mut().loads.push(load);
+    }
+
+    /// Whether a load only runs if its file exists. The name of a file in `$(cat FILE)` is not known here, so any test counts for it.
+    fn is_behind_test(&self, load: &Command, file: Option<&str>) -> bool {
+        let is_tested = |tested: &String| file.is_none_or(|file| path::normalise(file) == *tested);
+        load.is_conditional && self.tested.as_ref().is_some_and(is_tested)
     }
 
     fn assign(&mut self, command: &Command, folder: &Rc<Folder>) {
@@ -122,9 +185,17 @@ impl Environment {
                 || self.exports.variables.contains_key(name.as_str())
             {
                 self.exports_mut().set(name.clone(), value.clone(), is_certain);
+                self.keep_for_calls(command, name.as_str());
             } else {
                 self.exports_mut().changed.insert(name.to_string());
             }
+        }
+    }
+
+    fn keep_for_calls(&mut self, command: &Command, name: &str) {
+        if let Some(function) = script::function_of(command) {
+            let export = self.exports.variables.get(name).and_then(|values| values.last()).cloned();
+            self.function_mut(function).exports.extend(export);
         }
     }
 
@@ -133,17 +204,34 @@ impl Environment {
     }
 }
 
+impl Export {
+    /// A value that is always set, before any load.
+    pub(super) fn new(name: Text, value: Text) -> Export {
+        Export { place: name.span(), name, value, is_certain: true, is_default: false, earlier_loads: 0 }
+    }
+}
+
 impl Load {
+    /// Whether its file may give a program any variable. Without a plain `export`, make only passes on those that it is told to.
+    pub(crate) fn may_export_any(&self) -> bool {
+        self.exports_all || self.kind == LoadKind::Source
+    }
+
     /// A load that always runs, and exports each line of a file or of a program's output.
     pub(super) fn of_lines(place: Span, folder: &Rc<Folder>) -> Load {
         let folder = Rc::clone(folder);
-        Load { path: None, place, kind: LoadKind::Lines, folder, is_certain: true, exports_all: true }
+        let kind = LoadKind::Lines;
+        Load { path: None, place, kind, folder, is_certain: true, is_optional: false, exports_all: true }
     }
 }
 
 impl Exports {
     pub(super) fn cut_off() -> Exports {
         Exports { is_cut_off: true, ..Exports::default() }
+    }
+
+    pub(crate) fn is_exported(&self, name: &str) -> bool {
+        self.variables.contains_key(name) || self.passed_on.contains(name)
     }
 
     /// What the program of a command gets of these, behind its assignments and its `wrappers`.
@@ -190,7 +278,47 @@ impl Exports {
     }
 
     fn set(&mut self, name: Text, value: Text, is_certain: bool) {
-        self.add(Export { place: name.span(), name, value, is_certain, earlier_loads: self.loads.len() });
+        self.add(Export { is_certain, earlier_loads: self.loads.len(), ..Export::new(name, value) });
+    }
+
+    /// Adds a value that the variable may have instead of its present ones.
+    pub(super) fn add_possible(&mut self, export: &Export) {
+        if !self.has(export) {
+            self.add(Export { is_certain: false, earlier_loads: self.loads.len(), ..export.clone() });
+        }
+    }
+
+    /// Adds what the same command gets on `other` occasions. Only what both have stays certain.
+    pub(super) fn add_alternative(&mut self, other: &Exports) {
+        let further_loads = other.loads.iter().skip(self.loads.len());
+        self.loads.extend(further_loads.map(|load| Load { is_certain: false, ..load.clone() }));
+        self.changed.extend(other.changed.iter().cloned());
+        for (name, values) in &mut self.variables {
+            if !other.variables.contains_key(name) {
+                values.iter_mut().for_each(|export| export.is_certain = false);
+            }
+        }
+        other.variables.values().flatten().for_each(|export| self.add_possible(export));
+    }
+
+    /// Adds what a shell has exported and loaded between an `earlier` state and a `later` one.
+    pub(super) fn add_changes(&mut self, earlier: &Exports, later: &Exports) {
+        self.loads.extend(later.loads.iter().skip(earlier.loads.len()).cloned());
+        for name in later.changed.difference(&earlier.changed) {
+            self.unset(name);
+        }
+        for export in later.variables.values().flatten().filter(|export| !earlier.has(export)) {
+            if export.is_certain {
+                self.add(Export { earlier_loads: self.loads.len(), ..export.clone() });
+            } else {
+                self.add_possible(export);
+            }
+        }
+    }
+
+    fn has(&self, export: &Export) -> bool {
+        let mut values = self.variables.get(export.name.as_str()).into_iter().flatten();
+        values.any(|own| own.place == export.place)
     }
 
     pub(super) fn add(&mut self, export: Export) {
@@ -211,6 +339,12 @@ fn drops_variables(words: &[Word]) -> bool {
         Some("env") => words.next() == Some("-i"),
         _ => false,
     }
+}
+
+/// The file in `[ -f FILE ]`.
+fn tested_file(test: &Command) -> Option<String> {
+    let mut words = test.texts().skip_while(|word| !matches!(*word, "-e" | "-f" | "-r" | "-s"));
+    words.nth(1).map(path::normalise)
 }
 
 /// Does this call of `set` switch `allexport` on or off?

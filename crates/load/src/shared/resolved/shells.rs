@@ -18,7 +18,7 @@ pub(crate) struct ResolvedCommand<'c> {
     pub(crate) folder: Rc<Folder>,
     /// It may not run, or the `ssh` around it may not.
     pub(crate) is_conditional: bool,
-    of_shell: Rc<Exports>,
+    pub(super) of_shell: Rc<Exports>,
 }
 
 impl ResolvedCommand<'_> {

@@ -1,11 +1,14 @@
 //! The files from which a shell or make takes variables.
 
+use std::cell::RefCell;
 use std::ops::Range;
+use std::rc::Rc;
 
 use super::exports::{Load, LoadKind};
 use super::folder::{Folder, is_on_host};
 use knowledge::script::{self, Command};
 use reading::by_name;
+use reading::hash::HashMap;
 use reading::source::{FileId, Files, Sources, Span, path};
 use reading::text::{HOLE, Holes as _, Text};
 
@@ -41,9 +44,18 @@ impl Load {
         (!rest.has_hole() && !rest.is_empty()).then(|| rest.to_owned())
     }
 
-    /// Its file, if that is in the repository.
-    pub(crate) fn read(&self, files: &dyn Files, sources: &Sources) -> Option<SourcedFile> {
-        let written = self.written_path(sources).filter(|written| !is_on_host(written))?;
+    /// The name of its file, without the folder. It may have holes.
+    pub(crate) fn file_name(&self, sources: &Sources) -> Option<String> {
+        let written = self.path.clone().or_else(|| self.written_path(sources))?;
+        Some(path::file_name(&written).to_owned())
+    }
+
+    /// The paths that its file may have, the likeliest first. One on a host stays as it is.
+    pub(crate) fn possible_paths(&self, sources: &Sources) -> Vec<String> {
+        let Some(written) = self.written_path(sources) else { return Vec::new() };
+        if is_on_host(&written) {
+            return vec![written];
+        }
         let script = sources.name(self.place.file);
         let is_from_script = self.path.as_ref().is_some_and(|path| path.starts_with(HOLE));
         let folders = if is_from_script {
@@ -51,28 +63,79 @@ impl Load {
         } else {
             self.folder.candidates(script)
         };
+        folders.iter().map(|folder| path::join(folder, &written)).collect()
+    }
 
-        let mut paths = folders.iter().map(|folder| path::join(folder, &written));
-        let (bytes, path) = paths.find_map(|path| Some((files.read(&path).ok()?, path)))?;
-        let mut file = SourcedFile::parse(path, &bytes, self.kind == LoadKind::Source);
-        if self.path.is_none() && !prints_whole_file(&sources.text(self.place), &written) {
-            file.variables.iter_mut().for_each(|variable| variable.literal = None);
+    fn reading(&self, sources: &Sources) -> Reading {
+        if self.kind == LoadKind::Source {
+            return Reading::WithoutQuotes;
         }
-        Some(file)
+        let is_whole = |written: String| prints_whole_file(&sources.text(self.place), &written);
+        if self.path.is_some() || self.written_path(sources).is_some_and(is_whole) {
+            return Reading::AsWritten;
+        }
+        Reading::Filtered
+    }
+}
+
+/// What a load makes of the values in its file.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum Reading {
+    WithoutQuotes,
+    AsWritten,
+    /// They go through a program that may change them.
+    Filtered,
+}
+
+/// A file, or `None` if it is not in the repository.
+type Found = Option<Rc<SourcedFile>>;
+
+/// The files of all loads. Each is parsed once, however many commands load it.
+pub(crate) struct SourcedFiles<'f> {
+    files: &'f dyn Files,
+    sources: &'f Sources,
+    by_place: RefCell<HashMap<(Span, Option<String>), Found>>,
+    by_path: RefCell<HashMap<(String, Reading), Found>>,
+}
+
+impl<'f> SourcedFiles<'f> {
+    pub(crate) fn new(files: &'f dyn Files, sources: &'f Sources) -> SourcedFiles<'f> {
+        SourcedFiles { files, sources, by_place: RefCell::default(), by_path: RefCell::default() }
+    }
+
+    /// The file of a load, if that is in the repository.
+    pub(crate) fn read(&self, load: &Load) -> Found {
+        // One `include` may name several files.
+        let key = (load.place, load.path.clone());
+        self.by_place.borrow_mut().entry(key).or_insert_with(|| self.find(load)).clone()
+    }
+
+    fn find(&self, load: &Load) -> Found {
+        let reading = load.reading(self.sources);
+        if is_on_host(&load.written_path(self.sources)?) {
+            return None;
+        }
+        load.possible_paths(self.sources).into_iter().find_map(|path| {
+            let parse = || {
+                let bytes = self.files.read(&path).ok()?;
+                Some(Rc::new(SourcedFile::parse(path.clone(), &bytes, reading)))
+            };
+            self.by_path.borrow_mut().entry((path.clone(), reading)).or_insert_with(parse).clone()
+        })
     }
 }
 
 impl SourcedFile {
-    fn parse(path: String, bytes: &[u8], removes_quotes: bool) -> SourcedFile {
+    fn parse(path: String, bytes: &[u8], reading: Reading) -> SourcedFile {
         let mut file = SourcedFile { path, variables: Vec::new(), loads_more: false };
         let mut exports_all = false;
         for command in &script::parse_script(FileId(0), bytes).commands {
             file.loads_more |= loads_more(command);
             exports_all |= command.texts().eq(["set", "-a"]) || command.has_word("allexport");
             let is_exported = exports_all || command.program() == "export";
-            let is_plain = is_plain_assignment(command);
+            let is_plain = is_plain_assignment(command) && reading != Reading::Filtered;
             for (name, value) in &command.assignments {
-                let is_literal = is_plain && (removes_quotes || !has_quotes(bytes, name));
+                let is_literal = is_plain && (reading == Reading::WithoutQuotes || !has_quotes(bytes, name));
                 let literal = literal(name, value).filter(|_| is_literal);
                 file.variables.push(SourcedVariable { name: name.to_string(), is_exported, literal });
             }

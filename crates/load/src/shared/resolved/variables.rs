@@ -1,13 +1,17 @@
 //! The final values of the variables that reach a program, from its shell, from make or a pipeline, and from the files that these load.
 
-use std::collections::BTreeMap;
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use super::exports::{Export, Exports, Load};
-use super::sourced::SourcedFile;
+use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
+use crate::shared::references::is_in_name;
+use reading::by_name;
 use reading::compose::Assignment;
-use reading::hash::HashMap;
+use reading::hash::HashSet;
 use reading::sort::Order as _;
-use reading::source::{Files, Sources, Span};
+use reading::source::{Files, Role, Sources, Span, role_of};
 use reading::text::Text;
 use reading::words::contains_any;
 
@@ -25,18 +29,29 @@ const FOR_TOOLS: [&str; 10] = [
     "ssh-agent",
 ];
 
+/// To keep this many variables for a command costs less than to search the compose files for their names.
+const FEW: usize = 64;
+
 /// The variables of one program.
 #[derive(Default)]
 pub(crate) struct Variables {
+    /// Of a long list, only those that Compose may use.
     pub(crate) by_name: BTreeMap<String, Value>,
     /// A command that may set any other, from a file or a program that was not read.
     pub(crate) unread: Option<Span>,
+    /// The name of a file that is loaded if it exists, and that does not exist here.
+    pub(crate) absent: Option<String>,
 }
 
 /// What is known about one variable.
 pub(crate) enum Value {
     /// The script, makefile or pipeline always sets it. The value may have holes.
-    Written { name: Text, value: Text },
+    Written {
+        name: Text,
+        value: Text,
+        /// See [`Export::is_default`].
+        is_default: bool,
+    },
     /// A file that is always loaded has a plain value for it.
     Loaded(Assignment),
     /// Only a branch sets it, or something may replace it.
@@ -45,30 +60,37 @@ pub(crate) enum Value {
     MayBeLoaded(String),
 }
 
-/// Reads the file of each load once.
+/// Works out the variables of one command after another.
 pub(crate) struct Loader<'l> {
-    files: &'l dyn Files,
     pub(crate) sources: &'l Sources,
-    known: HashMap<Span, Option<SourcedFile>>,
+    files: SourcedFiles<'l>,
+    /// The words in all YAML files but pipelines. Empty until a long list needs them.
+    words: OnceCell<HashSet<String>>,
+    /// The address of each list that a command has got. The commands keep them, so none is used twice.
+    lists: RefCell<HashSet<*const Exports>>,
 }
 
 impl<'l> Loader<'l> {
     pub(crate) fn new(files: &'l dyn Files, sources: &'l Sources) -> Loader<'l> {
-        Loader { files, sources, known: HashMap::default() }
+        let files = SourcedFiles::new(files, sources);
+        Loader { sources, files, words: OnceCell::new(), lists: RefCell::default() }
     }
 
-    /// What is left when the `layers` are applied in their order.
-    pub(crate) fn variables(&mut self, layers: [&Exports; 2]) -> Variables {
+    /// Whether no command has got this very list before.
+    pub(crate) fn is_new(&self, list: &Rc<Exports>) -> bool {
+        self.lists.borrow_mut().insert(Rc::as_ptr(list))
+    }
+
+    /// What is left when the `layers` are applied in their order. `is_own` knows the `.env` that Compose reads anyway.
+    pub(crate) fn variables(&self, layers: [&Exports; 2], is_own: &dyn Fn(&Load) -> bool) -> Variables {
         let mut variables = Variables::default();
         for exports in layers {
-            let mut latest = Vec::from_iter(exports.variables.values().filter_map(|values| values.last()));
-            latest.order_by_key(|export| export.earlier_loads);
-            let mut latest = latest.into_iter().peekable();
+            let mut latest = self.latest_exports(exports).into_iter().peekable();
             for (position, load) in exports.loads.iter().enumerate() {
                 while let Some(export) = latest.next_if(|export| export.earlier_loads <= position) {
                     variables.set(export);
                 }
-                self.apply(load, &mut variables);
+                self.apply(load, is_own(load), &exports.passed_on, &mut variables);
             }
             latest.for_each(|export| variables.set(export));
             variables
@@ -77,33 +99,98 @@ impl<'l> Loader<'l> {
         variables
     }
 
-    fn apply(&mut self, load: &Load, variables: &mut Variables) {
-        let file = self.known.entry(load.place).or_insert_with(|| load.read(self.files, self.sources));
-        let is_open = file.as_ref().is_none_or(|file| file.loads_more);
-        if is_open && !contains_any(&self.sources.text(load.place), &FOR_TOOLS) {
-            variables.unread = Some(load.place);
-            variables.doubt(|_, value| matches!(value, Value::Loaded(_)));
+    /// How many variables [`Loader::variables`] has to look at for these.
+    pub(crate) fn count(&self, exports: &Exports) -> usize {
+        let loaded = exports.loads.iter().filter_map(|load| self.files.read(load));
+        exports.variables.len()
+            + exports.passed_on.len()
+            + exports.loads.len()
+            + loaded.map(|file| file.variables.len()).sum::<usize>()
+    }
+
+    /// The last value of each variable, in the order in which loads may replace them.
+    fn latest_exports<'e>(&self, exports: &'e Exports) -> Vec<&'e Export> {
+        let mut latest = Vec::from_iter(exports.variables.values().filter_map(|values| values.last()));
+        if latest.len() > FEW {
+            latest.retain(|export| self.may_be_used(export.name.as_str()));
+        }
+        latest.order_by_key(|export| export.earlier_loads);
+        latest
+    }
+
+    /// `passed_on`: see [`Exports::passed_on`].
+    fn apply(&self, load: &Load, is_own: bool, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+        let Some(file) = self.files.read(load) else {
+            // Compose looks for that file anyway, so the command is no less known than a plain one.
+            if !is_own && !self.is_for_tools(load) {
+                self.miss_file(load, passed_on, variables);
+            }
+            return;
+        };
+        if file.loads_more && !self.is_for_tools(load) {
+            self.miss_variables(load, passed_on, variables);
         }
 
-        let Some(file) = file else { return };
-        for own in &file.variables {
-            let is_exported =
-                load.exports_all || own.is_exported || variables.by_name.contains_key(&own.name);
-            if !is_exported {
-                continue;
+        let is_long = file.variables.len() > FEW;
+        for own in file.variables.iter().filter(|own| !is_long || self.may_be_used(&own.name)) {
+            let is_known = variables.by_name.contains_key(&own.name) || passed_on.contains(&own.name);
+            if load.exports_all || own.is_exported || is_known {
+                let value = loaded_value(&file, own, load.is_certain || is_own);
+                variables.by_name.insert(own.name.clone(), value);
             }
-            let value = match &own.literal {
-                Some(literal) if load.is_certain => Value::Loaded(Assignment {
-                    file: file.path.clone(),
-                    name: own.name.clone(),
-                    value: literal.value.clone(),
-                    places: Some(literal.places.clone()),
-                }),
-                _ => Value::MayBeLoaded(file.path.clone()),
-            };
-            variables.by_name.insert(own.name.clone(), value);
         }
     }
+
+    fn miss_file(&self, load: &Load, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+        match load.written_path(self.sources).filter(|_| load.is_optional) {
+            Some(path) if load.may_export_any() || !passed_on.is_empty() => variables.absent = Some(path),
+            Some(_) => {}
+            None => self.miss_variables(load, passed_on, variables),
+        }
+    }
+
+    fn miss_variables(&self, load: &Load, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+        if load.may_export_any() {
+            variables.unread = Some(load.place);
+            variables.doubt(|_, value| matches!(value, Value::Loaded(_)));
+            return;
+        }
+        for name in passed_on.iter().filter(|name| passed_on.len() <= FEW || self.may_be_used(name)) {
+            variables.by_name.insert(name.clone(), Value::MayBeWritten);
+        }
+    }
+
+    fn is_for_tools(&self, load: &Load) -> bool {
+        contains_any(&self.sources.text(load.place), &FOR_TOOLS)
+    }
+
+    fn may_be_used(&self, name: &str) -> bool {
+        name.starts_with("COMPOSE_") || self.words.get_or_init(|| words_in_yaml(self.sources)).contains(name)
+    }
+}
+
+fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool) -> Value {
+    match &variable.literal {
+        Some(literal) if is_certain => Value::Loaded(Assignment {
+            file: file.path.clone(),
+            name: variable.name.clone(),
+            value: literal.value.clone(),
+            places: Some(literal.places.clone()),
+        }),
+        _ => Value::MayBeLoaded(file.path.clone()),
+    }
+}
+
+fn words_in_yaml(sources: &Sources) -> HashSet<String> {
+    let mut words = HashSet::default();
+    for file in sources.ids() {
+        let name = sources.name(file);
+        if role_of(name) == Some(Role::Yaml) && !by_name::has_commands(name) {
+            let text = String::from_utf8_lossy(sources.file(file).bytes());
+            words.extend(text.split(|c| !is_in_name(c)).map(str::to_owned));
+        }
+    }
+    words
 }
 
 impl Variables {
@@ -117,10 +204,10 @@ impl Variables {
     }
 
     fn set(&mut self, export: &Export) {
-        let Export { name, value, is_certain, .. } = export.clone();
+        let Export { name, value, is_certain, is_default, .. } = export.clone();
         let key = name.to_string();
-        self.by_name
-            .insert(key, if is_certain { Value::Written { name, value } } else { Value::MayBeWritten });
+        let value = if is_certain { Value::Written { name, value, is_default } } else { Value::MayBeWritten };
+        self.by_name.insert(key, value);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The files of a Spring application, the ways in which it is started, and the values that it has then.
 
-use super::launch::{Launch, is_chosen_elsewhere, last_value, profiles_of_container};
+use super::launch::{Launch, last_value};
 use crate::shared::framework::{self, Application};
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
@@ -13,17 +13,19 @@ use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, SPRING};
 use model::ClientKind;
 use model::size_limits::LimitUse;
+use model::stage::Stages;
 
 /// The `application*` files in one folder.
 pub(crate) struct SpringApplication {
     program: &'static Program,
     pub(super) parts: Vec<Part>,
-    /// Those in containers come first.
     pub(crate) runs: Vec<Run>,
 }
 
 /// What one file sets for one profile, or for all.
 pub(super) struct Part {
+    /// The name of the file, without its folder.
+    file: String,
     /// The profile in the name of the file.
     of_file: Option<String>,
     /// The profiles that its documents name.
@@ -31,12 +33,11 @@ pub(super) struct Part {
     pub(super) entries: Vec<Entry>,
 }
 
-/// One way in which an application is started.
+/// An application in one container.
 pub(crate) struct Run {
-    /// `None` outside containers.
-    pub(crate) container: Option<ProcessRef>,
+    pub(crate) container: ProcessRef,
     pub(super) launch: Launch,
-    /// `None` if each profile may be on.
+    /// Those that are on unless someone chooses others. `None` if that is not known.
     profiles: Option<Vec<String>>,
 }
 
@@ -61,29 +62,20 @@ pub(crate) fn read(
         }
     }
 
-    // A container whose code is not known may run any application, so the profiles in the files prove nothing.
-    let mut with_profiles =
-        model.processes().filter(|(_, process)| !profiles_of_container(process).is_empty());
-    let are_all_built = with_profiles.all(|(at, _)| builds.of(at).is_some());
-
-    let files_decide = are_all_built && !is_chosen_elsewhere(reader, model);
-
     let mut applications = HashMap::default();
     for (folder, mut names) in by_folder {
         // A property file wins over YAML.
         names.order_by_key(|name| name.ends_with(".properties"));
-        let parts = names.iter().flat_map(|name| parts_of(reader, first.program, name)).collect();
+        let parts =
+            with_imports(names.iter().flat_map(|name| parts_of(reader, first.program, name)).collect());
         let mut application = SpringApplication { program: first.program, parts, runs: Vec::new() };
 
         let file = path::child(&folder, "application");
-        let around = builds.around(&file);
-        for &at in around.iter().filter(|at| builds.has_module_of(**at, &file)) {
+        for &at in builds.around(&file).iter().filter(|at| builds.has_module_of(**at, &file)) {
             if let Some((process, build)) = model.process(at).zip(builds.of(at)) {
-                application.add_run(Some(at), Launch::of(reader, process, build));
+                let starts = Stages::of(model).starts.get(&at.deployment);
+                application.add_run(at, Launch::of(reader, process, build, starts));
             }
-        }
-        if files_decide && (around.is_empty() || !application.runs.is_empty()) {
-            application.add_run(None, Launch::default());
         }
         applications.insert(folder, application);
     }
@@ -104,12 +96,40 @@ fn parts_of(reader: &mut Reader<'_>, program: &'static Program, name: &str) -> V
     };
 
     let of_file = by_name::profile(name).map(str::to_owned);
-    let part =
-        |one: Application| Part { of_file: of_file.clone(), of_documents: one.profile, entries: one.entries };
+    let part = |one: Application| Part {
+        file: path::file_name(name).to_owned(),
+        of_file: of_file.clone(),
+        of_documents: one.profile,
+        entries: one.entries,
+    };
     documents.into_iter().map(part).collect()
 }
 
+/// An imported file is no profile, whatever its name. It counts whenever the part that imports it does, and wins over that.
+fn with_imports(mut parts: Vec<Part>) -> Vec<Part> {
+    let mut importers = HashMap::default();
+    for part in &parts {
+        for file in part.imports() {
+            importers.entry(file.to_owned()).or_insert((part.of_file.clone(), part.of_documents.clone()));
+        }
+    }
+    for part in &mut parts {
+        if let Some((of_file, of_documents)) = importers.get(&part.file).cloned() {
+            (part.of_file, part.of_documents) = (of_file, part.of_documents.take().or(of_documents));
+        }
+    }
+    parts.order_by_key(|part| importers.contains_key(&part.file));
+    parts
+}
+
 impl Part {
+    /// The names of the files in its `spring.config.import`.
+    fn imports(&self) -> impl Iterator<Item = &str> {
+        let lists =
+            self.entries.iter().filter(|entry| entry.key.as_str().starts_with("spring.config.import"));
+        lists.flat_map(|list| list.value.as_str().split([',', ':', '/'])).map(str::trim)
+    }
+
     fn is_common(&self) -> bool {
         self.of_file.is_none() && self.of_documents.is_none()
     }
@@ -125,16 +145,14 @@ impl Part {
 }
 
 impl SpringApplication {
-    fn add_run(&mut self, container: Option<ProcessRef>, launch: Launch) {
+    fn add_run(&mut self, container: ProcessRef, launch: Launch) {
         let common = self.parts.iter().filter(|part| part.is_common());
         let common = Vec::from_iter(common.flat_map(|part| &part.entries).cloned());
         let mut conditions = self.parts.iter().filter_map(|part| part.of_documents.as_ref());
         let has_expression = conditions.any(|named| named.contains(['&', '(']));
 
         let profiles = launch.profiles(&common).filter(|_| !has_expression);
-        if container.is_some() || profiles.is_some() {
-            self.runs.push(Run { container, launch, profiles });
-        }
+        self.runs.push(Run { container, launch, profiles });
     }
 
     /// The entry in this line of its files, and the part that has it.
@@ -147,10 +165,10 @@ impl SpringApplication {
         })
     }
 
-    /// All settings of a run, those that win last. If its profiles are unknown, only the `assumed` part is taken to be on.
-    fn settings(&self, run: &Run, assumed: Option<&Part>) -> Vec<Entry> {
+    /// All settings of a run with these `profiles`, those that win last. Without a list, only the `assumed` part is taken to be on.
+    fn settings(&self, run: &Run, profiles: Option<&[String]>, assumed: Option<&Part>) -> Vec<Entry> {
         let mut parts = Vec::from_iter(self.parts.iter().filter(|part| part.is_common()));
-        match &run.profiles {
+        match profiles {
             Some(profiles) => {
                 let profiles = Vec::from_iter(profiles.iter().map(String::as_str));
                 parts = self.parts.iter().filter(|part| part.rank(&profiles).is_some()).collect();
@@ -172,39 +190,54 @@ impl SpringApplication {
     /// What a run makes of the limit at this place in the files.
     pub(crate) fn use_of(&self, sources: &Sources, run: &Run, place: Span) -> LimitUse {
         let Some((part, entry)) = self.entry_at(sources, place) else { return LimitUse::AsWritten };
-        let settings = self.settings(run, Some(part));
+        let usual = self.settings(run, run.profiles.as_deref(), Some(part));
+        if self.wins(entry, &usual) {
+            return self.compression(run, &usual);
+        }
+        // A default does not prove that no start chooses other profiles.
+        let other = self.settings(run, None, Some(part));
+        if !run.launch.has_fixed_profiles && self.wins(entry, &other) && !self.is_replaced_in_all(run, entry)
+        {
+            return self.compression(run, &other);
+        }
+        LimitUse::Replaced
+    }
 
+    /// Whether there are several profiles, and each has its own value in place of this one.
+    fn is_replaced_in_all(&self, run: &Run, entry: &Entry) -> bool {
+        let mut profiles = self.parts.iter().filter(|part| !part.is_common());
+        profiles.clone().count() > 1
+            && profiles.all(|part| !self.wins(entry, &self.settings(run, None, Some(part))))
+    }
+
+    fn wins(&self, entry: &Entry, settings: &[Entry]) -> bool {
         // Spring has several keys for the limit of its producer. Any other key only replaces itself.
         let winner = match self.of_producer(std::slice::from_ref(entry), KEY) {
-            Some(_) => self.of_producer(&settings, KEY).map(|setting| setting.value.span()),
-            None => last_value(&settings, entry.key.as_str()).map(Text::span),
+            Some(_) => self.of_producer(settings, KEY).map(|setting| setting.value.span()),
+            None => last_value(settings, entry.key.as_str()).map(Text::span),
         };
-        if winner != Some(entry.value.span()) {
-            return LimitUse::Replaced;
-        }
-        self.compression(run, &settings)
+        winner == Some(entry.value.span())
     }
 
     /// Do the files show that the container of a run gets the limit at this place, unless something replaces it?
     pub(crate) fn is_in_container(&self, sources: &Sources, run: &Run, place: Span) -> bool {
         let Some((part, _)) = self.entry_at(sources, place) else { return false };
-        run.container.is_some() && !run.launch.has_other_files && (run.profiles.is_some() || part.is_common())
+        let profiles = run.profiles.as_ref().map(|all| Vec::from_iter(all.iter().map(String::as_str)));
+        !run.launch.has_other_files
+            && (part.is_common() || profiles.is_some_and(|on| part.rank(&on).is_some()))
     }
 
     /// What a run fills in for the limit at this place, if that is a placeholder such as `${LARGEST:1000000}`.
     pub(crate) fn filled_in(&self, sources: &Sources, run: &Run, place: Span) -> Option<Text> {
         let (_, entry) = self.entry_at(sources, place)?;
         let is_placeholder = entry.value.as_str().trim_start().starts_with("${");
-        run.launch
-            .resolve(&entry.value)
-            .filter(|_| is_placeholder && run.container.is_some())
-            .map(Slice::to_text)
+        run.launch.resolve(&entry.value).filter(|_| is_placeholder).map(Slice::to_text)
     }
 
     /// The limit in the variables or options of a run, and what becomes of it.
     pub(crate) fn limit_from_start(&self, run: &Run) -> Option<(Span, LimitUse)> {
         let limit = self.of_producer(&run.launch.entries, KEY)?;
-        Some((limit.value.span(), self.compression(run, &self.settings(run, None))))
+        Some((limit.value.span(), self.compression(run, &self.settings(run, run.profiles.as_deref(), None))))
     }
 
     fn compression(&self, run: &Run, settings: &[Entry]) -> LimitUse {
@@ -224,7 +257,7 @@ impl SpringApplication {
 
     /// The address of the brokers with which a run starts.
     pub(crate) fn address(&self, run: &Run) -> Clues {
-        let (settings, mut clues) = (self.settings(run, None), Clues::default());
+        let (settings, mut clues) = (self.settings(run, run.profiles.as_deref(), None), Clues::default());
         let is_of_producer =
             |entry: &&Entry| names_servers(entry.key.as_str()) && !entry.key.as_str().contains("consumer");
         if let Some(Entry { value, .. }) = settings.iter().rfind(is_of_producer)

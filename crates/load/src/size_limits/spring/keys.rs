@@ -45,7 +45,7 @@ impl<'m> Readers<'m> {
     ) -> Readers<'m> {
         let mut in_containers = HashMap::default();
         for (folder, application) in applications {
-            for at in application.runs.iter().filter_map(|run| run.container) {
+            for at in application.runs.iter().map(|run| run.container) {
                 let first: &mut &str = in_containers.entry(at).or_insert(folder);
                 *first = folder.as_str().min(first);
             }
@@ -102,7 +102,7 @@ impl<'m> Readers<'m> {
 
         let folder = *self.in_containers.get(&at)?;
         let application = self.applications.get(folder)?;
-        let run = application.runs.iter().find(|run| run.container == Some(at))?;
+        let run = application.runs.iter().find(|run| run.container == at)?;
         let name = bare(&mention.name.written);
         Some((folder, application, run.launch.entries.iter().find(|entry| bare(entry.key.as_str()) == name)?))
     }
@@ -113,7 +113,8 @@ impl<'m> Readers<'m> {
             return true;
         }
         if key.starts_with("spring.kafka.") {
-            return key.ends_with(".properties.max.request.size");
+            return key.ends_with(".properties.max.request.size")
+                || key.starts_with("spring.kafka.streams.properties.");
         }
 
         // Code may pass on a whole block with Kafka's own keys, and these frameworks have keys of their own.

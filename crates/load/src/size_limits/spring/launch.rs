@@ -3,27 +3,31 @@
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::program::Entry;
-use crate::shared::reader::has_any;
 use knowledge::neighbour::variables::bare;
-use reading::compose::Build;
-use reading::source::role_of;
+use reading::compose::{Build, Start, Starts};
 use reading::words::starts_with_any;
 
 const ACTIVE: &str = "spring.profiles.active";
 
 /// The settings from the start of an application. They win over its files.
-#[derive(Default)]
 pub(super) struct Launch {
     /// Those that win come last.
     pub(super) entries: Vec<Entry>,
     /// A script or an env file that was not read may choose the profiles.
     may_choose_profiles: bool,
+    /// Each start turns on the same profiles, and none of them is only a default.
+    pub(super) has_fixed_profiles: bool,
     /// Other files may replace those in the image.
     pub(super) has_other_files: bool,
 }
 
 impl Launch {
-    pub(super) fn of(reader: &mut Reader<'_>, process: &Process, build: &Build) -> Launch {
+    pub(super) fn of(
+        reader: &mut Reader<'_>,
+        process: &Process,
+        build: &Build,
+        starts: Option<&Starts>,
+    ) -> Launch {
         let built = dockerfiles::read(reader, build).map(|(built, _)| built);
         let of_image = built.as_ref();
         let entrypoint = process.entrypoint.as_ref().or(of_image.and_then(|own| own.entrypoint.as_ref()));
@@ -38,7 +42,9 @@ impl Launch {
         entries.extend(options);
 
         let has_script = words.iter().any(|word| word.as_str().contains(".sh"));
+        let chosen = last_value(&entries, ACTIVE);
         Launch {
+            has_fixed_profiles: chosen.is_some_and(|list| is_fixed(&reader.sources, list, starts)),
             may_choose_profiles: built.is_none() || has_script || process.environment_incomplete.is_some(),
             has_other_files: entries.iter().any(brings_files) || process.mounts.iter().any(may_have_settings),
             entries,
@@ -106,25 +112,21 @@ pub(crate) fn profiles_of_container(process: &Process) -> Vec<&str> {
     list.into_iter().flat_map(|list| list.as_str().split(',')).map(str::trim).collect()
 }
 
-/// Whether a file that was not followed, such as a script or a unit, may turn on other profiles than an application's own files.
-pub(super) fn is_chosen_elsewhere(reader: &Reader<'_>, model: &Model) -> bool {
-    const SIGNS: [&str; 3] = [ACTIVE, "SPRING_PROFILES_ACTIVE", "spring-boot.run.profiles"];
-    let mut followed = HashSet::default();
-    for (_, process) in model.processes() {
-        let variable = process.variable("SPRING_PROFILES_ACTIVE");
-        followed.extend(variable.map(|variable| reader.sources.name(variable.name.span().file)));
+/// Whether a value is written out, or is in an env file that all `starts` of its project use as it is.
+fn is_fixed(sources: &Sources, value: &Text, starts: Option<&Starts>) -> bool {
+    if !sources.text(value.place()).contains('$') {
+        return true;
     }
-
-    let mut others = reader.files.listed(&may_start_application);
-    others.retain(|file| {
-        !followed.contains(file.as_str()) && !by_name::is_for_tests(reader.names.below_root(file))
-    });
-    others.iter().any(|file| reader.content(file).is_ok_and(|content| has_any(content.bytes(), &SIGNS)))
+    let all = starts.map_or(&[][..], |starts| &starts.all);
+    let is_like_first = |start: &Start| {
+        let is_same = |first: &Start| first.env_files == start.env_files && values(first).eq(values(start));
+        !start.has_open_variables && all.first().is_some_and(is_same)
+    };
+    !value.place().contains(value.span()) && all.iter().all(is_like_first)
 }
 
-fn may_start_application(name: &str) -> bool {
-    let is_read = role_of(name).is_some() && !name.starts_with("application");
-    is_read || by_name::has_commands(name) || by_name::is_env_file(name) || by_name::is_for_other_tool(name)
+fn values(start: &Start) -> impl Iterator<Item = (&str, &str)> {
+    start.variables.iter().map(|(name, value)| (name.as_str(), value.as_str()))
 }
 
 /// The value that wins for a key in any of its spellings.

@@ -159,8 +159,10 @@ impl<'r, 'f> Resolver<'r, 'f> {
         start.services.clone_from(&command.services);
         (start.series, start.creates) = (command.series, command.creates);
         start.has_open_variables = command.has_open_variables;
+        // The list in its own env file settles what another file might have chosen.
         let is_chosen_elsewhere =
-            path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder));
+            path::upwards(&start.folder).chain([""]).any(|folder| self.chosen.contains(folder))
+                && self.listed_files(&start.folder, &start.env_files).is_none();
         start.may_lack_files = command.files.is_empty()
             && start.home.is_none()
             && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file().is_some());
@@ -196,16 +198,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
             return Some(start.clone());
         }
 
-        let names_files = |file: &String| {
-            self.finder
-                .files
-                .read(file)
-                .is_ok_and(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some())
-        };
-        let spec = Spec { folder: folder.to_owned(), env_files: env_files.clone(), ..Spec::default() };
-        let listed =
-            if env_files.iter().any(names_files) { self.finder.compose_file_of(&spec) } else { None };
-
+        let listed = self.listed_files(folder, env_files);
         let sources = self.sources();
         let find = |names: [&str; 4]| names.iter().find_map(|name| sources.find(&path::child(folder, name)));
         let files: Vec<FileId> = match listed {
@@ -214,6 +207,16 @@ impl<'r, 'f> Resolver<'r, 'f> {
         };
         let folder = path::parent(sources.name(*files.first()?)).to_owned();
         Some(Start { folder, files, ..start })
+    }
+
+    /// The files in `COMPOSE_FILE`, if one of the `env_files` sets it.
+    fn listed_files(&mut self, folder: &str, env_files: &[String]) -> Option<Vec<String>> {
+        let mut contents = env_files.iter().filter_map(|file| self.finder.files.read(file).ok());
+        if !contents.any(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some()) {
+            return None;
+        }
+        let spec = Spec { folder: folder.to_owned(), env_files: env_files.to_vec(), ..Spec::default() };
+        self.finder.compose_file_of(&spec)
     }
 
     /// A start that only has the env files of a command which runs in `folder`.

@@ -15,6 +15,8 @@ use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 use model::project_name::ProjectName;
+use model::stage::Stage;
+use reading::compose::Basis;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -148,6 +150,9 @@ impl Instructions<'_> {
             Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
             Form::Compose if is_in_swarm(model, new) => {
                 format!("run {DEPLOY_STACK} with the changes of no other service")
+            }
+            Form::Compose if Stage::of(model, new).is_some_and(|stage| stage.basis == Basis::Plain) => {
+                "if it runs with the plain values, use the command that started it".to_owned()
             }
             Form::Compose => self.with_compose(group, &nodes)?,
             Form::Host => self.on_host(action, new, &self.formatting(first)),

@@ -19,6 +19,7 @@ use crate::base::context::revision::Revision;
 use crate::base::platform::applying::{Applying, Because};
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
+use model::project_name::ProjectName;
 
 /// What it takes to word the steps of one cluster.
 #[derive(Debug)]
@@ -97,9 +98,20 @@ impl Instructions<'_> {
             None if apply::is_in_swarm(model, old) => {
                 "Remove its service: run `docker service rm STACK_SERVICE`.".to_owned()
             }
+            None if self.has_heir_of_container(old) => format!(
+                "Another start uses the same container, so only remove it on a machine that does not run that start: run {}.",
+                self.remove_container(old)
+            ),
             None => format!("Remove its container: run {}.", self.remove_container(old)),
         };
         format!("Retire {}. {how}", old.title())
+    }
+
+    /// Whether a later node is the same service of the same Compose project.
+    fn has_heir_of_container(&self, old: &Node) -> bool {
+        let (before, after) = (&self.before.model, &self.after.model);
+        let Some(own) = service_in_project(before, old).filter(|_| old.host.is_none()) else { return false };
+        after.nodes.iter().any(|new| new.folder == old.folder && service_in_project(after, new) == Some(own))
     }
 
     fn ignores(&self, node: &Node, because: Because) -> bool {
@@ -170,4 +182,8 @@ fn general(revision: &Revision, node: &Node, step: Apply) -> String {
 fn once_each(lines: impl Iterator<Item = String>) -> Vec<String> {
     let mut seen = HashSet::default();
     lines.filter(|line| seen.insert(line.clone())).collect()
+}
+
+fn service_in_project<'m>(model: &'m Model, node: &Node) -> Option<(&'m str, &'m str)> {
+    Some((ProjectName::of(model, node)?.name.as_deref()?, model.process_of(node)?.name.as_str()))
 }

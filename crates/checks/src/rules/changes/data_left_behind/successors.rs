@@ -3,8 +3,9 @@
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use model::change::{disks, machine_names};
-use model::stage::Stage;
-use reading::compose::Basis;
+use model::project_name::ProjectName;
+use model::stage::{Stage, Stages};
+use reading::compose::{Basis, Start};
 
 /// What the later revision has in place of such nodes.
 pub(super) struct Successors<'c, 'm> {
@@ -16,6 +17,8 @@ pub(super) struct Successors<'c, 'm> {
 enum Sign<'m> {
     /// Another file in the folder runs the node on the same disk.
     Alternative { folder: &'m str, disk: String, id: Option<i32> },
+    /// Another start of the same Compose project does that.
+    SameProject { folder: &'m str, project: &'m str, disk: String, id: Option<i32> },
     /// New nodes have this disk, but there are too many to say which one it is.
     NewOwner { disk: String, machine: Vec<String> },
     /// This file is now filled in for each host.
@@ -35,6 +38,9 @@ impl<'c, 'm> Successors<'c, 'm> {
             let Some(new) = node.after else { continue };
             let folder = own_folder(new);
             for disk in disks(model, new) {
+                if let Some(project) = local_project(model, new).filter(|_| node.before.is_some()) {
+                    signs.insert(Sign::SameProject { folder, project, disk: disk.clone(), id: new.id() });
+                }
                 signs.insert(match node.before {
                     Some(_) => Sign::Alternative { folder, disk, id: new.id() },
                     None => Sign::NewOwner { disk, machine: machine_names(new) },
@@ -84,12 +90,35 @@ impl<'c, 'm> Successors<'c, 'm> {
         // Another stage has disks of the same names, but not this data.
         let is_stage = Stage::of(model, old)
             .is_some_and(|stage| !stage.name.is_empty() && stage.basis != Basis::BaseAlone);
+        let project = local_project(model, old).filter(|_| only_has_own_overlay(model, old));
         for disk in disks {
             signs.push(Sign::NewOwner { disk: disk.clone(), machine: machine_names(old) });
+            signs.extend(project.map(|project| Sign::SameProject {
+                folder,
+                project,
+                disk: disk.clone(),
+                id: old.id(),
+            }));
             signs.extend((!is_stage).then(|| Sign::Alternative { folder, disk, id: old.id() }));
         }
         signs
     }
+}
+
+/// Whether only an overlay sets the node's stage apart. Values of its own usually mean another machine.
+fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
+    let Some((stage, project)) = Stage::of(model, node).zip(model.deployment_of(node.process)) else {
+        return false;
+    };
+    let starts = node.process.and_then(|at| Stages::of(model).starts.get(&at.deployment));
+    let has_values = starts.is_some_and(|starts| starts.all.iter().any(Start::has_values));
+    stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
+}
+
+/// The name of its Compose project, unless a script deploys that to another machine.
+fn local_project<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
+    let project = ProjectName::of(model, node)?;
+    project.site.is_none().then(|| project.name.as_deref().unwrap_or_default())
 }
 
 /// The hosts of one compose file share its folder, but not their disks.

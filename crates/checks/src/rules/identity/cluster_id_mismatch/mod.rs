@@ -49,6 +49,10 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
 
     let shared = shared_id(cx, first, &ids)?;
+    if shared.value().is_none() && supply::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span) {
+        let what = "the variable with the cluster id is set nowhere in these files".to_owned();
+        return Err(Missing::beyond_files(what, shared.id.span, supply::VARIABLES));
+    }
     cx.all_nodes()?;
 
     if let Some(place) = shared.value().and_then(|id| second_spelling(&ids, id)) {

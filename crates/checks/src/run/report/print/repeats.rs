@@ -11,6 +11,7 @@ use crate::run::variants::stages::stage_of;
 use model::mention::{Mention, names_in, renamed, unmarked};
 use model::stage::{Stage, Stages};
 use model::{DeploymentRef, Variant};
+use reading::compose::Basis;
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {
@@ -183,7 +184,8 @@ struct Families<'m>(HashMap<DeploymentRef, Vec<&'m str>>);
 impl<'m> Families<'m> {
     fn new(model: &'m Model) -> Families<'m> {
         let mut names: HashMap<_, Vec<_>> = HashMap::default();
-        for stage in Stages::of(model).all.values() {
+        // It only has the findings that no other stage has.
+        for stage in Stages::of(model).all.values().filter(|stage| stage.basis != Basis::Plain) {
             names.entry(stage.first).or_default().push(stage.name.as_str());
         }
         Families(names)
@@ -204,6 +206,7 @@ fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage], families: &Famili
     });
     match distinct(stages.iter().map(|stage| stage.label())).as_slice() {
         [_] if is_evident => {}
+        [_] if stages.iter().all(|stage| stage.name.is_empty()) && families.have_only(stages) => {}
         [only] => {
             let label = format!("{} (in the deployment {only})", diagnostic.primary.message);
             diagnostic.primary.message = label.trim_start().to_owned().into();

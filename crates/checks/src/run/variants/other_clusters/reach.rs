@@ -11,6 +11,7 @@ use super::view::View;
 use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::prelude::*;
 use crate::base::survey::{Need, Outside, Slip};
+use crate::run::weigh::plain_starts::is_plain_start;
 use model::{Variant, VariantKind};
 
 /// The clusters that share the files of a run: its own, and those that a survey has found around them.
@@ -149,6 +150,7 @@ impl<'m> Reach<'m> {
         reached
             .retain(|cluster| !own.contains(cluster) && !self.run.needs_it_too(*cluster, need, &owners.slip));
         reached.retain(|cluster| self.run.reads_as_written(*cluster, need.place.file));
+        reached.retain(|cluster| !is_plain_start(self.run.cx.model, *cluster));
 
         let own_files = self.compose_files_of_first(own);
         let mut spared = self.run.describe_all(&reached, need, &own_files);

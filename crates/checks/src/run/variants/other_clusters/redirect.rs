@@ -11,6 +11,7 @@ use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
 use crate::base::survey::Need;
 use crate::base::wording::set_key::{Spelling, with_moved_port};
+use crate::run::weigh::plain_starts::is_plain_start;
 
 /// Changes the fixes and the advice of `finding` so that they spare other clusters. False if they do that anyway.
 pub(crate) fn spare_other_clusters<'m>(
@@ -37,6 +38,9 @@ pub(crate) fn spare_other_clusters<'m>(
     if !finding.fixes.is_empty() {
         return false;
     }
+    if owners.clusters.iter().all(|cluster| is_plain_start(cx.model, *cluster)) {
+        return send_to_variable(finding);
+    }
     if redirect.move_new_values(finding) {
         return true;
     }
@@ -48,6 +52,22 @@ pub(crate) fn spare_other_clusters<'m>(
     let advice = redirect.instead_of_prose(finding, fix.as_ref(), &shared);
     advice.add_to(&mut finding.advice);
     true
+}
+
+/// The known starts need the lines of the compose file, so an assumed plain start can only get another value for its variable.
+fn send_to_variable(finding: &mut Finding) -> bool {
+    let mut is_reworded = false;
+    for part in &mut finding.advice {
+        let Advice::Set(new) = part else { continue };
+        let values = Vec::from_iter(new.values.iter().map(|(key, value)| format!("{key} becomes {value}")));
+        *part = sentence(
+            &new.lead,
+            &format!("change the value of the variable, so that {}.", join_names(&values)),
+        )
+        .into();
+        is_reworded = true;
+    }
+    is_reworded
 }
 
 /// One finding's view of the other clusters.
