@@ -114,6 +114,7 @@ mod transformations;
 mod unfollowed;
 mod unread;
 mod unrelated;
+mod unused_files;
 mod variable_loops;
 mod verdict_first;
 mod verdicts;
@@ -205,6 +206,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(last_node::trials()));
     trials.extend(layouts::trials(&subjects));
     trials.extend(moved_service::trials(&subjects));
+    trials.extend(unused_files::trials(&subjects));
     trials.extend(accounted::trials(&subjects));
     trials.extend(misleading_names::trials(&subjects));
     trials.extend(one_answer::trials(&subjects));

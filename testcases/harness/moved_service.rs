@@ -24,7 +24,6 @@ const EXCEPTIONS: &[Exception] = &[
         "no single command then starts all nodes, so each may get its own value",
     ),
     ("KL101-duplicate-node-id/content-profile-of-the-voter", "only the voter's profile starts both twins"),
-    ("KL101-duplicate-node-id/env-file-and-own-id", "each twin is then the only voter of its own cluster"),
     (
         "KL101-duplicate-node-id/services-named-despite-profiles",
         "Compose refuses a command that names the moved service",

@@ -125,6 +125,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.left_out = std::mem::take(&mut reader.log.left_out);
     model.left_out.retain(|gap| places.insert(gap.span));
     Inferred::of_mut(&mut model).set_aside = selected.take_unused(&reader.sources, &notes);
+    Inferred::of_mut(&mut model).contradictions = std::mem::take(&mut selected.contradictions);
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     Inferred::of_mut(&mut model).overlooked =
         account::find_overlooked(&mut reader, &model, &manifests, &containers);
@@ -134,7 +135,9 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     let unused: HashSet<FileId> = Inferred::of(&model).set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
-    reader.log.comments.retain(|comment| is_checked(comment.file));
+    let with_warning: HashSet<FileId> =
+        Inferred::of(&model).contradictions.iter().map(|one| one.of_copy.span().file).collect();
+    reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
 
     // Doubts come last, so that they decide nothing else.
     commands::add(&reader, &mut model);

@@ -8,7 +8,7 @@ use crate::node::Node;
 use crate::spares::{is_all_spares, may_be_spare, without_spares};
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Cluster, Clusters, Model, cluster_of};
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::Sources;
 
 pub use crate::pairing::{disks, machine_names, pair};
@@ -83,6 +83,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
         }
     }
     all.iter_mut().for_each(|change| forget_files_left_behind(after.model, change));
+    forget_files_of_replaced_hosts(&mut all);
     all.retain(|change| !is_half_rendered(before.model, after.model, change));
     all
 }
@@ -101,6 +102,22 @@ fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
         (None, Some(new)) => !may_be_spare(after, new) || new.id().is_none_or(|id| !removed.contains(&id)),
         _ => true,
     });
+}
+
+/// The property file of a host that a container has replaced is no new node.
+fn forget_files_of_replaced_hosts(all: &mut Vec<ClusterChange<'_>>) {
+    let pairs = all.iter().flat_map(|change| &change.nodes).filter_map(|node| node.before.zip(node.after));
+    let replaced = pairs.filter(|(old, new)| old.process.is_none() && new.process.is_some());
+    let replaced: HashSet<_> = replaced.map(|(old, _)| (old.folder.as_str(), old.id())).collect();
+    if replaced.is_empty() {
+        return;
+    }
+    let is_left = |node: &NodeChange<'_>| match (node.before, node.after) {
+        (None, Some(new)) => new.process.is_none() && replaced.contains(&(new.folder.as_str(), new.id())),
+        _ => false,
+    };
+    all.iter_mut().for_each(|change| change.nodes.retain(|node| !is_left(node)));
+    all.retain(|change| !change.nodes.is_empty());
 }
 
 /// Does the file with this `name` come, go or differ?

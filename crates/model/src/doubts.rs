@@ -91,6 +91,8 @@ pub enum About {
     Example,
     /// The node gets the files that it was read with. They are certainly for some node.
     Placed,
+    /// A few lines beside containers are all that a node has. It is no doubt about how two such notes differ.
+    Note,
     /// A node runs with this property file. See [`crate::spares`].
     InUse,
     /// The program has no other settings.

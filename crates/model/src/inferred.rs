@@ -24,6 +24,8 @@ use reading::text::Text;
 pub struct Inferred {
     /// The files that have the settings of a server, but are not nodes.
     pub set_aside: Vec<SetAside>,
+    /// Where copies among them differ from their containers.
+    pub contradictions: Vec<Contradiction>,
     /// The places with roles or voters that are in no node, and that nothing else reports.
     pub overlooked: Vec<Overlooked>,
     /// See [`crate::commands`].
@@ -71,6 +73,19 @@ pub struct Inferred {
     /// Comments for kraftlint in files that were only searched. Another run may need those that seem unused.
     pub other_comments: Vec<Span>,
     pub(crate) scripted: HashMap<NodeRef, Scripted>,
+}
+
+/// A value of the six checks that a container and an unused copy of its settings both write out, each in its own way.
+#[derive(Debug)]
+pub struct Contradiction {
+    /// The key of Kafka.
+    pub key: &'static str,
+    /// The value in the copy.
+    pub of_copy: Text,
+    /// That of the container.
+    pub of_container: Text,
+    /// The container.
+    pub container: crate::ProcessRef,
 }
 
 /// A sample or a backup.

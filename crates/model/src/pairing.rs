@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
+use crate::quorum;
 use crate::spares::may_be_spare;
 use crate::stage::{Stage, Stages};
 use crate::storage::disks::Disk;
@@ -15,6 +16,7 @@ use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::by_name::for_two_hosts;
 use reading::hash::{HashMap, HashSet};
+use reading::sort::distinct;
 use reading::source::path;
 use reading::text::Text;
 
@@ -69,7 +71,7 @@ const SIGNS: [Sign; 14] = [
 pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Node> {
     // Stages have the same disks and addresses, so each is only compared with its earlier self.
     let (then, now) = (Stages::of(before), Stages::of(after));
-    let mut pairs = HashMap::default();
+    let mut pairs = taken_over_by_containers(before, after);
     for (is, was) in
         now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was))
     {
@@ -89,6 +91,45 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
         }
     }
     pairs
+}
+
+/// New containers with the ids and addresses of hosts. They replace these, although the old property files may stay behind.
+fn taken_over_by_containers<'m>(before: &'m Model, after: &Model) -> HashMap<NodeRef, &'m Node> {
+    let has_files = |model: &Model| model.nodes.iter().any(|node| node.process.is_none());
+    if !has_files(before) || !has_files(after) {
+        return HashMap::default();
+    }
+    let mut owners: HashMap<(String, i32), Vec<&Node>> = HashMap::default();
+    for old in &before.nodes {
+        for key in distinct(addresses(old)).into_iter().zip(old.id().into_iter().cycle()) {
+            owners.entry(key).or_default().push(old);
+        }
+    }
+
+    let (mut pairs, mut taken) = (HashMap::default(), HashSet::default());
+    for new in after.nodes.iter().filter(|new| has_address_of_machine(after, new)) {
+        let mut keys = addresses(new).zip(new.id().into_iter().cycle());
+        if let Some([old]) = keys.find_map(|key| owners.get(&key)).map(Vec::as_slice)
+            && old.process.is_none()
+            && !may_be_spare(before, old)
+            && taken.insert(old.at)
+        {
+            pairs.insert(new.at, *old);
+        }
+    }
+    pairs
+}
+
+/// Whether a container stands for a machine. The name of a service only counts inside its project, which may be for development.
+fn has_address_of_machine(model: &Model, node: &Node) -> bool {
+    let Some((at, process)) = node.process.zip(model.process_of(node)).filter(|_| !model.is_pod(node)) else {
+        return false;
+    };
+    let is_service = |host: &str| {
+        process.instance.endpoints.iter().any(|own| own.host.as_str().eq_ignore_ascii_case(host))
+    };
+    let is_one_of_several = quorum::spans_hosts(node) && model.nodes_of(at.deployment).count() == 1;
+    is_one_of_several || addresses(node).all(|own| !is_service(address::host_of(&own)))
 }
 
 fn by_signs<'m>(

@@ -26,8 +26,10 @@ use paste::Paste;
 /// What a help asks for besides its edit, and the rule that may fire until that is done too.
 type MoreToDo = (&'static str, Code);
 
-const MORE_TO_DO: [MoreToDo; 5] = [
+const MORE_TO_DO: [MoreToDo; 7] = [
     ("Its own voter list lacks that id", Code::KL114),
+    ("make the same change there", Code::KL313),
+    ("make the same change there", Code::KL314),
     ("Run three brokers", Code::KL310),
     ("also needs a key store", Code::KL703),
     ("is taken, so give this voter port", Code::KL117),

@@ -54,6 +54,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
 
     let cx = Context::new(&run.loaded, settings);
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
+    super::files_in_doubt::separate_findings(&mut run.found, &mut run.loaded, settings, before);
     let of_change = run.compare(&mut assessed.health);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
     run.judge(&mut assessed, &of_change);

@@ -10,6 +10,7 @@ pub(crate) mod consequences;
 mod deletions;
 mod directives;
 pub(crate) mod examine;
+mod files_in_doubt;
 pub(crate) mod filled_in;
 pub(crate) mod founding;
 mod ignored;

@@ -2,20 +2,25 @@
 //!
 //! | the first row that fits | is | its findings |
 //! |---|---|---|
+//! | it has placeholders, or is named like an example that the containers do not need | a template | none |
+//! | it is an excerpt that the containers do not need | a note | only those with other notes |
 //! | it lies among Kafka's other samples | a sample | none |
 //! | it is unmounted among files that containers mount | a spare | none |
 //! | it is the other form of one machine's container, and differs from it | a variant | all |
 //! | it forms a whole cluster with other such files | a node of that second cluster, in doubt | at most warnings |
-//! | it repeats one container, at its address | a copy | none; the note says which compared values differ |
+//! | it repeats one container, at its address | a copy | a warning for each of the six checks in which it contradicts the container |
 //! | it is a backup, test data, part of another project or left out of a `[[cluster]]` | a spare | none |
 //! | it shares a voter with containers, and has an address of its own | a node of their cluster, in doubt | at most warnings |
 
+use super::contradictions::{find_contradictions, has_address_of};
 use super::projects::Projects;
-use super::samples;
 use super::servers::{Server, Verdict};
+use super::templates::find_templates;
 use super::unused::{Sign, Unused, find_unused, have_all_controllers};
+use super::{drafts, references, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
+use model::spares::is_needed_by;
 use model::{doubts, project_of, quorum};
 use reading::source::Kind;
 
@@ -29,10 +34,18 @@ pub(super) fn decide<'s>(
     files: &'s [Server],
 ) -> Vec<(&'s Server, Verdict)> {
     let projects = Projects::of(model, &reader.sources);
-    let unused = find_unused(reader, model, &projects, files);
+    let mut verdicts = Vec::new();
+    for (file, what) in find_templates(reader, model, &projects, files) {
+        verdicts.push((file, Verdict::SetAside { what: what.to_owned(), is_guess: true }));
+    }
+    verdicts.extend(notes(&projects, files));
+    let others = without_verdict(files, &verdicts);
+    verdicts.extend(contradicting_copies(reader, model, &projects, &others));
+
+    let open = without_verdict(files, &verdicts);
+    let unused = find_unused(reader, model, &projects, &open);
     let in_second_cluster = second_clusters(reader, &projects, &unused);
 
-    let mut verdicts = Vec::new();
     for Unused { file, sign } in unused {
         let verdict = match sign {
             Sign::Sample => Verdict::SetAside { what: samples::UNUSED.to_owned(), is_guess: false },
@@ -41,13 +54,75 @@ pub(super) fn decide<'s>(
                 Verdict::Variant { of: container.name.clone(), group: WITHOUT_CONTAINERS.to_owned() }
             }
             _ if in_second_cluster.contains(&file.file) => Verdict::InSecondCluster,
-            Sign::Draft(container) => unused_copy(file, container),
+            Sign::Draft(container) => unused_copy(model, file, container),
             Sign::Twin(container) => {
                 Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
             }
-            Sign::ListsContainers => with_voters_of_containers(reader, &projects, file).unwrap_or_else(spare),
+            Sign::ListsContainers => {
+                with_voters_of_containers(reader, model, &projects, file).unwrap_or_else(spare)
+            }
         };
         verdicts.push((file, verdict));
+    }
+    verdicts
+}
+
+/// The excerpts that the containers do not need. They are only compared with each other.
+fn notes<'s>(projects: &Projects<'_>, files: &'s [Server]) -> Vec<(&'s Server, Verdict)> {
+    let is_needed = |file: &Server| {
+        let containers = projects.containers_with_voter_of(file);
+        !containers.is_empty() && is_needed_by(&file.node, &containers)
+    };
+    let excerpts =
+        files.iter().filter(|file| matches!(file.verdict, Verdict::Excerpt) && !projects.may_read(file));
+    let notes = Vec::from_iter(excerpts.filter(|file| projects.has_one_near(file) && !is_needed(file)));
+    let verdict = || match notes.len() {
+        1 => Verdict::SetAside { what: "a note with a few settings".to_owned(), is_guess: false },
+        _ => Verdict::InSecondCluster,
+    };
+    notes.iter().map(|file| (*file, verdict())).collect()
+}
+
+fn without_verdict<'s>(files: &'s [Server], verdicts: &[(&Server, Verdict)]) -> Vec<&'s Server> {
+    let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
+    files.iter().filter(|file| !decided.contains(&file.file)).collect()
+}
+
+/// The files that have the name of a service, but contradict it. Whatever voters they list, and also if the user has named them.
+fn contradicting_copies<'s>(
+    reader: &Reader<'_>,
+    model: &Model,
+    projects: &Projects<'_>,
+    files: &[&'s Server],
+) -> Vec<(&'s Server, Verdict)> {
+    let (mut by_project, mut other_quorums) = (Groups::default(), HashSet::default());
+    for &file in files {
+        let container =
+            projects.called_like_near(file).filter(|container| !drafts::is_for_other_stage(file, container));
+        match container.filter(|_| !projects.may_read(file) && !drafts::is_given_a_use(reader, file)) {
+            Some(container) => by_project.add(project_of(container), (file, container)),
+            None => other_quorums.extend(likeness::coordinator(&file.node)),
+        }
+    }
+
+    let mut verdicts = Vec::new();
+    for copies in by_project.into_values() {
+        let files = Vec::from_iter(copies.iter().map(|(file, _)| *file));
+        if files.len() > 1 && have_all_controllers(&files) {
+            continue;
+        }
+        // With further files of its own quorum, it is for a real host of that name.
+        let has_peers =
+            |file: &Server| likeness::coordinator(&file.node).is_some_and(|own| other_quorums.contains(own));
+        let alone = copies.into_iter().filter(|(file, _)| !has_peers(file));
+        verdicts.extend(alone.map(|(file, container)| (file, unused_copy(model, file, container))));
+    }
+    verdicts.retain(
+        |(_, verdict)| matches!(verdict, Verdict::Copy { contradictions, .. } if !contradictions.is_empty()),
+    );
+    if !verdicts.is_empty() {
+        let used = references::find(reader, model, verdicts.iter().map(|(file, _)| *file));
+        verdicts.retain(|(file, _)| !used.contains(&file.file));
     }
     verdicts
 }
@@ -86,13 +161,18 @@ fn second_clusters(
 }
 
 /// The last three rows of the table. `None` for a spare.
-fn with_voters_of_containers(reader: &Reader<'_>, projects: &Projects<'_>, file: &Server) -> Option<Verdict> {
+fn with_voters_of_containers(
+    reader: &Reader<'_>,
+    model: &Model,
+    projects: &Projects<'_>,
+    file: &Server,
+) -> Option<Verdict> {
     // Stages have the same voters, and the file can only be in one of them.
     let peers = projects.sharing_voter(file).into_iter();
     let peer = peers.min_by_key(|peer| differing_keys(&file.node, peer).len())?;
 
-    if let Some(container) = repeated_container(projects, file, peer) {
-        return Some(unused_copy(file, container));
+    if let Some(container) = repeated_container(model, projects, file, peer) {
+        return Some(unused_copy(model, file, container));
     }
     if is_foreign(reader, projects, file, peer) || is_left_out_by_user(reader, file, peer) {
         return None;
@@ -123,9 +203,19 @@ fn is_left_out_by_user(reader: &Reader<'_>, file: &Server, container: &Node) -> 
 }
 
 /// The container beside `peer` whose address the file has. Without an address, the id decides.
-fn repeated_container<'m>(projects: &Projects<'m>, file: &Server, peer: &Node) -> Option<&'m Node> {
+fn repeated_container<'m>(
+    model: &Model,
+    projects: &Projects<'m>,
+    file: &Server,
+    peer: &Node,
+) -> Option<&'m Node> {
     let (node, project) = (&file.node, projects.project_of(peer)?);
     let at_address = projects.advertising_like(project, node).or_else(|| project.called_like(node));
+    let is_with_domain = |container: &&Node| {
+        has_address_of(model, node, container) && !drafts::is_for_other_stage(file, container)
+    };
+    let with_domain = || projects.with_id_in(project, node).filter(is_with_domain);
+    let at_address = at_address.or_else(with_domain);
     if at_address.is_some() || likeness::hosts(node).next().is_some() {
         return at_address;
     }
@@ -144,14 +234,14 @@ fn is_named_after_other_voter(file: &Server, is_other: impl Fn(&str) -> bool) ->
     voters.iter().any(|voter| is_other(&voter.host) && is_in_path(&voter.host))
 }
 
-fn unused_copy(file: &Server, container: &Node) -> Verdict {
+fn unused_copy(model: &Model, file: &Server, container: &Node) -> Verdict {
     let mut what = format!("an unused copy of the settings of the container {}", container.name);
     let keys = differing_keys(&file.node, container);
     if let Some((last, others)) = keys.split_last() {
         let listed = if others.is_empty() { String::new() } else { format!("{} and ", others.join(", ")) };
         what.push_str(&format!(", but it differs in {listed}{last}"));
     }
-    Verdict::SetAside { what, is_guess: true }
+    Verdict::Copy { what, contradictions: find_contradictions(model, file, container) }
 }
 
 /// The keys of the founding checks that a file sets to another value than the container has.

@@ -39,9 +39,14 @@ pub(super) fn find_drafts<'s: 'm, 'm>(
 }
 
 /// Does the user, a script or a mount say that it runs?
-fn is_claimed(reader: &Reader<'_>, file: &Server) -> bool {
+pub(super) fn is_claimed(reader: &Reader<'_>, file: &Server) -> bool {
+    file.is_declared || is_given_a_use(reader, file)
+}
+
+/// Whether a script, a mount or a `[[cluster]]` says that it runs.
+pub(super) fn is_given_a_use(reader: &Reader<'_>, file: &Server) -> bool {
     let mut declared = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
-    file.is_known_to_run()
+    !file.users.is_empty()
         || reader.assumed.perhaps_mounted.contains(&file.path)
         || declared.any(|folder| path::is_below(&file.path, folder))
 }
@@ -209,7 +214,7 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
         && process.mounts.iter().any(|mount| mount.beside().is_none() && is_for_settings(mount))
 }
 
-fn is_for_other_stage(file: &Server, container: &Node) -> bool {
+pub(super) fn is_for_other_stage(file: &Server, container: &Node) -> bool {
     let below = file.path.strip_prefix(path::common(file.folder(), &container.folder));
     below.and_then(by_name::stage).is_some()
 }

@@ -3,6 +3,7 @@
 use super::servers::{Server, Servers, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
+use model::quorum;
 
 /// What a file that starts a node nearly always has.
 const NEEDED: [&str; 3] = ["listeners", "controller.listener.names", "log.dirs"];
@@ -14,7 +15,12 @@ pub(super) fn decide(servers: &mut Servers) {
 fn is_excerpt(file: &Server) -> bool {
     let may_run = matches!(file.verdict, Verdict::Runs) && !file.is_compose && !file.is_known_to_run();
     let missing = NEEDED.iter().filter(|key| file.node.settings.get(key).is_none());
-    may_run && !is_called_like_settings(&file.path) && file.node.is_kraft() && missing.count() > 1
+    let is_incomplete = match missing.count() {
+        0 => false,
+        1 => quorum::list(&file.node).is_none(),
+        _ => true,
+    };
+    may_run && !is_called_like_settings(&file.path) && file.node.is_kraft() && is_incomplete
 }
 
 fn is_called_like_settings(file: &str) -> bool {

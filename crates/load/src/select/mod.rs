@@ -10,6 +10,7 @@
 //! 6. It lies beside containers, and seems to be `unused`: `beside_containers` says whether it is set aside, or checked with a doubt.
 
 mod beside_containers;
+mod contradictions;
 mod copies;
 mod drafts;
 mod excerpts;
@@ -18,6 +19,7 @@ mod projects;
 mod references;
 mod samples;
 mod servers;
+mod templates;
 mod unused;
 mod uses;
 mod variants;
@@ -27,7 +29,7 @@ use crate::shared::log::Log;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
 use model::file_note::FileNote;
-use model::inferred::{Inferred, SetAside};
+use model::inferred::{Contradiction, Inferred, SetAside};
 use servers::{Server, Servers, Verdict};
 
 /// What the later stages need to know of the decisions.
@@ -45,6 +47,7 @@ pub(crate) struct Selected {
     pub(crate) in_second_cluster: HashSet<FileId>,
     excerpts: HashSet<FileId>,
     pub(crate) set_aside: Vec<SetAside>,
+    pub(crate) contradictions: Vec<Contradiction>,
     /// The property files that run, unless a container speaks against it.
     on_hosts: Vec<Server>,
 }
@@ -90,6 +93,13 @@ impl Selected {
 
         for (server, verdict) in beside_containers::decide(reader, model, &files) {
             self.record(&mut reader.log, server, &verdict);
+            if let Verdict::Copy { contradictions, .. } = verdict
+                && !contradictions.is_empty()
+            {
+                let parsed = reader.parse(server.file);
+                reader.log.comments.extend(&parsed.comments);
+                self.contradictions.extend(contradictions);
+            }
         }
     }
 
@@ -114,7 +124,11 @@ impl Selected {
             let text = format!(
                 "This assumes that a node runs with {name}. If none does, leave it out with --exclude."
             );
-            Inferred::of_mut(model).doubts.add(Doubt::assumed(About::InUse, text), [Target::File(file)]);
+            let doubts = &mut Inferred::of_mut(model).doubts;
+            if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
+                doubts.add(Doubt::assumed(About::Note, text.clone()), [Target::File(file)]);
+            }
+            doubts.add(Doubt::assumed(About::InUse, text), [Target::File(file)]);
         }
     }
 
@@ -155,12 +169,17 @@ impl Selected {
             Verdict::Excerpt => {
                 self.excerpts.insert(server.file);
             }
-            Verdict::SetAside { what, is_guess } => {
-                log.note(&server.path, false, what);
-                let place = server.node.anchor;
-                self.set_aside.push(SetAside { place, what: what.clone(), is_guess: *is_guess });
+            Verdict::SetAside { what, is_guess } => self.put_aside(log, server, what, *is_guess),
+            // The warning about a contradiction says all that the hint would.
+            Verdict::Copy { what, contradictions } => {
+                self.put_aside(log, server, what, contradictions.is_empty())
             }
         }
+    }
+
+    fn put_aside(&mut self, log: &mut Log, server: &Server, what: &str, is_guess: bool) {
+        log.note(&server.path, false, what);
+        self.set_aside.push(SetAside { place: server.node.anchor, what: what.to_owned(), is_guess });
     }
 
     pub(crate) fn files_set_aside(&self) -> impl Iterator<Item = FileId> {

@@ -10,10 +10,14 @@ use model::{DeploymentRef, Platform, project_of, quorum};
 /// A file is compared with this many projects that have one of its voters.
 const MOST_COMPARED: usize = 16;
 
+/// A project is near its own folder, and the two above it.
+const NEAR: usize = 3;
+
 pub(super) struct Project<'m> {
     pub(super) at: DeploymentRef,
     pub(super) folder: &'m str,
     pub(super) first: &'m Node,
+    pub(super) nodes: Vec<&'m Node>,
     /// The id of one of its nodes is unknown, so that node may run with any file.
     pub(super) has_unknown_node: bool,
     controllers: usize,
@@ -26,10 +30,20 @@ pub(super) struct Project<'m> {
 impl<'m> Project<'m> {
     fn new(at: DeploymentRef, first: &'m Node) -> Project<'m> {
         let (folder, names) = (first.folder.as_str(), HashMap::default());
-        Project { at, folder, first, has_unknown_node: false, controllers: 0, names, mounted: None }
+        Project {
+            at,
+            folder,
+            first,
+            nodes: Vec::new(),
+            has_unknown_node: false,
+            controllers: 0,
+            names,
+            mounted: None,
+        }
     }
 
     fn add(&mut self, node: &'m Node, process: &'m Process, sources: &'m Sources) {
+        self.nodes.push(node);
         self.has_unknown_node |= node.id().is_none();
         self.controllers += usize::from(quorum::is_meant_as_controller(node));
         self.names
@@ -65,14 +79,18 @@ pub(super) struct Projects<'m> {
     all: HashMap<DeploymentRef, Project<'m>>,
     /// The first node of each project that lists the voter.
     by_voter: HashMap<(&'m str, Address<'m>), Vec<&'m Node>>,
+    /// The projects that list a voter, also under the two folders above their own. Each host may have a project.
+    near_voter: HashMap<(&'m str, Address<'m>), Vec<DeploymentRef>>,
     by_advertised: HashMap<(&'m str, Address<'m>), &'m Node>,
     by_id: HashMap<(&'m str, i32), &'m Node>,
+    by_name: HashMap<(&'m str, Cow<'m, str>), &'m Node>,
     /// By the folder above that of the node, its voter list and its id.
     neighbours: HashMap<(&'m str, &'m str, i32), &'m Node>,
     /// The files that containers mount, and the folders in which they may read any file.
     readable: HashSet<&'m str>,
     /// The folders of all deployments, also of those without nodes.
     folders: HashSet<&'m str>,
+    with_nodes: HashSet<&'m str>,
 }
 
 impl<'m> Projects<'m> {
@@ -97,7 +115,10 @@ impl<'m> Projects<'m> {
                 projects.all.entry(at.deployment).or_insert_with(|| Project::new(at.deployment, node));
             project.add(node, process, sources);
             let mounted = project.mounted;
+            projects.with_nodes.extend(path::upwards(&node.folder).take(NEAR));
             projects.index(at.deployment, node, mounted);
+            let names = process.instance.endpoints.iter().map(|own| address::lower(own.host.as_str()));
+            projects.by_name.extend(names.map(|name| ((node.folder.as_str(), name), node)));
         }
 
         for (at, process) in model.processes() {
@@ -112,6 +133,12 @@ impl<'m> Projects<'m> {
     fn index(&mut self, project: DeploymentRef, node: &'m Node, mounted: Option<&'m str>) {
         let folder = node.folder.as_str();
         for voter in quorum::addresses(node).unwrap_or_default() {
+            for folder in path::upwards(folder).take(NEAR).filter(|_| !address::is_loopback(&voter.host)) {
+                let listing = self.near_voter.entry((folder, (voter.host.clone(), voter.port))).or_default();
+                if listing.len() < MOST_COMPARED && !listing.contains(&project) {
+                    listing.push(project);
+                }
+            }
             for folder in mounted.into_iter().chain([folder]) {
                 let listing = self.by_voter.entry((folder, (voter.host.clone(), voter.port))).or_default();
                 if listing.len() < MOST_COMPARED
@@ -152,8 +179,32 @@ impl<'m> Projects<'m> {
         Vec::new()
     }
 
+    /// The nodes of the nearest projects that have a voter in common with a file, loopback aside.
+    pub(super) fn containers_with_voter_of(&self, file: &Server) -> Vec<&'m Node> {
+        let voters = quorum::addresses(&file.node).unwrap_or_default();
+        let in_folder = |folder| {
+            voters.iter().find_map(|voter| self.near_voter.get(&(folder, (voter.host.clone(), voter.port))))
+        };
+        let projects = path::upwards(file.folder()).find_map(in_folder).into_iter().flatten();
+        projects.filter_map(|at| self.all.get(at)).flat_map(|project| &project.nodes).copied().collect()
+    }
+
+    /// The container whose name is in a listener of a file, in the nearest folder above it. Its project has all controllers.
+    pub(super) fn called_like_near(&self, file: &Server) -> Option<&'m Node> {
+        let in_folder =
+            |folder| likeness::hosts(&file.node).find_map(|host| self.by_name.get(&(folder, host)).copied());
+        let container = path::upwards(file.folder()).find_map(in_folder)?;
+        let project = self.project_of(container)?;
+        (project.has_all_controllers(container) && !project.has_unknown_node).then_some(container)
+    }
+
     pub(super) fn project_of(&self, container: &Node) -> Option<&Project<'m>> {
         self.all.get(&project_of(container)?)
+    }
+
+    /// Whether a project with nodes is near the folder of a file, or near one above it.
+    pub(super) fn has_one_near(&self, file: &Server) -> bool {
+        path::upwards(file.folder()).any(|folder| self.with_nodes.contains(folder))
     }
 
     /// Whether any deployment is in this folder.

@@ -7,6 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{likeness, owner, signs, standalone};
 use knowledge::image::variable::without_prefix;
+use model::inferred::Contradiction;
 use model::quorum::{self, Address};
 use reading::budget::{Budget, beyond};
 use reading::compose::{self, Service};
@@ -27,6 +28,11 @@ pub(super) enum Verdict {
     Variant {
         of: String,
         group: String,
+    },
+    /// It repeats a container, and is set aside.
+    Copy {
+        what: String,
+        contradictions: Vec<Contradiction>,
     },
     /// It may be unused. If it runs, it is in the cluster of this container.
     InClusterOf(ProcessRef),

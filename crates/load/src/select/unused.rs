@@ -5,6 +5,7 @@ use super::servers::Server;
 use super::{drafts, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
+use model::spares::is_needed_by;
 use model::{doubts, quorum};
 
 /// A property file that no container reads, and that may not be a further node.
@@ -41,9 +42,9 @@ pub(super) fn find_unused<'s: 'm, 'm>(
     reader: &Reader<'_>,
     model: &'m Model,
     projects: &Projects<'m>,
-    files: &'s [Server],
+    files: &[&'s Server],
 ) -> Vec<Unused<'s, 'm>> {
-    let mut unread = Vec::from_iter(files.iter().filter(|file| !projects.may_read(file)));
+    let mut unread = Vec::from_iter(files.iter().copied().filter(|file| !projects.may_read(file)));
     let samples = samples::sets_beside_containers(model, &unread).into_iter();
     let mut unused = Vec::from_iter(samples.map(|file| Unused { file, sign: Sign::Sample }));
     remove_found(&mut unread, &unused);
@@ -76,6 +77,8 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
     for (file, project) in unread {
         if with_all_files.contains(path::parent(project.folder)) && may_be_for_other_host(project, file) {
             unused.push(Unused { file, sign: Sign::AmongMounted });
+        } else if has_id_of_only_voter(projects, project, file) {
+            unused.push(Unused { file, sign: Sign::ListsContainers });
         } else if let Some(sign) = sign_of_voters(project, file) {
             by_project.add(project.at, Unused { file, sign });
         } else if let Some(container) = same_node(projects, project, file) {
@@ -93,6 +96,25 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
         unused.extend(signs_of_twins(&twins));
     }
     unused
+}
+
+/// Whether the file and a container at another address both claim to be the one voter that they list.
+fn has_id_of_only_voter(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
+    let Some(container) = projects.with_id_in(project, &file.node) else { return false };
+    let (Some(own), Some(other)) = (quorum::addresses(&file.node), quorum::addresses(container)) else {
+        return false;
+    };
+    let ([own], [other]) = (own.as_slice(), other.as_slice()) else { return false };
+    own == other
+        && own.id == container.id()
+        && !address::is_loopback(&own.host)
+        && !file.is_known_to_run()
+        && !drafts::is_for_other_stage(file, container)
+        && likeness::hosts(&file.node).next().is_some()
+        && likeness::hosts(&file.node).all(|host| !project.has_name(&host))
+        && (likeness::hosts(&file.node).all(|host| host != own.host)
+            || likeness::have_own_hosts(&file.node, container))
+        && projects.advertising_like(project, &file.node).is_none()
 }
 
 /// Each host has the files of all hosts, and mounts its own.
@@ -122,7 +144,17 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
 
     if !project.mounts_files_beside(file) {
         // A machine publishes a port only once, so another machine needs a way into the network of the containers.
-        return matches!(*containers, [a, b, ..] if a.port == b.port).then_some(Sign::ListsContainers);
+        // The list of the containers shows that too, if the file has a slip in its own.
+        let of_containers = quorum::addresses(project.first).unwrap_or_default();
+        let share_port = |list: &[quorum::Address<'_>]| {
+            let ports = Vec::from_iter(
+                list.iter().filter(|voter| project.has_name(&voter.host)).map(|voter| voter.port),
+            );
+            distinct(ports.iter()).len() < ports.len()
+        };
+        let is_further_node = has_own_host && !is_needed_by(&file.node, &project.nodes);
+        return (share_port(&voters) || is_further_node && share_port(&of_containers))
+            .then_some(Sign::ListsContainers);
     }
     let lists_containers = containers.len() > 1 || containers.len() == voters.len();
     let is_on_same_machine =

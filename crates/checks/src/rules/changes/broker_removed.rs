@@ -6,6 +6,10 @@ use crate::base::changes::view::Pair;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
+use model::spares::may_be_spare;
+
+const MAY_BE_UNUSED: &str = "If no node ran with its file, there is nothing to do: only accept this finding, with the \
+    `--add-ignore` command below.";
 
 /// One way in which brokers leave.
 struct Removal<'m> {
@@ -54,7 +58,12 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         let Some(removal) = removal else { continue };
 
         let brokers = removal.brokers.clone();
-        out.push(what_is_left::weigh(with_help(cx, removal, old, survivor, &others), cx, &brokers, survivor));
+        let mut finding =
+            what_is_left::weigh(with_help(cx, removal, old, survivor, &others), cx, &brokers, survivor);
+        if may_be_spare(&cx.before.model, old) {
+            finding.advice.insert(0, MAY_BE_UNUSED.into());
+        }
+        out.push(finding);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Files that are missing or were not read, and scripts and variables that do not reach Kafka as intended.
 
 mod broken_start_script;
+mod contradicting_copy;
 mod contradictions;
 mod missing_reference;
 pub(crate) mod partly_seen;
@@ -22,6 +23,7 @@ pub(crate) const CHECKS: &[Check] = &[
     run(broken_start_script::arguments::in_scripts, &[KL017]),
     deployment(broken_start_script::arguments::in_containers, &[KL017]),
     fallback(contradictions::check, &[KL101, KL112, KL116, KL117, KL130, KL216, KL401]),
+    run(contradicting_copy::check, &[KL101, KL116, KL117, KL130, KL216, KL401]),
     run(setting_not_passed::check, &[KL018]),
     node(setting_as_java_property::check, &[KL020]),
     run(setting_as_java_property::in_scripts, &[KL020]),

@@ -74,7 +74,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// The highest severity that a finding keeps with this doubt beneath it.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        About::AsWritten | About::Example => Severity::Info,
+        About::AsWritten | About::Example | About::Note => Severity::Info,
         About::AllNodes { is_likely: true }
         | About::Placed
         | About::Replaced
@@ -139,6 +139,7 @@ fn rests_on(
         About::Placed | About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Compose) => false,
         About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
         About::Placed => true,
+        About::Note => files_of(finding).len() < 2,
         About::InUse => spares::needs_spare(finding, cx.model),
         About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
         About::Together => {

@@ -4,13 +4,16 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
+use model::spares::files_in_doubt;
 
 const TEXT: &str = "If there are more brokers, check their files in the same run.";
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.declared) {
-        let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+        let in_doubt: HashSet<NodeRef> = files_in_doubt(model, doubts, cluster).into_iter().collect();
+        let certain = cluster.nodes.iter().filter(|at| !in_doubt.contains(at));
+        let nodes = Vec::from_iter(certain.filter_map(|at| model.node(*at)));
         if nodes.iter().all(|node| node.member.is_some()) || is_one_project(model, &nodes) {
             continue;
         }

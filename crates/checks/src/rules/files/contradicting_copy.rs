@@ -1,0 +1,45 @@
+//! KL101, KL116, KL117, KL130, KL216, KL401: a property file that has the address of a container, but another value.
+
+use crate::base::prelude::*;
+use model::inferred::{Contradiction, Inferred};
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    for contradiction in &Inferred::of(cx.model).contradictions {
+        let code = rule_for(contradiction.key);
+        if seen.insert((contradiction.of_copy.span().file, code)) {
+            out.extend(finding(cx, code, contradiction));
+        }
+    }
+}
+
+fn rule_for(key: &str) -> Code {
+    match key {
+        "node.id" => Code::KL101,
+        "controller.quorum.voters" => Code::KL116,
+        "listeners" => Code::KL117,
+        "cluster.id" => Code::KL130,
+        "message.max.bytes" => Code::KL401,
+        _ => Code::KL216,
+    }
+}
+
+fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Option<Finding> {
+    let Contradiction { key, of_copy, of_container, container } = contradiction;
+    let container = cx.model.node_of(*container)?;
+    let file = cx.sources.name(of_copy.span().file);
+    let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });
+
+    let message = format!("{name} has the address of the container {container}, but another {what}");
+    let mut finding = Finding::at(code, of_copy.slice().trim(), message)
+        .severity(Severity::Warning)
+        .effect(Effect::Misbehaves, None)
+        .hiding_nothing()
+        .label("in this file")
+        .related_value(of_container.slice().trim(), format!("in the container {container}"))
+        .help("The container does not read this file, so only one of the two values is in effect. Give both the value that you mean.")
+        .advise(format!("If nothing uses the file, delete it, or add \"{file}\" to `exclude` in kraftlint.toml."))
+        .key(*key);
+    finding.cluster = cx.cluster_of(container);
+    Some(finding)
+}

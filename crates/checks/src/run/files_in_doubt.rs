@@ -1,0 +1,169 @@
+//! A property file that may be unused changes no finding of the containers beside it.
+//!
+//! So the checks also see their cluster without it. The containers get those findings, and the file only keeps what is about itself.
+
+use super::assess::assess;
+use super::search;
+use super::table::CHECKS;
+use crate::base::context::revision::Revision;
+use crate::base::prelude::*;
+use crate::base::settings::Settings;
+use model::Loaded;
+use model::inferred::Inferred;
+use model::spares::files_in_doubt;
+
+/// A fault, whatever its words are.
+type Fault = (Code, Span);
+
+/// Replaces the findings of the clusters that have such files. `found` has those with the files.
+pub(super) fn separate_findings(
+    found: &mut Sink,
+    loaded: &mut Loaded,
+    settings: &Settings,
+    before: Option<&Revision>,
+) {
+    let mut doubts = Doubts::default();
+    for (at, cluster) in loaded.clusters.entries() {
+        for node in files_in_doubt(&loaded.model, &Inferred::of(&loaded.model).doubts, cluster)
+            .into_iter()
+            .filter_map(|node| loaded.model.node(node))
+        {
+            doubts.nodes.insert(node.at);
+            doubts.files.insert(node.anchor.file);
+            doubts.clusters.entry(at).or_default().push(node.anchor.file);
+        }
+    }
+    if doubts.nodes.is_empty() {
+        return;
+    }
+
+    let mut certain = findings_without(&doubts.nodes, loaded, settings, before);
+    certain.retain(|finding| !doubts.files.contains(&finding.primary.span.file));
+    let with_files: HashSet<Code> =
+        found.iter().filter(|one| one.severity > Severity::Info).map(|one| one.code).collect();
+    for finding in certain.iter_mut().filter(|one| one.counts_brokers && !with_files.contains(&one.code)) {
+        doubts.allow_for_cure(finding, loaded);
+    }
+
+    doubts.name_files_with_same_fault(&mut certain, found, loaded);
+
+    let serious = certain.iter().filter(|finding| finding.severity > Severity::Info);
+    let known =
+        Known { faults: certain.iter().map(fault).collect(), places: serious.map(blamed_place).collect() };
+    let own = std::mem::replace(found, certain).into_iter();
+    found.extend(own.filter_map(|finding| doubts.on_own_lines(finding, &known, loaded)));
+}
+
+/// What the containers have without the files.
+struct Known {
+    faults: HashSet<Fault>,
+    /// Those of their errors and warnings.
+    places: HashSet<Span>,
+}
+
+/// The files in doubt.
+#[derive(Default)]
+struct Doubts {
+    nodes: HashSet<NodeRef>,
+    files: HashSet<FileId>,
+    /// Those of each cluster.
+    clusters: HashMap<ClusterRef, Vec<FileId>>,
+}
+
+impl Doubts {
+    /// Makes a warning of too few brokers, if there are enough with the files.
+    fn allow_for_cure(&self, finding: &mut Finding, loaded: &Loaded) {
+        let Some(files) = finding.cluster.and_then(|cluster| self.clusters.get(&cluster)) else { return };
+        if finding.severity == Severity::Info {
+            return;
+        }
+        let names = join_names(&Vec::from_iter(files.iter().map(|file| loaded.sources.name(*file))));
+        finding.severity = Severity::Warning;
+        finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
+        let lead = format!(
+            "If brokers run with {names}, change nothing here, and add a [[cluster]] to kraftlint.toml that lists all files of the \
+             cluster. The rest assumes that none does."
+        );
+        finding.advice.insert(0, lead.into());
+    }
+
+    /// No fix of the containers edits such a file, so their help says if it needs the same change.
+    fn name_files_with_same_fault(&self, certain: &mut [Finding], with_files: &[Finding], loaded: &Loaded) {
+        let mut edited = HashMap::default();
+        for finding in with_files {
+            let mut files = finding.fixes.iter().flat_map(|fix| &fix.edits).map(|edit| edit.span.file);
+            edited.extend(files.find(|file| self.files.contains(file)).map(|file| (fault(finding), file)));
+        }
+        for finding in certain {
+            if let Some(name) = edited.get(&fault(finding)).map(|file| loaded.sources.name(*file)) {
+                finding
+                    .advice
+                    .push(format!("If a node runs with {name}, make the same change there.").into());
+            }
+        }
+    }
+
+    /// The finding at a line of a file in doubt. `None` if it has no such line, or if the fault is that of a container.
+    fn on_own_lines(&self, mut finding: Finding, known: &Known, loaded: &Loaded) -> Option<Finding> {
+        let place = blamed_place(&finding);
+        if !self.files.contains(&place.file) {
+            let is_known = known.faults.contains(&fault(&finding)) || known.places.contains(&place);
+            if is_known || !finding.is_founding() {
+                return None;
+            }
+            self.move_to_file(&mut finding, loaded)?;
+        }
+        finding.severity = finding.severity.min(Severity::Warning);
+        finding.fixes.retain(|fix| fix.edits.iter().all(|edit| self.files.contains(&edit.span.file)));
+        Some(finding)
+    }
+
+    /// Marks the line of the file, in a finding that would not be there without it. `None` if it has no such line.
+    fn move_to_file(&self, finding: &mut Finding, loaded: &Loaded) -> Option<()> {
+        let earlier_file = finding.primary.span.file;
+        if !self.files.contains(&earlier_file) {
+            let own = finding.related.iter_mut().find(|label| self.files.contains(&label.span.file))?;
+            std::mem::swap(own, &mut finding.primary);
+            // Baselines know it by the file and the names of the containers.
+            let owner = finding.nodes.first().and_then(|node| loaded.model.node(*node));
+            finding.former_owner = owner.map(|node| (node.name.clone(), earlier_file));
+            finding.fingerprint_file.get_or_insert(earlier_file);
+        }
+
+        let name = loaded.sources.name(finding.primary.span.file);
+        let advice = format!(
+            "If a node runs with {name}, make it fit the containers. If none does, leave it out with --exclude."
+        );
+        finding.advice = vec![advice.into()];
+        (finding.blame, finding.to_change, finding.precaution) = (None, None, None);
+        Some(())
+    }
+}
+
+/// The place at which a finding is printed.
+fn blamed_place(finding: &Finding) -> Span {
+    let blamed = finding.blame.as_deref().and_then(|blame| blame.labels.first());
+    blamed.unwrap_or(&finding.primary).span
+}
+
+fn fault(finding: &Finding) -> Fault {
+    (finding.code, finding.primary.span)
+}
+
+fn findings_without(
+    nodes: &HashSet<NodeRef>,
+    loaded: &mut Loaded,
+    settings: &Settings,
+    before: Option<&Revision>,
+) -> Sink {
+    let members = Vec::from_iter(loaded.clusters.iter().map(|cluster| cluster.nodes.clone()));
+    loaded.clusters.iter_mut().for_each(|cluster| cluster.nodes.retain(|node| !nodes.contains(node)));
+
+    let mut found = search::search(&CHECKS, loaded, settings).found;
+    assess(&mut found, &Context::new(loaded, settings), &loaded.clusters, before);
+
+    for (cluster, nodes) in loaded.clusters.iter_mut().zip(members) {
+        cluster.nodes = nodes;
+    }
+    found
+}
