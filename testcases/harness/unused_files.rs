@@ -65,6 +65,9 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials.push(trial("unused_files::a copy that contradicts its container", contradicting_copy));
     trials.push(trial("unused_files::notes and copies that agree", harmless_files));
     trials.push(trial("unused_files::a file that may cure too few brokers", possible_cure));
+    trials.push(trial("unused_files::a copy where each host has a project", copy_beside_hosts));
+    trials.push(trial("unused_files::a broker beside the only container", broker_beside_single_container));
+    trials.push(trial("unused_files::a file that the containers need", needed_file));
     trials.push(trial("unused_files::containers replace hosts", replaced_hosts));
     trials.push(trial("unused_files::a deleted file", deleted_file));
     trials
@@ -153,6 +156,48 @@ fn possible_cure(c: &mut Complaints) {
 
     let declared = ("kraftlint.toml", "[[cluster]]\npaths = ['compose.yml', 'bus4.properties']\n");
     c.lacks(&findings(&compose, &[("bus4.properties", &file), declared], &["."]).concat(), &["KL310"]);
+}
+
+fn copy_beside_hosts(c: &mut Complaints) {
+    let on_host = |id| {
+        format!(
+            "services:\n{}",
+            service(id).replace("    environment", "    network_mode: host\n    environment")
+        )
+    };
+    let hosts = [
+        ("host1/compose.yml", on_host("1")),
+        ("host2/compose.yml", on_host("2")),
+        ("host3/compose.yml", on_host("3")),
+    ];
+    let with_copy = |name: &str, copy: &str| {
+        let mut files = Vec::from_iter(hosts.iter().map(|(name, text)| (*name, text.as_str())));
+        files.push((name, copy));
+        findings("services: {}\n", &files, &["."]).concat()
+    };
+
+    for name in ["server.properties", "host3/server.properties"] {
+        c.lacks(&with_copy(name, COPY), &["KL101", "KL116"]);
+        c.has(&with_copy(name, &COPY.replace("2@bus2:9093,", "")), &["warning[KL116]"]);
+    }
+    // It was copied for a further host, and not edited.
+    c.has(&with_copy("host4/server.properties", COPY), &["[KL101]"]);
+}
+
+fn broker_beside_single_container(c: &mut Complaints) {
+    let compose = format!("services:\n{}", service("1").replace(VOTERS, "1@bus1:9093"));
+    let found = findings(&compose, &[("bus4.properties", &broker("4", "bus4", "1@bus1:9093"))], &["."]);
+    let port = Vec::from_iter(found.iter().filter(|finding| finding.contains("KL240")));
+    let is_right =
+        matches!(*port, [only] if only.starts_with("bus4.properties:") && only.contains("warning["));
+    c.check(is_right, || format!("{found:?}"));
+}
+
+fn needed_file(c: &mut Complaints) {
+    let two = format!("services:\n{}{}", service("1"), service("2"));
+    let other_id = |text: &str| text.replacen("Mx4tG0nVQ7e2rWb9ZyHcuA", "b7Kq1ZpdT0yVn3LxRw8HeQ", 1);
+    c.has(&findings(&two, &[("bus3.properties", &other_id(COPY))], &["."]).concat(), &["warning[KL130]"]);
+    c.has(&findings(&other_id(&two), &[("bus3.properties", COPY)], &["."]).concat(), &["error[KL130]"]);
 }
 
 fn replaced_hosts(c: &mut Complaints) {

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::applied::Applied;
 use crate::deployer;
 use crate::node::Node;
-use crate::spares::{is_all_spares, may_be_spare, without_spares};
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Cluster, Clusters, Model, cluster_of};
+use crate::unused_files::{may_all_be_unused, may_be_unused, placed_nodes};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Sources;
 
@@ -78,7 +78,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
         match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
             Some(heir) => heir.nodes.extend(gone),
             // Deleting the files that repeat a cluster of containers removes no node.
-            None if is_all_spares(before.model, cluster) => {}
+            None if may_all_be_unused(before.model, cluster) => {}
             None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
         }
     }
@@ -91,7 +91,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
 /// A file that may be unused is no node of its own if a container has its id. Steps to remove that id would hit the container.
 fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
     let has_its_id = |other: &Node| other != node && other.id() == node.id();
-    may_be_spare(model, node) && without_spares(model, cluster).any(has_its_id)
+    may_be_unused(model, node) && placed_nodes(model, cluster).any(has_its_id)
 }
 
 /// The unused copy of a removed container now has an address of its own, but that makes it no new node.
@@ -99,7 +99,7 @@ fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     let removed = change.nodes.iter().filter(|node| node.after.is_none());
     let removed = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
     change.nodes.retain(|node| match (node.before, node.after) {
-        (None, Some(new)) => !may_be_spare(after, new) || new.id().is_none_or(|id| !removed.contains(&id)),
+        (None, Some(new)) => !may_be_unused(after, new) || new.id().is_none_or(|id| !removed.contains(&id)),
         _ => true,
     });
 }

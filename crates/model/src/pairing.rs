@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
 use crate::quorum;
-use crate::spares::may_be_spare;
 use crate::stage::{Stage, Stages};
 use crate::storage::disks::Disk;
 use crate::table::{DeploymentRef, NodeRef};
 use crate::tables::Model;
+use crate::unused_files::may_be_unused;
 use knowledge::kafka::address;
 use reading::by_name::for_two_hosts;
 use reading::hash::{HashMap, HashSet};
@@ -111,7 +111,7 @@ fn taken_over_by_containers<'m>(before: &'m Model, after: &Model) -> HashMap<Nod
         let mut keys = addresses(new).zip(new.id().into_iter().cycle());
         if let Some([old]) = keys.find_map(|key| owners.get(&key)).map(Vec::as_slice)
             && old.process.is_none()
-            && !may_be_spare(before, old)
+            && !may_be_unused(before, old)
             && taken.insert(old.at)
         {
             pairs.insert(new.at, *old);
@@ -160,7 +160,7 @@ fn by_signs<'m>(
 /// False if `new` cannot get the disks of `old`, whatever else they have in common.
 fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     // A service may have been removed, while its file stayed behind.
-    if old.process.is_some() && may_be_spare(after, new) {
+    if old.process.is_some() && may_be_unused(after, new) {
         return false;
     }
     let are_on_hosts = (old.host.is_some() && new.host.is_some()) || for_two_hosts(&old.folder, &new.folder);

@@ -9,7 +9,7 @@ use reading::text::HOLE;
 
 /// Do the files show that? Each pod, and each task of a swarm, counts as a machine of its own.
 pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
-    let nodes = Vec::from_iter(crate::spares::without_spares(model, cluster));
+    let nodes = Vec::from_iter(crate::unused_files::placed_nodes(model, cluster));
     let Some(first) = nodes.first() else { return false };
     let is_whole = cluster.complete || cluster.declared;
 
@@ -31,7 +31,7 @@ pub fn is_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
 
 /// Whether all nodes are in one Compose project, and only a missing value keeps their voter list from showing that there are no others.
 pub fn may_be_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
-    let nodes = Vec::from_iter(crate::spares::without_spares(model, cluster));
+    let nodes = Vec::from_iter(crate::unused_files::placed_nodes(model, cluster));
     let Some((first, at)) = nodes.first().and_then(|first| Some((first, first.process?))) else {
         return false;
     };

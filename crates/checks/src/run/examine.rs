@@ -11,7 +11,7 @@ use super::search::{self, Searched};
 use super::table::CHECKS;
 use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
-use super::{deletions, stakes, unfilled, views, weigh};
+use super::{deletions, files_in_doubt, stakes, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -52,9 +52,10 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         mixed_versions::allow_upgrades(&mut run.found, earlier, &run.loaded);
     }
 
+    files_in_doubt::mark_faults_among_containers(&mut run.found, &mut run.loaded, settings);
     let cx = Context::new(&run.loaded, settings);
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
-    super::files_in_doubt::separate_findings(&mut run.found, &mut run.loaded, settings, before);
+    files_in_doubt::separate_findings(&mut run.found, &mut run.loaded, settings, before);
     let of_change = run.compare(&mut assessed.health);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
     run.judge(&mut assessed, &of_change);
@@ -64,9 +65,10 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
 }
 
 /// Only finds out which changes the clusters need, for a run that shares files with them.
-pub fn survey(loaded: Loaded, settings: &Settings) -> Survey {
+pub fn survey(mut loaded: Loaded, settings: &Settings) -> Survey {
     let Searched { mut found, .. } = search::search(&CHECKS, &loaded, settings);
     let _marking = marking();
+    files_in_doubt::mark_faults_among_containers(&mut found, &mut loaded, settings);
     let cx = Context::new(&loaded, settings);
     assess(&mut found, &cx, &loaded.clusters, None);
     let needs = needs_of_all(&cx, &Vec::from_iter(&found));
@@ -139,7 +141,7 @@ impl<'r> Run<'r> {
         let Run { before: Some(before), settings, loaded, .. } = self else { return Sink::new() };
         let mut of_change = search::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
-        weigh::spares::lower_changes(&mut of_change, &loaded.model);
+        files_in_doubt::lower_changes_of_unused_files(&mut of_change, &loaded.model);
         weigh::provisional::lower_provisional_changes(&mut of_change, &loaded.model, &loaded.sources);
         weigh::plain_starts::lower_changes_of_plain_starts(&mut of_change, &Context::new(loaded, settings));
         health.add_change(&of_change, &loaded.model);

@@ -6,14 +6,53 @@ use super::assess::assess;
 use super::search;
 use super::table::CHECKS;
 use crate::base::context::revision::Revision;
+use crate::base::diagnostic::Label;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::Loaded;
 use model::inferred::Inferred;
-use model::spares::files_in_doubt;
+use model::unused_files::{files_in_doubt, may_be_unused};
 
 /// A fault, whatever its words are.
 type Fault = (Code, Span);
+
+/// Marks the faults that the containers have by themselves, so that the doubt about a file beside them lowers none of these.
+pub(super) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
+    let unused = loaded.model.nodes.iter().filter(|node| may_be_unused(&loaded.model, node));
+    let (nodes, files): (HashSet<NodeRef>, HashSet<FileId>) =
+        unused.map(|node| (node.at, node.anchor.file)).unzip();
+    let shows_file = |finding: &Finding| {
+        finding.labels().any(|(label, _)| files.contains(&label.span.file))
+            || finding.nodes.iter().any(|node| nodes.contains(node))
+    };
+    if nodes.is_empty() || !found.iter().any(shows_file) {
+        return;
+    }
+
+    let own = without_nodes(&nodes, loaded, |loaded| search::search(&CHECKS, loaded, settings).found);
+    // With the files, a comparison may mark another of the values that differ.
+    let mut faults = HashSet::default();
+    for finding in own.iter().filter(|finding| !finding.quiet) {
+        faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
+    }
+    for finding in found.iter_mut().filter(|finding| !files.contains(&finding.primary.span.file)) {
+        finding.is_among_containers = faults.contains(&fault(finding));
+    }
+}
+
+/// Makes warnings of the errors about a change that only concerns files which may be unused.
+pub(super) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model) {
+    for finding in found.iter_mut().filter(|finding| finding.severity == Severity::Error) {
+        let mut nodes = finding.nodes.iter().filter_map(|at| model.node(*at)).peekable();
+        if nodes.peek().is_some() && nodes.all(|node| may_be_unused(model, node)) {
+            finding.severity = Severity::Warning;
+            finding.advice.push(
+                "This assumes that a node has run with this file. If none has, there is nothing to do."
+                    .into(),
+            );
+        }
+    }
+}
 
 /// Replaces the findings of the clusters that have such files. `found` has those with the files.
 pub(super) fn separate_findings(
@@ -107,7 +146,9 @@ impl Doubts {
     fn on_own_lines(&self, mut finding: Finding, known: &Known, loaded: &Loaded) -> Option<Finding> {
         let place = blamed_place(&finding);
         if !self.files.contains(&place.file) {
-            let is_known = known.faults.contains(&fault(&finding)) || known.places.contains(&place);
+            // A port that is missing is reported at the name of its service, like many other things.
+            let is_known = known.faults.contains(&fault(&finding))
+                || finding.code != Code::KL240 && known.places.contains(&place);
             if is_known || !finding.is_founding() {
                 return None;
             }
@@ -118,9 +159,21 @@ impl Doubts {
         Some(finding)
     }
 
+    /// A label at the voters of the cluster's first file in doubt.
+    fn voter_list_in(&self, cluster: Option<ClusterRef>, model: &Model) -> Option<Label> {
+        let file = self.clusters.get(&cluster?)?.first()?;
+        let node =
+            self.nodes.iter().filter_map(|at| model.node(*at)).find(|node| node.anchor.file == *file)?;
+        let message = format!("{node} needs this controller");
+        Some(Label { span: node.voters()?.0.value.span(), message: message.into() })
+    }
+
     /// Marks the line of the file, in a finding that would not be there without it. `None` if it has no such line.
     fn move_to_file(&self, finding: &mut Finding, loaded: &Loaded) -> Option<()> {
         let earlier_file = finding.primary.span.file;
+        if finding.code == Code::KL240 {
+            finding.related.extend(self.voter_list_in(finding.cluster, &loaded.model));
+        }
         if !self.files.contains(&earlier_file) {
             let own = finding.related.iter_mut().find(|label| self.files.contains(&label.span.file))?;
             std::mem::swap(own, &mut finding.primary);
@@ -134,6 +187,13 @@ impl Doubts {
         let advice = format!(
             "If a node runs with {name}, make it fit the containers. If none does, leave it out with --exclude."
         );
+        if finding.code == Code::KL240 {
+            // Only the containers can open their port.
+            let lead =
+                format!("If no node runs with {name}, leave it out with --exclude, and change nothing else.");
+            finding.advice.insert(0, lead.into());
+            return Some(());
+        }
         finding.advice = vec![advice.into()];
         (finding.blame, finding.to_change, finding.precaution) = (None, None, None);
         Some(())
@@ -156,11 +216,24 @@ fn findings_without(
     settings: &Settings,
     before: Option<&Revision>,
 ) -> Sink {
+    without_nodes(nodes, loaded, |loaded| {
+        let mut found = search::search(&CHECKS, loaded, settings).found;
+        mark_faults_among_containers(&mut found, loaded, settings);
+        assess(&mut found, &Context::new(loaded, settings), &loaded.clusters, before);
+        found
+    })
+}
+
+/// Calls `find` while the `nodes` are in no cluster.
+fn without_nodes(
+    nodes: &HashSet<NodeRef>,
+    loaded: &mut Loaded,
+    find: impl FnOnce(&mut Loaded) -> Sink,
+) -> Sink {
     let members = Vec::from_iter(loaded.clusters.iter().map(|cluster| cluster.nodes.clone()));
     loaded.clusters.iter_mut().for_each(|cluster| cluster.nodes.retain(|node| !nodes.contains(node)));
 
-    let mut found = search::search(&CHECKS, loaded, settings).found;
-    assess(&mut found, &Context::new(loaded, settings), &loaded.clusters, before);
+    let found = find(loaded);
 
     for (cluster, nodes) in loaded.clusters.iter_mut().zip(members) {
         cluster.nodes = nodes;

@@ -71,7 +71,7 @@ impl Homes {
         }
 
         let mut residents: HashMap<String, Vec<NodeRef>> = HashMap::default();
-        for node in model.nodes.iter().filter(|node| !model::spares::may_be_spare(model, node)) {
+        for node in model.nodes.iter().filter(|node| !model::unused_files::may_be_unused(model, node)) {
             if let Some((home, _)) = self.above(&node.folder) {
                 residents.entry(home.clone()).or_default().push(node.at);
             }

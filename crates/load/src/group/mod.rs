@@ -22,7 +22,7 @@ use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
 use model::inferred::Inferred;
-use model::spares::is_all_spares;
+use model::unused_files::may_all_be_unused;
 use model::{Cluster, Clusters};
 
 const SIDE_BY_SIDE: &str = "This assumes that the nodes are one cluster, because they are side by side. If they are not, \
@@ -45,7 +45,7 @@ pub(crate) fn clusters(
     let is_second = |cluster: &Cluster| {
         let first = cluster.nodes.first().and_then(|at| model.node(*at));
         first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
-            && is_all_spares(model, cluster)
+            && may_all_be_unused(model, cluster)
     };
     let (second, first): (Vec<Cluster>, Vec<Cluster>) = clusters.into_iter().partition(is_second);
     let mut clusters = Clusters::from(first);

@@ -20,7 +20,7 @@ use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use super::{drafts, references, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::spares::is_needed_by;
+use model::unused_files::is_needed_by;
 use model::{doubts, project_of, quorum};
 use reading::source::Kind;
 
@@ -40,7 +40,7 @@ pub(super) fn decide<'s>(
     }
     verdicts.extend(notes(&projects, files));
     let others = without_verdict(files, &verdicts);
-    verdicts.extend(contradicting_copies(reader, model, &projects, &others));
+    verdicts.extend(copies_at_same_address(reader, model, &projects, &others));
 
     let open = without_verdict(files, &verdicts);
     let unused = find_unused(reader, model, &projects, &open);
@@ -88,25 +88,40 @@ fn without_verdict<'s>(files: &'s [Server], verdicts: &[(&Server, Verdict)]) -> 
     files.iter().filter(|file| !decided.contains(&file.file)).collect()
 }
 
-/// The files that have the name of a service, but contradict it. Whatever voters they list, and also if the user has named them.
-fn contradicting_copies<'s>(
+/// The files at the address of a container that contradict it, or lie outside the folder of its machine. Whatever voters they
+/// list, and also if the user has named them.
+fn copies_at_same_address<'s>(
     reader: &Reader<'_>,
     model: &Model,
     projects: &Projects<'_>,
     files: &[&'s Server],
 ) -> Vec<(&'s Server, Verdict)> {
-    let (mut by_project, mut other_quorums) = (Groups::default(), HashSet::default());
+    let (mut by_cluster, mut other_quorums) = (Groups::default(), HashSet::default());
+    let mut elsewhere = HashSet::default();
     for &file in files {
-        let container =
-            projects.called_like_near(file).filter(|container| !drafts::is_for_other_stage(file, container));
-        match container.filter(|_| !projects.may_read(file) && !drafts::is_given_a_use(reader, file)) {
-            Some(container) => by_project.add(project_of(container), (file, container)),
-            None => other_quorums.extend(likeness::coordinator(&file.node)),
+        let in_whole_project = projects.called_like_near(file);
+        let container = in_whole_project.or_else(|| container_of_one_machine(model, projects, file));
+        let may_be_copy = |container: &&Node| {
+            !drafts::is_for_other_stage(file, container)
+                && !projects.may_read(file)
+                && !drafts::is_given_a_use(reader, file)
+        };
+        let Some(container) = container.filter(may_be_copy) else {
+            other_quorums.extend(likeness::coordinator(&file.node));
+            continue;
+        };
+        if in_whole_project.is_none() && !file.is_declared && !path::is_below(&file.path, &container.folder) {
+            elsewhere.insert(file.file);
         }
+        let cluster = (
+            in_whole_project.and_then(project_of),
+            likeness::coordinator(container).filter(|_| in_whole_project.is_none()),
+        );
+        by_cluster.add(cluster, (file, container));
     }
 
     let mut verdicts = Vec::new();
-    for copies in by_project.into_values() {
+    for copies in by_cluster.into_values() {
         let files = Vec::from_iter(copies.iter().map(|(file, _)| *file));
         if files.len() > 1 && have_all_controllers(&files) {
             continue;
@@ -117,14 +132,39 @@ fn contradicting_copies<'s>(
         let alone = copies.into_iter().filter(|(file, _)| !has_peers(file));
         verdicts.extend(alone.map(|(file, container)| (file, unused_copy(model, file, container))));
     }
-    verdicts.retain(
-        |(_, verdict)| matches!(verdict, Verdict::Copy { contradictions, .. } if !contradictions.is_empty()),
-    );
+    verdicts.retain(|(file, verdict)| {
+        elsewhere.contains(&file.file)
+            || matches!(verdict, Verdict::Copy { contradictions, .. } if !contradictions.is_empty())
+    });
     if !verdicts.is_empty() {
         let used = references::find(reader, model, verdicts.iter().map(|(file, _)| *file));
         verdicts.retain(|(file, _)| !used.contains(&file.file));
     }
     verdicts
+}
+
+/// The container at the address of a file, if each machine has its own project.
+fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &Server) -> Option<&'m Node> {
+    let containers = projects.containers_with_voter_of(file);
+    let is_one_machine = |container: &Node| {
+        projects.project_of(container).is_some_and(|own| !own.has_all_controllers(container))
+    };
+    // The service may have one name on all machines, so the id has to fit, too.
+    let container = containers.iter().find(|container| {
+        container.id() == file.node.id()
+            && is_one_machine(container)
+            && has_address_of(model, &file.node, container)
+    })?;
+    if path::is_below(&file.path, &container.folder) {
+        return Some(container);
+    }
+
+    // Somebody may have copied it for a further host, and forgotten to edit it.
+    let may_be_further_node = container.roles() != file.node.roles()
+        || by_name::for_two_hosts(file.folder(), &container.folder)
+        || containers.iter().any(|other| other.id().is_none())
+        || is_needed_by(&file.node, &containers);
+    (!may_be_further_node).then_some(container)
 }
 
 fn spare() -> Verdict {

@@ -7,7 +7,7 @@ use super::servers::{Server, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::placeholder;
-use model::spares::is_needed_by;
+use model::unused_files::is_needed_by;
 use reading::words::is_listed;
 
 /// The words with which a name says that its file does not run.

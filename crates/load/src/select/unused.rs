@@ -5,7 +5,7 @@ use super::servers::Server;
 use super::{drafts, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::spares::is_needed_by;
+use model::unused_files::is_needed_by;
 use model::{doubts, quorum};
 
 /// A property file that no container reads, and that may not be a further node.
@@ -144,22 +144,21 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
 
     if !project.mounts_files_beside(file) {
         // A machine publishes a port only once, so another machine needs a way into the network of the containers.
-        // The list of the containers shows that too, if the file has a slip in its own.
-        let of_containers = quorum::addresses(project.first).unwrap_or_default();
-        let share_port = |list: &[quorum::Address<'_>]| {
-            let ports = Vec::from_iter(
-                list.iter().filter(|voter| project.has_name(&voter.host)).map(|voter| voter.port),
-            );
-            distinct(ports.iter()).len() < ports.len()
-        };
-        let is_further_node = has_own_host && !is_needed_by(&file.node, &project.nodes);
-        return (share_port(&voters) || is_further_node && share_port(&of_containers))
-            .then_some(Sign::ListsContainers);
+        let share_port = distinct(containers.iter().map(|voter| voter.port)).len() < containers.len();
+        return (share_port || has_own_host && is_optional(project, file)).then_some(Sign::ListsContainers);
     }
     let lists_containers = containers.len() > 1 || containers.len() == voters.len();
     let is_on_same_machine =
         project.has_all_controllers(&file.node) && !likeness::have_own_hosts(&file.node, project.first);
     (lists_containers || is_on_same_machine).then_some(Sign::AmongMounted)
+}
+
+/// Whether the project is a whole cluster without the file, and is not only written for `localhost`.
+fn is_optional(project: &Project<'_>, file: &Server) -> bool {
+    let voters = quorum::addresses(project.first).unwrap_or_default();
+    project.has_all_controllers(project.first)
+        && !voters.iter().all(|voter| address::is_loopback(&voter.host))
+        && !is_needed_by(&file.node, &project.nodes)
 }
 
 /// The container that is at the same address as the file's node.

@@ -7,9 +7,9 @@ use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Cluster;
 use model::change::Side;
-use model::spares::is_all_spares;
 use model::stage::{Stage, Stages};
 use model::state::{Owner, address_in_files, address_of};
+use model::unused_files::may_all_be_unused;
 use reading::state::{State, Value};
 
 /// What tells one cluster from another. A set is empty if it is not known.
@@ -37,8 +37,8 @@ pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Si
         Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
     clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
     // Files that describe the containers a second time would fit just as well.
-    if clusters.iter().any(|(_, cluster)| !is_all_spares(files.model, cluster)) {
-        clusters.retain(|(_, cluster)| !is_all_spares(files.model, cluster));
+    if clusters.iter().any(|(_, cluster)| !may_all_be_unused(files.model, cluster)) {
+        clusters.retain(|(_, cluster)| !may_all_be_unused(files.model, cluster));
     }
     clusters
         .order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));

@@ -6,8 +6,8 @@ use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
 use crate::quorum::may_be_controller;
-use crate::spares::{has_spare_controller, without_spares};
 use crate::spread::is_on_unlisted_hosts;
+use crate::unused_files::is_in_one_project;
 use crate::{Cluster, Model, Node, Resolved, machine, project_of};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
@@ -41,12 +41,10 @@ impl<'m> Members<'m> {
             by_id.entry(node.id()).or_default().push(*node);
         }
 
-        let first = nodes.first().and_then(|node| project_of(node));
         let mut members = Members {
             model,
             cluster,
-            is_one_deployment: without_spares(model, cluster).all(|node| project_of(node) == first)
-                && !has_spare_controller(model, cluster),
+            is_one_deployment: is_in_one_project(model, cluster),
             has_unseen_machines: false,
             nodes,
             controllers,

@@ -117,7 +117,7 @@ pub enum Gap<'m> {
     /// A proxy, a Service or a name server decides where the address leads.
     Forwarded,
     /// The caller is a property file beside the containers, which may be unused, and does not say where it runs.
-    Spare,
+    UnusedFile,
     /// The node has this other address, but may have both.
     SecondAddress(&'m str),
     /// This listener is bound to another address, which may stand for the same interface.

@@ -1,6 +1,6 @@
 //! Finds a node that runs in another network stack than a given one.
 
-use crate::spares::without_spares;
+use crate::unused_files::placed_nodes;
 use crate::{Cluster, Model, Node, machine};
 use reading::hash::HashMap;
 
@@ -19,7 +19,7 @@ pub struct Peers<'m> {
 impl<'m> Peers<'m> {
     /// From the nodes that `wanted` accepts.
     pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> Peers<'m> {
-        let mut nodes = without_spares(model, cluster).filter(|node| wanted(node) && runs(model, node));
+        let mut nodes = placed_nodes(model, cluster).filter(|node| wanted(node) && runs(model, node));
         let first = nodes.by_ref().take(MOST_COMPARED).collect();
 
         let mut by_port: HashMap<u16, Vec<&Node>> = HashMap::default();

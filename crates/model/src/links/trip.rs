@@ -4,11 +4,12 @@ use super::members::{Members, differ, exclude_each_other};
 use super::published::{self, Arrival};
 use super::{Asked, Barrier, Gap, Source, Way};
 use crate::connections::{Route, Wanted};
-use crate::spares::may_be_spare;
-use crate::{Model, Node, Resolved, Stack, Through, firewall, project_of};
+use crate::unused_files::may_be_unused;
+use crate::{Model, Node, Resolved, Stack, Through, firewall, project_of, quorum};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use reading::container::Port;
+use reading::hash::HashSet;
 
 pub(super) struct Trip<'t, 'm> {
     members: &'t Members<'m>,
@@ -37,9 +38,13 @@ impl<'t, 'm> Trip<'t, 'm> {
             Some(host) => trip.with_host(host),
         };
         match way {
-            // The files do not say where such a node runs, so it may have its own way into the network of the containers.
-            Way::Blocked(_) if to.process.is_some() && may_be_spare(members.model, from) => {
-                Way::Unknown(Gap::Spare)
+            // No machine could publish such ports, so a node with this file must have its own way into the containers' network.
+            Way::Blocked(_)
+                if to.process.is_some()
+                    && may_be_unused(members.model, from)
+                    && has_voters_on_one_port(to) =>
+            {
+                Way::Unknown(Gap::UnusedFile)
             }
             way => way,
         }
@@ -243,4 +248,10 @@ impl<'t, 'm> Trip<'t, 'm> {
 fn has_fixed_controller_ports(node: &Node) -> bool {
     let listeners = node.controller_listeners().unwrap_or_default();
     !listeners.is_empty() && listeners.iter().all(|listener| !matches!(listener.port(), None | Some(0)))
+}
+
+/// Whether two voters in the node's list have the same port.
+fn has_voters_on_one_port(node: &Node) -> bool {
+    let mut ports = HashSet::default();
+    quorum::addresses(node).unwrap_or_default().iter().any(|voter| !ports.insert(voter.port))
 }

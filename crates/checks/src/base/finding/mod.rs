@@ -61,6 +61,8 @@ pub(crate) struct Finding {
     pub(crate) is_tolerated: bool,
     /// It rests on a guess, and would be an error or a warning without that. Whether the cluster forms is still open.
     pub(crate) is_guessed: bool,
+    /// The containers have this fault even without the property files that may be unused.
+    pub(crate) is_among_containers: bool,
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
@@ -162,6 +164,7 @@ impl Finding {
             hides_nothing: false,
             is_tolerated: false,
             is_guessed: false,
+            is_among_containers: false,
             counts_brokers: false,
             quiet: false,
             garbles: None,

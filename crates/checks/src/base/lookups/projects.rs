@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use model::project_of;
-use model::spares::{has_spare_controller, without_spares};
+use model::unused_files::{is_in_one_project, placed_nodes};
 
 /// The projects that the nodes of one kind belong to.
 pub(crate) struct Projects<'m> {
@@ -16,7 +16,7 @@ impl<'m> Projects<'m> {
         cluster: &'m Cluster,
         wanted: impl Fn(&Node) -> bool,
     ) -> Projects<'m> {
-        let mut nodes = without_spares(cx.model, cluster).filter(|n| wanted(n));
+        let mut nodes = placed_nodes(cx.model, cluster).filter(|n| wanted(n));
         let first = nodes.next();
         let second = first.and_then(|a| nodes.find(|b| project_of(a) != project_of(b)));
         Projects { two: first.zip(second).map(|(a, b)| [a, b]) }
@@ -30,7 +30,5 @@ impl<'m> Projects<'m> {
 
 /// Is the whole cluster in one project, so that a name without dots must be defined there?
 pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    cluster.complete
-        && !has_spare_controller(cx.model, cluster)
-        && Projects::new(cx, cluster, |_| true).two.is_none()
+    cluster.complete && is_in_one_project(cx.model, cluster)
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use model::spares::may_be_spare;
 
 /// Defaults for topics, and limits for clients, that each broker applies by itself.
 const KEYS: [&str; 19] = [
@@ -34,7 +33,7 @@ const RETENTION: &str = "log.retention.ms";
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     if brokers.len() > 1 {
-        out.extend(KEYS.iter().filter_map(|key| difference(cx.model, key, &brokers)));
+        out.extend(KEYS.iter().filter_map(|key| difference(key, &brokers)));
     }
 }
 
@@ -45,7 +44,7 @@ struct Value<'m> {
     setting: Option<&'m Setting>,
 }
 
-fn difference(model: &Model, key: &str, brokers: &[&Node]) -> Option<Finding> {
+fn difference(key: &str, brokers: &[&Node]) -> Option<Finding> {
     // If nobody sets it, all have the default of their release.
     let written = || brokers.iter().map(|n| setting(n, key).map(|s| (s.key(), s.value.as_str())));
     let first = written().next().flatten();
@@ -56,10 +55,9 @@ fn difference(model: &Model, key: &str, brokers: &[&Node]) -> Option<Finding> {
     for value in brokers.iter().filter_map(|n| value(n, key)) {
         values.entry(value.text.clone()).or_default().push(value);
     }
-    let in_use = |all: &[Value<'_>]| all.iter().filter(|value| !may_be_spare(model, value.node)).count();
     // The fewest are most likely the odd ones out. Of these, one that is written can be pointed at.
     let is_written = |all: &[Value<'_>]| all.iter().any(|v| v.setting.is_some());
-    let odd = values.values().min_by_key(|all| (in_use(all), all.len(), !is_written(all)))?;
+    let odd = values.values().min_by_key(|all| (all.len(), !is_written(all)))?;
     let first = odd.iter().max_by_key(|v| v.setting.is_some())?;
     if values.len() < 2 {
         return None;

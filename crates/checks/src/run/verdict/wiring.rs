@@ -73,7 +73,7 @@ fn starting_at<'w>(wires: &'w [Wire], node: &Node) -> &'w [Wire] {
 fn wire(link: &Link<'_>) -> Wire {
     let state = match link.way {
         Way::Reaches(..) => State::Open,
-        Way::Unknown(Gap::Firewall(_) | Gap::SecondAddress(_) | Gap::Spare) => State::Likely,
+        Way::Unknown(Gap::Firewall(_) | Gap::SecondAddress(_) | Gap::UnusedFile) => State::Likely,
         Way::Unknown(_) => State::Unknown,
         // A broker fetches nothing from itself, and its clients come another way.
         Way::Blocked(_) if link.asked.source == Source::Broker && link.to == Some(link.from) => State::Open,

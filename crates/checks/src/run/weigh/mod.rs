@@ -7,7 +7,6 @@ pub(crate) mod catching_up;
 pub(super) mod parked;
 pub(crate) mod plain_starts;
 pub(super) mod provisional;
-pub(super) mod spares;
 mod stages;
 mod unset;
 
@@ -140,7 +139,7 @@ fn rests_on(
         About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
         About::Placed => true,
         About::Note => files_of(finding).len() < 2,
-        About::InUse => spares::needs_spare(finding, cx.model),
+        About::InUse => !finding.is_among_containers,
         About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
         About::Together => {
             !finding.nodes.is_empty()

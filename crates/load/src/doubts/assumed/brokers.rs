@@ -4,7 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
-use model::spares::files_in_doubt;
+use model::unused_files::files_in_doubt;
 
 const TEXT: &str = "If there are more brokers, check their files in the same run.";
 

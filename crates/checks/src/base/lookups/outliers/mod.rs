@@ -23,21 +23,13 @@ mod voters;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::voter_lists;
 use crate::base::prelude::*;
-use model::spares::may_be_spare;
 use outlier::{EarlierIds, Outlier, Peers};
 use quorum_list::QuorumList;
 use seats::Seats;
 
 /// The outliers of a cluster. If the files cannot tell which value is wrong, there is none for it.
 pub(crate) fn find<'m>(cx: &Context<'m>, cluster: &'m Cluster, earlier_ids: &EarlierIds) -> Vec<Outlier<'m>> {
-    let peers = Peers::new(cx, cluster, earlier_ids);
-    let mut all = outliers_among(&peers);
-    // A file that may be unused outvotes no container.
-    if let Some(certain) = peers.without_spares() {
-        all.retain(|outlier| may_be_spare(cx.model, outlier.node));
-        all.extend(outliers_among(&certain));
-    }
-    all
+    outliers_among(&Peers::new(cx, cluster, earlier_ids))
 }
 
 fn outliers_among<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {

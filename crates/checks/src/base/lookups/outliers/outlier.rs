@@ -3,7 +3,6 @@
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
 use crate::base::wording::supply::is_left_to_operator;
-use model::spares::may_be_spare;
 
 pub(super) const LISTENERS: &str = "listeners";
 pub(super) const ADVERTISED: &str = "advertised.listeners";
@@ -85,12 +84,6 @@ impl<'c, 'm> Peers<'c, 'm> {
             .filter(|node| model::quorum::needs_controllers(node) && !is_left_to_operator(node, "node.id"))
             .collect();
         Peers { cx, cluster, earlier_ids, nodes }
-    }
-
-    /// The same peers, apart from those that may be spares. `None` if that makes no difference.
-    pub(super) fn without_spares(&self) -> Option<Peers<'c, 'm>> {
-        let nodes = Vec::from_iter(self.iter().filter(|node| !may_be_spare(self.cx.model, node)));
-        (!nodes.is_empty() && nodes.len() < self.nodes.len()).then_some(Peers { nodes, ..*self })
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &'m Node> {

@@ -6,7 +6,6 @@ use super::difference::agree;
 use super::outlier::without_domain;
 use crate::base::lookups::voter_lists::{Listed, leads_to};
 use crate::base::prelude::*;
-use model::spares::may_be_spare;
 
 /// How many spellings are compared with all others. One without unknown parts is enough to find a difference.
 const MOST_SPELLINGS: usize = 64;
@@ -20,7 +19,6 @@ struct Spelling<'m> {
 /// What speaks for a list, the strongest reason first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Support {
-    is_in_use: bool,
     confirmations: usize,
     agreeing_nodes: usize,
     /// For each of its entries, the lists that have it, less those that do not.
@@ -41,7 +39,6 @@ pub(crate) fn choose<'l, 'm>(cx: &Context<'_>, lists: &[&'l Listed<'m>]) -> Opti
         (2 * witnesses.nodes_with_entry(&voter).len()).cast_signed() - lists.len().cast_signed()
     };
     let support = |list: &Listed<'m>| Support {
-        is_in_use: !may_be_spare(cx.model, list.node),
         confirmations: witnesses.confirmations(cx, list),
         agreeing_entries: list.voters().map(lead).sum(),
         agreeing_nodes: agreeing_nodes.get(list.text()).copied().unwrap_or(0),

@@ -132,7 +132,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
             )
         }
         Way::Unknown(Gap::Forwarded) => Missing::undecided(no_way(), asked.entry.span()),
-        Way::Unknown(Gap::Spare) => Missing::beyond_files(
+        Way::Unknown(Gap::UnusedFile) => Missing::beyond_files(
             format!("the files do not show how {from} reaches the containers"),
             asked.entry.span(),
             "If no node runs with this file, leave it out with --exclude.",

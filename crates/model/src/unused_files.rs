@@ -2,14 +2,14 @@
 
 use crate::doubts::{About, Doubts, Target};
 use crate::inferred::Inferred;
-use crate::{Cluster, Model, Node, NodeRef, quorum};
+use crate::{Cluster, Model, Node, NodeRef, project_of, quorum};
 
 /// Whether the node only has a property file that may be unused.
-pub fn may_be_spare(model: &Model, node: &Node) -> bool {
-    may_be_unused(&Inferred::of(model).doubts, node)
+pub fn may_be_unused(model: &Model, node: &Node) -> bool {
+    has_doubt_about_use(&Inferred::of(model).doubts, node)
 }
 
-fn may_be_unused(doubts: &Doubts, node: &Node) -> bool {
+fn has_doubt_about_use(doubts: &Doubts, node: &Node) -> bool {
     node.process.is_none()
         && doubts.about(Target::File(node.anchor.file)).any(|doubt| doubt.about == About::InUse)
 }
@@ -36,34 +36,34 @@ pub fn is_needed_by(file: &Node, containers: &[&Node]) -> bool {
 /// While loading adds to the `doubts`, the model does not have them.
 pub fn files_in_doubt(model: &Model, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    if !nodes.clone().any(|node| may_be_unused(doubts, node)) {
+    if !nodes.clone().any(|node| has_doubt_about_use(doubts, node)) {
         return Vec::new();
     }
-    let (files, others): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| may_be_unused(doubts, node));
+    let (files, others): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| has_doubt_about_use(doubts, node));
     if others.iter().all(|node| node.process.is_none()) {
         return Vec::new();
     }
     files.into_iter().filter(|file| !is_needed_by(file, &others)).map(|file| file.at).collect()
 }
 
-/// Whether all nodes of the cluster may be spares, as when its containers are written a second time.
-pub fn is_all_spares(model: &Model, cluster: &Cluster) -> bool {
+/// Whether all nodes of the cluster may be unused, as when its containers are written a second time.
+pub fn may_all_be_unused(model: &Model, cluster: &Cluster) -> bool {
     let mut nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    !cluster.nodes.is_empty() && nodes.all(|node| may_be_spare(model, node))
+    !cluster.nodes.is_empty() && nodes.all(|node| may_be_unused(model, node))
 }
 
-/// The nodes that show what a cluster is like: those that are no spares, or else all.
-pub fn without_spares<'m>(
-    model: &'m Model,
-    cluster: &'m Cluster,
-) -> impl Iterator<Item = &'m Node> + use<'m> {
-    let keeps_all = is_all_spares(model, cluster);
+/// The nodes that show where a cluster runs. A file that may be unused does not, unless the cluster only has such files.
+pub fn placed_nodes<'m>(model: &'m Model, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
+    let keeps_all = may_all_be_unused(model, cluster);
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    nodes.filter(move |node| keeps_all || !may_be_spare(model, node))
+    nodes.filter(move |node| keeps_all || !may_be_unused(model, node))
 }
 
-/// Whether a controller of the cluster may be a spare, while other nodes are certain.
-pub fn has_spare_controller(model: &Model, cluster: &Cluster) -> bool {
-    let mut nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    nodes.any(|node| may_be_spare(model, node) && node.is_controller()) && !is_all_spares(model, cluster)
+/// Whether the files show that all controllers, and all other nodes that surely run, are in one project.
+pub fn is_in_one_project(model: &Model, cluster: &Cluster) -> bool {
+    let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
+    let mut projects =
+        nodes.filter(|node| node.is_controller() || !may_be_unused(model, node)).map(project_of);
+    let first = projects.next();
+    projects.all(|project| Some(project) == first)
 }
