@@ -89,6 +89,26 @@ impl<'r> ClusterNames<'r> {
         self.below_root(real_name(self.report.sources.file(place.file)))
     }
 
+    /// `source-1 to source-3 in compose.yml`, for a cluster whose short name is only a line of that file.
+    pub(crate) fn by_nodes(&self, cluster: &Cluster) -> Option<String> {
+        let first = *places(cluster).first()?;
+        let file = self.file(first);
+        if self.of(cluster) != format!("{file}:{}", self.report.sources.line(first).1 + 1) {
+            return None;
+        }
+
+        let names = Vec::from_iter(cluster.nodes.iter().map(|node| own_name(&node.name)));
+        let stem = |name: &'_ str| name.trim_end_matches(|sign: char| sign.is_ascii_digit()).len();
+        let are_numbered =
+            names.windows(2).all(|pair| matches!(pair, [a, b] if a.get(..stem(a)) == b.get(..stem(b))));
+        let nodes = match names.as_slice() {
+            [first, _, .., last] if are_numbered => format!("{first} to {last}"),
+            [first, more @ ..] if more.len() > 2 => format!("{first} and {} more nodes", more.len()),
+            all => engine::rules::join_names(all),
+        };
+        Some(format!("{nodes} in {file}"))
+    }
+
     /// Its file or its folder, whichever it has to itself. Clusters in one file are told apart by their lines.
     pub(crate) fn of(&self, cluster: &Cluster) -> String {
         let (sources, counts) = (&self.report.sources, self.counts.get_or_init(|| Counts::of(self.report)));

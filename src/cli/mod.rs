@@ -125,6 +125,16 @@ fn argument_error(text: &str) -> String {
         return "there is no option --exit-zero; to exit with 0 despite findings, use `--fail-on never`"
             .to_owned();
     }
+    if let Some(option) =
+        ["-v", "--verbose"].iter().find(|one| text.contains(&format!("unexpected argument '{one}'")))
+    {
+        return format!(
+            "there is no option {option}; --hints shows all findings, and --show-files lists what was read"
+        );
+    }
+    if text.contains("unexpected argument '--dry-run'") {
+        return "there is no option --dry-run; --diff shows the fixes without applying them".to_owned();
+    }
     for format in ["json", "sarif", "junit", "checkstyle", "markdown", "html"] {
         if text.contains(&format!("unexpected argument '--{format}'")) {
             return format!("there is no option --{format}; use `--format {format}`");

@@ -2,6 +2,7 @@
 
 use crate::failure::Failure;
 use crate::output;
+use engine::kafka::newer::NewerRelease;
 use engine::kafka::version::{Named, Release, VersionSet};
 
 /// The releases that `text` names. `place` says where it was written.
@@ -14,6 +15,12 @@ pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
         {
             let (from, to) = (output::plain(from.trim()), output::plain(to.trim()));
             return Err(Failure(format!("{place}: `{from}..{to}` is upside down, write {to}..{from}")));
+        }
+        if let Some(newer) = NewerRelease::parse(text.trim()) {
+            return Err(Failure(format!(
+                "{place}: Kafka {newer} is newer than the releases that kraftlint knows; write {} to use the newest of them",
+                newer.judged_as.name()
+            )));
         }
         let name = |r: Option<Release>| r.map_or("", Release::name);
         let all = VersionSet::all();
@@ -37,7 +44,7 @@ pub(crate) fn target(text: &str) -> Result<VersionSet, Failure> {
     };
 
     versions("--to", name).or_else(|failure| match Named::parse_confluent(text) {
-        Some(named) if !named.early => Ok(named.versions),
+        Some(named) if !named.early && NewerRelease::parse_confluent(text).is_none() => Ok(named.versions),
         _ => Err(failure),
     })
 }

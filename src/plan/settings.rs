@@ -8,6 +8,7 @@ use super::difference::{Difference, Kind, Shown, Values};
 use super::pair::Pair;
 use crate::upgrade::{NewDefault, new_defaults};
 use engine::cluster::{Lookup, Node};
+use engine::cluster::{describe_release, newer_release};
 use engine::effective::Value;
 use engine::kafka::spelling::normalise;
 use engine::kafka::synonyms;
@@ -46,12 +47,12 @@ fn classify(key: &str, pair: &Pair<'_, '_>) -> (Kind, Subject) {
 /// Records a new release, and the defaults that change with it.
 fn compare_releases(pair: &mut Pair<'_, '_>) {
     let (old, new) = (pair.old.node, pair.new.node);
-    if !names_release(old) || !names_release(new) || old.versions.meets(new.versions) {
+    let may_be_same = old.versions.meets(new.versions) && newer_release(old) == newer_release(new);
+    if !names_release(old) || !names_release(new) || may_be_same {
         return;
     }
 
-    let releases =
-        Values { old: Shown::Set(old.versions.describe()), new: Shown::Set(new.versions.describe()) };
+    let releases = Values { old: Shown::Set(describe_release(old)), new: Shown::Set(describe_release(new)) };
     pair.add(Kind::Runtime, Subject::field("Kafka release"), Some(releases));
     pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
 

@@ -120,6 +120,7 @@ mod verdict_first;
 mod verdicts;
 mod view;
 mod waits;
+mod whole_report;
 mod with_state;
 mod writing;
 
@@ -156,6 +157,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());
     trials.extend(handed_variables::trials());
+    trials.extend(whole_report::trials());
     trials.extend(sample::of(plain_values::trials()));
     trials.extend(ordinary_commands::trials(&cases));
     trials.extend(added_nodes::trials());

@@ -93,7 +93,7 @@ pub enum About {
     Placed,
     /// A few lines beside containers are all that a node has. It is no doubt about how two such notes differ.
     Note,
-    /// A node runs with this property file. See [`crate::spares`].
+    /// A node runs with this property file. See [`crate::unused_files`].
     InUse,
     /// The program has no other settings.
     AllSettings(Program),

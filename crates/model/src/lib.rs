@@ -122,6 +122,7 @@ pub use paths::{Absent, Paths};
 pub use place::index::Places;
 pub use place::{Resolved, Through, is_local, port_variables, project_of};
 pub use probe::{Action, Probe};
+pub use release::{describe_release, newer_release, newer_series};
 pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};
 pub use siblings::is_parked;

@@ -157,7 +157,7 @@ impl<'t> Scanner<'_, 't> {
             Some((kind, file, body)) => {
                 let host = PROMPT.group(typed.text).map(str::to_owned).or(self.host.clone());
                 let caption =
-                    Caption { host, files: vec![file], printed: Some(Printed::All), opens_sample: false };
+                    Caption { host, files: vec![file], printed: Some(Printed::All), ..Caption::default() };
                 self.pieces.extend(Piece::new(kind, body, caption, true));
             }
             None if command.is_cut_off => {

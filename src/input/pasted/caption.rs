@@ -26,6 +26,7 @@ static PRINTS_ALL: Pattern =
 static PRINTS_PART: Pattern = Pattern::new(
     r#"grep (?:-[^v ]+ )*["']?\^?[\w(]|\b(?:head|tail) -(?:n ?)?\d|sed -n|findstr|Select-String"#,
 );
+static TEMPLATE: Pattern = Pattern::new(r"\.properties\.(?:template|tpl|tmpl|in)\b|\benvsubst\b");
 /// Kafka comes with these files.
 static OPENS_SAMPLE: Pattern = Pattern::new(
     r#"\b(?:[gn]?vim?|nano|pico|micro|emacs|(?:g|mc|sudo)edit|code|notepad(?:\.exe)?|EDITOR) +(?:[-+]\w+ +)*["']?(?:\S*[/\\])?(?:server|broker|controller)\.properties"#,
@@ -39,6 +40,8 @@ pub(super) struct Caption<'t> {
     pub(super) printed: Option<Printed>,
     /// An editor opens one of Kafka's samples.
     pub(super) opens_sample: bool,
+    /// It names a template, or the program that fills one in.
+    pub(super) is_template: bool,
 }
 
 /// How much of a file a command prints.
@@ -97,6 +100,7 @@ impl<'t> Hosts<'t> {
             host,
             files,
             opens_sample,
+            is_template: near.iter().any(|line| TEMPLATE.is_match(line.text)),
             printed: printed.or((!first.source.is_empty()).then_some(Printed::Part)),
         }
     }

@@ -1,5 +1,6 @@
 //! A piece as an ordinary file, and the way back from its bytes to those of the text.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 use super::lines::Line;
@@ -61,7 +62,7 @@ impl File {
         self.text.extend(std::iter::repeat_n(' ', indent));
 
         let start = self.text.len();
-        let masked = placeholders::mask(text, piece.kind);
+        let masked = placeholders::mask(&with_slashes(text, piece.kind), piece.kind, piece.is_template);
         match piece.kind {
             Kind::Compose | Kind::Script => self.text += &masked.replace(NO_BREAK, "  "),
             _ => self.text += &masked,
@@ -96,4 +97,13 @@ fn service<'t>(piece: &Piece<'t>) -> &'t str {
     let own = voters.filter(|voter| voter.split('@').next() == piece.ids().first().copied());
     let addresses = own.chain(piece.values(&["advertised.listeners", "listeners"]).iter().copied());
     addresses.flat_map(caption::hosts_in).find(|host| !host.contains('.')).unwrap_or("kafka")
+}
+
+/// The line with slashes in the paths of a command for Windows. A shell would drop its backslashes.
+fn with_slashes(line: &str, kind: Kind) -> Cow<'_, str> {
+    if kind != Kind::Script || !line.contains(".bat") {
+        return Cow::Borrowed(line);
+    }
+    let (command, end) = line.split_at(line.trim_end_matches('\\').len());
+    Cow::Owned(command.replace('\\', "/") + end)
 }

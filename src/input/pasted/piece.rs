@@ -58,6 +58,8 @@ pub(super) struct Piece<'t> {
     pub(super) is_printed: bool,
     /// It is typed into one of Kafka's samples.
     pub(super) is_for_sample: bool,
+    /// A program fills in its variables.
+    pub(super) is_template: bool,
     pub(super) caveat: Caveat,
     /// A first look at its values, by key. A compose file has them for each node.
     pub(super) settings: BTreeMap<String, Vec<&'t str>>,
@@ -112,6 +114,7 @@ impl<'t> Piece<'t> {
             is_framed,
             is_printed: caption.printed.is_some(),
             is_for_sample: caption.opens_sample,
+            is_template: caption.is_template,
             caveat: Caveat { extent, ..Caveat::default() },
             settings: BTreeMap::new(),
             left_out: None,
@@ -155,10 +158,10 @@ impl<'t> Piece<'t> {
 
     fn is_about_kafka(&self) -> bool {
         static IN_YAML: Pattern = Pattern::new(
-            r"^\s*(?:apiVersion|bootstrap.?[sS]ervers|listeners|kraft):|\bKAFKA_|process\.roles",
+            r"^\s*(?:apiVersion|bootstrap.?[sS]ervers|listeners|kraft|extraConfig|overrideConfiguration):|\bKAFKA_|process\.roles",
         );
         static IN_SCRIPT: Pattern = Pattern::new(
-            r"kafka-(?:storage|server-start)|max\.|-e\s+.?KAFKA_|--env|^\s*node\.id|/.*kafka(?:-native)?:|ufw|firewall",
+            r"kafka-(?:storage|server-start)|max\.|-e\s+.?KAFKA_|--env|^\s*node\.id|/.*kafka(?:-native)?:|ufw|firewall|^helm\s",
         );
         let is_known = |key: &String| Scope::ALL.into_iter().any(|scope| catalog::known_in(scope, key) != 0);
         let mut lines = filled(&self.lines);

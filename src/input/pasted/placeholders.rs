@@ -13,13 +13,15 @@ static BRACES: Pattern =
     Pattern::new(r#"[\s/@=:,"'](\{\{ ?[\w-]+ ?\}\}|\{[A-Za-z[:^ascii:]][\w. [:^ascii:]-]{0,40}\})"#);
 /// With foreign letters in them, braces mean nothing to a shell or to Compose.
 static ANY_BRACKETS: Pattern = Pattern::new(r"(\$?\{+[^{}=:;]{1,40}\}+|<[^<>=:;]{1,40}>|｛[^｝]{1,40}｝)");
+/// `$ID`. With braces, the engine knows it as a placeholder anyway.
+static VARIABLE: Pattern = Pattern::new(r"(\$[A-Za-z_][A-Za-z0-9_]+)");
 static HOST: Pattern = Pattern::new(r"(?:[A-Z]://|\d@)(\[[^\]:]+\]|[\w.[:^ascii:]-]+):\d");
 static ID_VARIABLE: Pattern = Pattern::new(r#"(?:CLUSTER_ID|UUID)["']?(?:=|: +)["']?([^\s"'$`;]+)"#);
 pub(super) static ID_OPTION: Pattern =
     Pattern::new(r#"(?:^|\bformat\s(?:.*?\s)?)\s*(?:-t|--cluster-id)[ =]+["']?([^\s"'$`;\\]+)"#);
 
 /// The result has the same length, so that each byte still leads back to the text.
-pub(super) fn mask(line: &str, kind: Kind) -> String {
+pub(super) fn mask(line: &str, kind: Kind, is_template: bool) -> String {
     let mut line = line.to_owned();
     let mut replace = |pattern: &Pattern, is_to_fill: fn(&str) -> bool| {
         let found = pattern.captures_iter(&line).filter_map(|found| found.get(1));
@@ -30,6 +32,9 @@ pub(super) fn mask(line: &str, kind: Kind) -> String {
     replace(&ANY_BRACKETS, |word| !word.is_ascii());
     replace(&ANGLES, |_| true);
     replace(&BRACES, |_| true);
+    if is_template && kind == Kind::Properties {
+        replace(&VARIABLE, |_| true);
+    }
     replace(&HOST, is_description);
     replace(&ID_VARIABLE, asks_for_id);
     replace(&ID_OPTION, stands_for_id);

@@ -53,6 +53,7 @@ static COMMAND: Pattern = Pattern::new(
         (?:docker|podman) \s+ (?:container\s+)? (?:run|create|network) \s+ [-\\\w]
       | (?:\S*[/\\])? kafka-(?:storage|server-start|topics|configs|[a-z-]*producer[a-z-]*)
         (?:\.sh|\.bat)? "? \s+ (?:[-\\]|format|\S*\.properties)
+      | helm \s+ (?:install|upgrade) \s .* kafka
       | (?:cat|tee) \b .* <<
       | (?:sed|firewall-cmd|iptables) \s+ - | ufw\s | (?:cp|mkdir|chown|chmod) \s .* [/.]\w
       | (?:echo|printf) \s .* (?:>|\btee\b)

@@ -15,6 +15,7 @@ use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
+use reading::source::{FileId, Span};
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
@@ -124,12 +125,41 @@ struct Faults<'r> {
     known: HashMap<String, usize>,
     /// How often each node has each kind.
     times: HashMap<String, usize>,
+    /// Where in the list each finding is that its file may repeat.
+    repeats: HashMap<Repeat<'r>, usize>,
     /// Where in the list each cause is, and the topics or clients that it has so far.
     causes: HashMap<Cause<'r>, (usize, HashSet<Vec<&'r str>>)>,
 }
 
 /// With the rule, the severity, the cluster and the node.
 type Cause<'r> = (party::Cause<'r>, &'r str, Severity, Option<ClusterRef>, Option<&'r String>);
+
+/// What the findings in one file have in common if one mistake causes them all.
+#[derive(PartialEq, Eq, Hash)]
+struct Repeat<'r> {
+    rule: &'r str,
+    severity: Severity,
+    node: Option<&'r String>,
+    file: FileId,
+    label: &'r str,
+    help: &'r str,
+    /// The line that it conflicts with, or else its message.
+    origin: Result<Span, &'r str>,
+}
+
+impl<'r> Repeat<'r> {
+    fn new(d: &'r Diagnostic) -> Repeat<'r> {
+        Repeat {
+            rule: d.rule(),
+            severity: d.severity,
+            node: d.nodes.first(),
+            file: d.primary.span.file,
+            label: &d.primary.message,
+            help: &d.help,
+            origin: d.related.first().map(|label| label.span).ok_or(&d.message),
+        }
+    }
+}
 
 impl<'r> Faults<'r> {
     fn push(&mut self, d: &'r Diagnostic, kind: &str) {
@@ -153,7 +183,16 @@ impl<'r> Faults<'r> {
 
     /// Returns the position of its fault.
     fn push_alike(&mut self, d: &'r Diagnostic, kind: &str) -> usize {
-        // If one node has it twice, these are two faults, and other nodes may share each. Without a node, the file counts as one.
+        let repeat = Repeat::new(d);
+        if let Some(&at) = self.repeats.get(&repeat)
+            && let Some(fault) = self.list.get_mut(at)
+        {
+            fault.others.push(d);
+            return at;
+        }
+
+        // If one node has it twice for different reasons, these are two faults, and other nodes may share each. Without a node, the
+        // file counts as one.
         let file = || format!("{:?}", d.primary.span.file);
         let node = d.nodes.first().cloned().unwrap_or_else(file);
         let times = self.times.entry(format!("{node}\n{kind}")).or_insert(0);
@@ -163,6 +202,7 @@ impl<'r> Faults<'r> {
             Some(fault) => fault.others.push(d),
             None => self.list.push(Fault { first: d, others: Vec::new(), further: Vec::new() }),
         }
+        self.repeats.insert(repeat, at);
         at
     }
 }

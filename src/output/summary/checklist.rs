@@ -60,6 +60,7 @@ pub(super) fn of(
         rows.extend(writer.other_gaps(verdict.gap));
     }
     rows.extend(verdict::assumptions(standing));
+    rows.extend(verdict::notes_on_releases(standing));
 
     let list = Checklist {
         at,
@@ -75,7 +76,7 @@ pub(super) fn of(
         tolerance: tolerance(standing).iter().map(|line| writer.problems.short(line)).collect(),
         notes: 0..0,
     };
-    Draft { list, verdict }
+    Draft { list, verdict, has_own_line: false }
 }
 
 /// `3 nodes`. A template that was not filled in stands for any number of them.
@@ -94,6 +95,11 @@ fn tolerance<'s>(standing: &Standing<'s>) -> &'s [String] {
 
 /// `3.3 and later, as KAFKA_VERSION has no value`
 fn release(standing: &Standing<'_>) -> String {
+    if let Some([newer]) = forecast(standing.cluster).map(|forecast| forecast.newer_releases.as_slice())
+        && standing.cluster.versions().is_single()
+    {
+        return newer.to_string();
+    }
     let releases = releases(standing.cluster).describe();
     let in_tags =
         standing.faults.iter().filter(|fault| layout::remedy(fault.first) == Some(Remedy::ImageTag));
@@ -173,7 +179,10 @@ impl Writer<'_, '_> {
         if self.standing.follows_from_other_check(answer) {
             return Row::new(grade, AFTER_FIX.to_owned());
         }
-        let shown = self.standing.finding_of(&answer.rules).map(|finding| self.problems.message(finding));
+        let shown = self
+            .standing
+            .finding_of(&answer.rules)
+            .map(|finding| self.problems.message_for_all_nodes(finding));
         let sentence = shown.or_else(|| self.problems.quote(&answer.rules, &self.gaps.views));
         let text = sentence.unwrap_or_else(|| format!("{reason}; {IS_HIDDEN}"));
         Row { rules: answer.rules.clone(), ..Row::new(grade, text) }

@@ -96,9 +96,11 @@ fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, scr
     for row in &summary.rest {
         screen.beside(&terminal::mark(row.grade, screen), &row.with_rules());
     }
+    let show = || invocation.command(&["show"]);
     if report.cluster_count() > MOST_CLUSTERS {
-        let show = invocation.command(&["show"]);
-        screen.paragraph(&format!("Run {show} to see all {} clusters.", report.cluster_count()));
+        screen.paragraph(&format!("Run {} to see all {} clusters.", show(), report.cluster_count()));
+    } else if report.cluster_count() > 1 && report.clusters.iter().any(|cluster| cluster.nodes.len() > 1) {
+        screen.paragraph(&format!("Run {} to see the six checks of each cluster.", show()));
     }
 
     let is_short = matches!(summary.clusters.as_slice(), [only] if only.rows.is_empty());
@@ -110,14 +112,10 @@ fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, scr
 /// Everybody expects an error to fail a run.
 fn why_it_fails(run: Run, summary: &Summary<'_>) -> Option<&'static str> {
     let counts = summary.totals.counts;
-    let warns_of_harm =
-        |fault: &Fault<'_>| fault.first.severity == Severity::Warning && is_about_harm(fault.first);
     match counts.warnings {
         _ if !run.fails || counts.errors > 0 => None,
         0 => Some("Hints fail the run, because fail-on is set to info."),
-        // That option would let the next such warning pass, too.
-        _ if summary.faults().any(warns_of_harm) => Some("Warnings fail the run."),
-        _ => Some("Warnings fail the run. With --fail-on error they pass, even those about lost data."),
+        _ => Some("Warnings fail the run."),
     }
 }
 

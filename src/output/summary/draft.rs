@@ -9,6 +9,8 @@ use reading::hash::HashMap;
 pub(super) struct Draft {
     pub(super) list: Checklist,
     pub(super) verdict: Verdict,
+    /// Its name is too long to be listed with others.
+    pub(super) has_own_line: bool,
 }
 
 impl Draft {
@@ -16,7 +18,9 @@ impl Draft {
         fn said(row: &Row) -> impl PartialEq {
             (row.grade, &row.title, &row.text, &row.rules, &row.gaps)
         }
-        self.list.grade == other.list.grade
+        !self.has_own_line
+            && !other.has_own_line
+            && self.list.grade == other.list.grade
             && self.verdict == other.verdict
             && self.list.rows.iter().map(said).eq(other.list.rows.iter().map(said))
     }
@@ -66,7 +70,7 @@ pub(super) fn finish(mut drafts: Vec<Draft>, notes: &mut Notes<'_>, most_others:
     drafts.into_iter().map(|draft| in_words(draft, notes)).collect()
 }
 
-fn in_words(Draft { mut list, verdict }: Draft, notes: &Notes<'_>) -> Checklist {
+fn in_words(Draft { mut list, verdict, .. }: Draft, notes: &Notes<'_>) -> Checklist {
     let is_shared = !list.others.is_empty();
     if is_shared && !list.size.is_empty() {
         list.size += " each";

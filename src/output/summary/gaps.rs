@@ -50,6 +50,8 @@ pub(super) struct Gap {
     pub(super) last_resort: Option<NodeFiles>,
     /// Only certain settings are unknown, which does not explain an unknown cluster id.
     is_about_values: bool,
+    /// A file that Compose needs does not exist, which is the nearest cause of any unknown variable.
+    is_missing_file: bool,
     /// It is about a file or an image, and may hide more than any row says. So it has a note.
     pub(super) is_unread_input: bool,
     /// The file that it is about, if that has no node which was checked.
@@ -95,6 +97,7 @@ impl Gap {
             remedy,
             last_resort,
             is_about_values: false,
+            is_missing_file: false,
             is_unread_input: false,
             other_file: None,
             printed_as: None,
@@ -136,6 +139,7 @@ impl Gap {
             (_, Some(Step::PinChartVersion)) => "the version of the chart is not known",
             (_, Some(Step::FillTemplate | Step::FillText)) => "the settings have placeholders",
             (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "the image is not known",
+            _ if self.is_missing_file => "a file is missing",
             _ if self.other_file.is_some() => "a file was not checked",
             (_, step) if self.is_unread_input || step.is_none() => "some settings are not known",
             _ => return None,
@@ -248,6 +252,7 @@ impl<'r> Gaps<'r> {
                 gaps.add(Gap {
                     printed_as,
                     is_about_values,
+                    is_missing_file: finding.code == Code::KL009,
                     is_unread_input: true,
                     other_file: (finding.code == Code::KL903 && finding.nodes.is_empty())
                         .then_some(place.file),
@@ -285,6 +290,14 @@ impl<'r> Gaps<'r> {
             .iter()
             .find(|gap| fits_any || **gap < self.reported || supplies && covers(gap));
         if let Some(gap) = in_line.or_else(|| self.of_cluster(at).iter().find(covers)) {
+            return *gap;
+        }
+
+        let is_missing_file = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.is_missing_file);
+        if supply.first.is_none()
+            && self.views.sources.text(self.views.sources.origin(place)).starts_with('$')
+            && let Some(gap) = self.of_cluster(at).iter().find(is_missing_file)
+        {
             return *gap;
         }
 

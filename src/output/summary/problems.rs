@@ -5,7 +5,7 @@ use super::{Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{Views, all_of, count, plain};
 use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity, layout};
-use engine::mention::{Mention, renamed};
+use engine::mention::{Mention, names_in, renamed};
 use engine::report::{Fate, Obstacle, Reason, forecast};
 use engine::rules::join_names;
 use reading::hash::HashSet;
@@ -111,6 +111,43 @@ impl<'p> Problems<'p> {
         let message = self.message(finding);
         let reason = if self.reader.has_read(finding) { first_clause(&message) } else { &message };
         self.said.insert(code).then(|| format!("{reason} ({})", code.id()))
+    }
+
+    /// Whether it has an error of another rule, while this one only warns.
+    pub(super) fn has_worse_than(&self, rule: Code) -> bool {
+        let own = self.standing.finding_of(&[rule]).map_or(Severity::Warning, |finding| finding.severity);
+        self.standing.problems().any(|fault| fault.first.severity > own.max(Severity::Warning))
+    }
+
+    /// `Kafka rejects messages above 2 MiB (KL401)`, if no finding is worse than that one.
+    pub(super) fn size_limit_if_worst(&self) -> Option<String> {
+        self.standing.problems().find(|fault| fault.first.code == Code::KL401)?;
+        let fault = forecast(self.standing.cluster)?.size_fault.as_ref()?;
+        (!self.has_worse_than(Code::KL401)).then(|| format!("{fault} (KL401)"))
+    }
+
+    /// The sentence of a finding, with the other nodes that break its rule.
+    pub(super) fn message_for_all_nodes(&self, finding: &Diagnostic) -> String {
+        let message = self.message(finding);
+        if !self.reader.has_read(finding) || finding.severity == Severity::Info {
+            return message;
+        }
+
+        let mut named = HashSet::from_iter(names_in(layout::marked(finding, &finding.message)));
+        named.extend(finding.nodes.first().map(String::as_str));
+        let faults =
+            Vec::from_iter(self.standing.problems().filter(|fault| fault.first.code == finding.code));
+        let nodes = faults.iter().flat_map(|fault| fault.all()).filter_map(|other| other.nodes.first());
+        let others = Vec::from_iter(
+            nodes.filter(|node| named.insert(node)).map(|node| plain(self.names.in_sentence(node))),
+        );
+
+        let which = if faults.len() == 1 { "the same" } else { "a similar" };
+        match others.len() {
+            0 => message,
+            1 => format!("{message}; {} has {which} problem", join_names(&others)),
+            _ => format!("{message}; {} have {which} problem", join_names(&others)),
+        }
     }
 
     /// What fails, if the cluster only has too few brokers and the reader has read which settings ask for more.

@@ -46,7 +46,10 @@ impl Verdict {
     /// What speaks against a cluster that starts, after this `link`. Returns false if nothing does.
     fn add_objection(&mut self, link: &str, forecast: &Forecast, problems: &mut Problems<'_>) -> bool {
         let standing = problems.standing;
-        if forecast.lacks_image {
+        if let Some(limit) = problems.size_limit_if_worst() {
+            self.add(link);
+            self.add(&limit);
+        } else if forecast.lacks_image && !problems.has_worse_than(Code::KL606) {
             problems.said.insert(Code::KL606);
             self.add(link);
             self.add_either("its image", "their images");
@@ -98,6 +101,12 @@ pub(super) fn assumptions(standing: &Standing<'_>) -> Vec<Row> {
     let counted = forecast(standing.cluster).filter(|forecast| forecast.conditions.len() > MOST_CONDITIONS);
     let conditions = counted.iter().flat_map(|forecast| &forecast.conditions);
     conditions.map(|condition| Row::new(Grade::Skipped, format!("assumed: {condition}"))).collect()
+}
+
+/// A row for each of its releases that is newer than the catalog.
+pub(super) fn notes_on_releases(standing: &Standing<'_>) -> Vec<Row> {
+    let newer = forecast(standing.cluster).into_iter().flat_map(|forecast| &forecast.newer_releases);
+    newer.map(|release| Row::new(Grade::Skipped, format!("note: {}", release.note()))).collect()
 }
 
 fn forms(forecast: &Forecast, problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
@@ -153,6 +162,7 @@ fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
     }
 
     verdict.add(&forecast.outlook());
+    verdict.add(&forecast.proviso());
     if let Some(Reason::Outcome(why)) = &forecast.reason {
         verdict.add_cause(&plain(&problems.names.shorten(why)));
     } else if let Some(cause) = problems.cause() {

@@ -55,7 +55,8 @@ fn by_type(node: &Node, key: &str) -> Meaning {
     let definitions = catalog::defs(Scope::Server, key);
     // KL501 and its neighbours report the keys that nothing reads.
     if !definitions.iter().any(|one| one.releases & node.versions.bits() != 0) {
-        return Meaning::judged_if(!catalog::is_extra(key) || key.ends_with("replication.factor"));
+        let may_be_read = catalog::is_extra(key) || engine::cluster::newer_series(node).is_some();
+        return Meaning::judged_if(!may_be_read || key.ends_with("replication.factor"));
     }
     Meaning::judged_if(
         definitions.iter().all(|one| matches!(one.ty, Type::Short | Type::Int | Type::Long | Type::Double)),

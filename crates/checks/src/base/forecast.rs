@@ -7,6 +7,7 @@ use crate::base::diagnostic::supply::Supply;
 use crate::base::diagnostic::{Code, Secrets};
 use crate::base::english::join_names;
 use crate::base::verdict::ClusterVerdict;
+use knowledge::kafka::newer::NewerRelease;
 use model::mention::unmarked;
 use reading::source::{Sources, Span};
 
@@ -25,7 +26,7 @@ pub struct Forecast {
     pub unnamed_faults: Vec<(Code, Span)>,
     /// What its nodes need from outside the files, such as `SASL credentials`, and the setting that shows it.
     pub unchecked: Vec<(&'static str, Span)>,
-    /// What must also be true, and is in no file: `all nodes were formatted with one id`.
+    /// What must also be true for this fate, and is in no file: `all nodes were formatted with one id`.
     pub conditions: Vec<&'static str>,
     /// A single node starts, while several form a cluster.
     pub is_single_node: bool,
@@ -33,6 +34,10 @@ pub struct Forecast {
     pub uses_zookeeper: bool,
     /// The image of one of its nodes can no longer be pulled, whatever else is wrong or unknown.
     pub lacks_image: bool,
+    /// What its worst finding about message sizes means: `Kafka rejects messages above 2 MiB`.
+    pub size_fault: Option<String>,
+    /// The releases of its nodes that are newer than the catalog.
+    pub newer_releases: Vec<NewerRelease>,
     /// The operator that manages its quorum.
     pub operator: Option<&'static str>,
     /// Its name is the one that the user gave it.
@@ -192,6 +197,9 @@ impl Forecast {
         if !self.unchecked.is_empty() {
             let all = Vec::from_iter(self.unchecked.iter().map(|(what, _)| what));
             text.extend(["; its ", &join_names(&all), " were not checked"]);
+        }
+        for newer in &self.newer_releases {
+            text.extend([". ", &newer.note()]);
         }
         text + "."
     }

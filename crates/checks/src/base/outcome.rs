@@ -143,7 +143,11 @@ impl<'m> Subject<'m> {
         // A controller may have a wrong id, and need not say under which name it runs.
         let quorum = self.quorum(node)?;
         let controllers = self.members.iter().filter(|member| is_meant_as_controller(member)).count();
-        if asked::all(node).is_some_and(|all| all.len() <= controllers) {
+        let has_all = |node: &Node| asked::all(node).is_some_and(|all| all.len() <= controllers);
+        // A voter that most nodes do not list is a slip, and not a file that is missing.
+        if has_all(node)
+            || 2 * self.kraft_nodes().filter(|one| has_all(one)).count() > self.kraft_nodes().count()
+        {
             return Ok(());
         }
 

@@ -11,7 +11,7 @@ use super::search::{self, Searched};
 use super::table::CHECKS;
 use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
-use super::{deletions, files_in_doubt, stakes, unfilled, views, weigh};
+use super::{assumed_images, deletions, files_in_doubt, stakes, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -93,7 +93,8 @@ struct Run<'r> {
 impl<'r> Run<'r> {
     /// Runs the checks.
     fn find(before: Option<&'r Revision>, mut loaded: Loaded, settings: &'r Settings) -> Run<'r> {
-        let Searched { found, judgements, wirings } = search::search(&CHECKS, &loaded, settings);
+        let Searched { mut found, judgements, wirings } = search::search(&CHECKS, &loaded, settings);
+        assumed_images::add_refusals(&mut found, &mut loaded, settings);
         let clusters = clusters::clusters(&loaded, &found, settings.detail);
         let is_compared = before.is_some() || !settings.states.is_empty();
         if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
@@ -134,6 +135,7 @@ impl<'r> Run<'r> {
         garbled::mark_typos(found, &cx);
         stakes::lower(found, &cx, &loaded.clusters);
         unfilled::gather(found, &cx);
+        weigh::explain_warnings(found);
     }
 
     /// Finds what the step from the earlier revision does.

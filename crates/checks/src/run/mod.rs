@@ -3,6 +3,7 @@
 //! Start with `examine`.
 
 mod assess;
+mod assumed_images;
 mod blame;
 pub(crate) mod changes;
 mod choose;

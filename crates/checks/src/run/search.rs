@@ -7,7 +7,7 @@ use crate::base::check::{Check, Sees};
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::context::state::OneState;
-use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, WholeRun};
+use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::base::finding::{Finding, Sink};
 use crate::base::lookups::brokers::Brokers;
 use crate::base::settings::Settings;
@@ -18,7 +18,7 @@ use crate::run::verdict::wiring::Wiring;
 use crate::run::weigh::catching_up;
 use model::change::{Side, compare};
 use model::mention::marking;
-use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded};
+use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
 use reading::parallel;
 
 /// Runs the checks of states. An earlier revision gets none of their findings, so these are never old.
@@ -84,6 +84,17 @@ fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRe
     unproven::weigh(one, &mut found);
     catching_up::weigh(one, &mut found);
     safeguard::try_steps(one, &mut found);
+    found
+}
+
+/// Runs the checks that only see one node.
+pub(super) fn search_node(checks: &[&[Check]], cx: &Context<'_>, node: &Node) -> Sink {
+    let _marking = marking();
+    let (one, mut found) = (OneNode::new(cx, node), Sink::new());
+    for check in checks.iter().copied().flatten() {
+        let Sees::Node(look) = check.sees else { continue };
+        check.run(&mut found, |out| look(&one, out), |finding| cx.blame(node, finding));
+    }
     found
 }
 

@@ -51,7 +51,7 @@ fn start(s: &mut Start<'_>) {
 /// Strimzi's tags start with the operator's version.
 fn release(image: &Reference<'_>) -> Option<Named> {
     let names_kafka = image.tag.is_some_and(|tag| tag.contains("-kafka-"));
-    Named::parse(image.version()).filter(|named| names_kafka || !named.early)
+    image.kafka_release().filter(|named| names_kafka || !named.early)
 }
 
 fn contents(image: &Reference<'_>, versions: VersionSet) -> Option<&'static Contents> {

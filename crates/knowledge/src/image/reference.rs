@@ -70,7 +70,7 @@ impl<'r> Reference<'r> {
     pub(super) fn kafka_release(&self) -> Option<Named> {
         match self.version() {
             major @ ("3" | "4") => Some(Named::of(VersionSet::parse(major))),
-            number => Named::parse(number),
+            number => Named::parse(number).or_else(|| Named::newer(number)),
         }
     }
 

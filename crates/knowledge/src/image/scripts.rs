@@ -29,7 +29,6 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     let commands: Vec<&Command> = script.commands.iter().filter(|c| !c.delegates).collect();
     let is_it = |c: &&Command| {
         c.assignments.is_empty()
-            && !c.is_conditional
             && c.words.iter().all(|w| mentions_entrypoint(w.text.as_str()))
             && c.words.last().is_some_and(|w| is_whole(w.text.as_str()))
     };
@@ -38,7 +37,24 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     };
     let exported = script.exports().map(|(name, _)| name.as_str()).collect();
     let is_harmless = |c: &&Command| keeps_start(c) && !adds_programs(c) && keeps_variables(c, &exported);
-    before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
+    // A test may guard it, as long as nothing runs in its place.
+    let only_gives_up = |c: &&Command| matches!(c.program(), "echo" | "printf" | "exit" | "false");
+    let is_only_way = matches!(after, [entrypoint, rest @ ..] if !entrypoint.is_conditional || rest.iter().all(only_gives_up));
+    is_only_way && before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
+}
+
+/// The variables that a script certainly removes, unless it sets them again.
+pub fn unset_variables(script: &Script) -> impl Iterator<Item = &str> {
+    let commands = script.commands.iter().filter(|command| is_plain_unset(command));
+    commands.flat_map(|command| command.texts().skip(1))
+}
+
+fn is_plain_unset(command: &Command) -> bool {
+    let is_name = |word: &str| word.chars().all(|sign| sign.is_ascii_alphanumeric() || sign == '_');
+    command.program() == "unset"
+        && !command.is_conditional
+        && !command.has_own_shell
+        && command.texts().skip(1).all(is_name)
 }
 
 /// Does it leave the variables for the entrypoint as they are, apart from exports that are followed?
@@ -52,6 +68,7 @@ fn keeps_variables(command: &Command, exported: &HashSet<&str>) -> bool {
     let is_unclear = matches!(command.program(), "." | "read" | "source" | "unset")
         || command.is_export && command.assignments.is_empty();
     command.has_own_shell
+        || is_plain_unset(command)
         || !is_unclear && command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
 }
 
@@ -123,6 +140,9 @@ pub fn replaces_scripts(target: &str) -> bool {
     // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
     const STARTED: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
     let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
+    if path::file_name(target).contains("log4j") && !target.ends_with(".sh") {
+        return false;
+    }
     if target.ends_with(".sh") && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
         return STARTED.iter().any(|part| path::file_name(target).contains(part));
     }

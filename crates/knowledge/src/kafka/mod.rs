@@ -19,6 +19,7 @@ pub mod java;
 pub mod list;
 pub mod listener;
 pub mod mention;
+pub mod newer;
 pub mod pem;
 pub mod placeholder;
 pub mod principal;

@@ -5,6 +5,7 @@
 //! every node has several candidates. Each image family parses its own tags.
 
 use super::catalog::{NUMBERS, RELEASES};
+use super::newer::NewerRelease;
 
 /// The numbers of a version: major, minor and patch. Such a release need not exist.
 pub type Parts = (u32, u32, u32);
@@ -241,14 +242,23 @@ impl Named {
         Named { versions, early: false }
     }
 
-    /// Parses `3.9.1`, `3.9` or `2.8.1`. `None` for a major version alone, and for a series that is not in the
-    /// catalog.
+    /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version counts as the newest release. `None` for a
+    /// major version alone, and for any other series that is not in the catalog: Confluent Platform has such numbers, too.
     pub fn parse(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
         match (numbers.next()??, numbers.next()??) {
             (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
-            _ => Some(VersionSet::parse(number)).filter(|v| !v.is_empty()).map(Named::of),
+            (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
+            _ => Some(VersionSet::parse(number))
+                .filter(|v| !v.is_empty())
+                .map(Named::of)
+                .or_else(|| Named::newer(number)),
         }
+    }
+
+    /// What stands in for a `number` that is certainly Kafka's, and newer than the catalog.
+    pub(crate) fn newer(number: &str) -> Option<Named> {
+        NewerRelease::parse(number).map(|newer| Named::of(newer.judged_as.into()))
     }
 
     /// Like [`Named::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
@@ -278,7 +288,8 @@ impl Named {
             (8, minor) => VersionSet::minor(4, minor),
             _ => VersionSet::NONE,
         };
-        Some(kafka).filter(|v| !v.is_empty()).map(Named::of)
+        let newer = || NewerRelease::parse_confluent(number).map(|newer| newer.judged_as.into());
+        Some(kafka).filter(|v| !v.is_empty()).or_else(newer).map(Named::of)
     }
 }
 

@@ -19,13 +19,28 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
         if expects_failure(reader.code(script.file).as_str()) {
             found.iter_mut().for_each(|(_, call)| call.is_plain = false);
         }
-        calls.extend(found.into_iter().map(|call| (path::parent(reader.sources.name(script.file)), call)));
+        let folder = path::parent(reader.sources.name(script.file));
+        let by_docker = containers_of_docker_exec(&script.actions);
+        calls.extend(
+            found.into_iter().map(|(name, call)| (folder, by_docker.contains(&name.span()), name, call)),
+        );
     }
-    let containers = LazyCell::new(|| containers(model));
-    let tools = calls.into_iter().filter_map(|(folder, (name, mut call))| {
+    let (services, containers) =
+        (LazyCell::new(|| containers(model)), LazyCell::new(|| by_container_name(model)));
+    let tools = calls.into_iter().filter_map(|(folder, is_by_docker, name, mut call)| {
         // The compose file is beside the script, or in the folder above.
-        let near = path::upwards(folder).take(2).find_map(|folder| containers.get(&(folder, name.as_str())));
-        let process = (*near?)?;
+        let near = path::upwards(folder).take(2).find_map(|folder| services.get(&(folder, name.as_str())));
+        let mut process = (*near?)?;
+        // The name of a service only counts for `docker exec` if no container has it.
+        if is_by_docker
+            && let Some(named) = containers.get(name.as_str()).filter(|named| !named.contains(&process))
+        {
+            let is_below = |at: &&ProcessRef| {
+                model.deployment_of(**at).is_some_and(|own| path::is_below(&own.folder, folder))
+            };
+            let [only] = *Vec::from_iter(named.iter().filter(is_below)) else { return None };
+            process = *only;
+        }
         let is_in_node = model.node_of(process).is_some();
         let (name, asks_own_node) =
             (is_in_node.then(|| format!("a tool in {name}")), is_in_node && is_local(&call.servers));
@@ -33,6 +48,22 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
         Some(Tool { runner: Runner::Container(process), name, call, settings: None, asks_own_node })
     });
     tools.collect()
+}
+
+/// The places of the names after `docker exec`. Unlike those after `docker compose exec`, they are names of containers.
+fn containers_of_docker_exec(script: &Script) -> HashSet<Span> {
+    let plain = script.docker_calls().filter(|(_, _, docker)| !docker.has_word_with("compose"));
+    plain.map(|(_, name, _)| name.span()).collect()
+}
+
+fn by_container_name(model: &Model) -> HashMap<&str, Vec<ProcessRef>> {
+    let mut found: HashMap<_, Vec<_>> = HashMap::default();
+    for (at, process) in model.processes() {
+        if let Some(name) = process.instance.container_name() {
+            found.entry(name.as_str()).or_default().push(at);
+        }
+    }
+    found
 }
 
 /// The services of Compose by folder and name; `None` if several have it.

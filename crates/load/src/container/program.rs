@@ -7,6 +7,7 @@ use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
+use reading::source::Kind;
 use reading::text::Holes as _;
 
 /// Reads the container's entrypoint and command.
@@ -40,7 +41,9 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     let mut run = Run {
         program,
         script: Commands::of(seen),
-        is_harmless: program == Program::Standard && only_leads_to_entrypoint(seen),
+        is_harmless: program == Program::Standard
+            && only_leads_to_entrypoint(seen)
+            && !tests_for_missing_mount(container, seen),
         adds_files: !build.is_empty()
             || seen
                 .commands
@@ -66,6 +69,18 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         run.assigned = rest.iter().filter(|w| is_assignment(w.as_str())).cloned().collect();
     }
     Run { started, build, ..run }
+}
+
+/// Whether a test asks for a file that is mounted, but does not exist. The entrypoint may then never run.
+fn tests_for_missing_mount(container: &Container<'_>, script: &Script) -> bool {
+    let tests = script
+        .commands
+        .iter()
+        .filter(|command| matches!(command.program(), "[" | "[[" | "test") && command.has_word("-f"));
+    let mut sources = tests
+        .flat_map(Command::texts)
+        .filter_map(|word| container.mounts().find(|mount| mount.target.as_str() == word)?.beside());
+    sources.any(|source| container.files.kind(source) == Kind::Missing)
 }
 
 fn adds_files(command: &Command) -> bool {

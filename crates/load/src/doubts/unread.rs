@@ -53,8 +53,8 @@ fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
 
 fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
     let (model, file) = (notes.model, unread.span.file);
-    if is_for_kubernetes(notes, unread) && Whom::Containers.includes(model, node) {
-        // It cannot change the container, but its pods may join the cluster.
+    if (is_for_kubernetes(notes, unread) || is_task(notes, file)) && Whom::Containers.includes(model, node) {
+        // It cannot change the container, but its own nodes may join the cluster.
         return !has_controllers_in_containers(model, node) && names_controller(notes.reader, file, node);
     }
 
@@ -69,6 +69,13 @@ fn may_belong_to(notes: &Notes<'_>, unread: &Unread, node: &Node) -> bool {
         _ => false,
     };
     is_of_kind || names_controller(notes.reader, file, node)
+}
+
+/// Whether the file describes containers for Amazon's ECS or for Nomad.
+fn is_task(notes: &Notes<'_>, file: FileId) -> bool {
+    const SIGNS: [&str; 3] = ["containerDefinitions", "ContainerDefinitions", "container_definitions"];
+    notes.reader.sources.name(file).contains(".nomad")
+        || SIGNS.iter().any(|sign| notes.reader.says(file, &[sign]))
 }
 
 fn is_for_kubernetes(notes: &Notes<'_>, unread: &Unread) -> bool {

@@ -402,9 +402,9 @@ fn within(state: &mut Loading<'_, '_>, raw: &RawService, field: Field, keys: &[&
     found
 }
 
-/// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
+/// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses. `endpoint_mode` comes first, as it changes addresses.
 fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
-    const KEYS: [&str; 4] = ["placement", "endpoint_mode", "update_config", "rollback_config"];
+    const KEYS: [&str; 4] = ["endpoint_mode", "placement", "update_config", "rollback_config"];
     raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
         let values = state.values(layer.at.file, layer.at.scope);
         let entry = KEYS.iter().find_map(|key| values.tree().get(layer.at.node, key))?;

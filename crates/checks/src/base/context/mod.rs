@@ -346,6 +346,12 @@ pub(crate) struct OneNode<'m> {
     pub(crate) node: &'m Node,
 }
 
+impl<'m> OneNode<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, node: &'m Node) -> OneNode<'m> {
+        OneNode { context, node }
+    }
+}
+
 /// One Compose project, or the containers of a script, a workflow or some manifests.
 pub(crate) struct OneDeployment<'m> {
     context: &'m Context<'m>,

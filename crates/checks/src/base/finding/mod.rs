@@ -63,6 +63,12 @@ pub(crate) struct Finding {
     pub(crate) is_guessed: bool,
     /// The containers have this fault even without the property files that may be unused.
     pub(crate) is_among_containers: bool,
+    /// What it assumes although it is an error, for the verdict: `the nodes share one file system`.
+    pub(crate) condition: Option<&'static str>,
+    /// What a fault in the size limits means, in a clause for the verdict.
+    pub(crate) size_fault: Option<String>,
+    /// Why it is not an error, to follow "because". The help says that if it is still a warning in the end.
+    pub(crate) why_only_warning: Option<&'static str>,
     /// It rests on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
@@ -165,6 +171,9 @@ impl Finding {
             is_tolerated: false,
             is_guessed: false,
             is_among_containers: false,
+            condition: None,
+            size_fault: None,
+            why_only_warning: None,
             counts_brokers: false,
             quiet: false,
             garbles: None,

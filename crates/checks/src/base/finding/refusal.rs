@@ -80,6 +80,8 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
                 if alone { Settled::AsFound } else { Settled::Sure }
             } else if is_past || node.is_some_and(Node::is_early) || !is_known && is_odd(refusing) {
                 Settled::Dropped
+            } else if client.is_some() && versions == VersionSet::all() {
+                Settled::ByLibrary(refusing)
             } else {
                 Settled::Perhaps(refusing)
             };
@@ -97,6 +99,10 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             d.only_in = Some(*refusing);
             true
         }
+        Some(Settled::ByLibrary(refusing)) => {
+            (d.only_in, d.severity) = (Some(*refusing), Severity::Info);
+            true
+        }
         Some(Settled::AsFound) | None => true,
     });
 }
@@ -111,6 +117,8 @@ enum Settled {
     Sure,
     /// Only these releases refuse to start, so the message names them.
     Perhaps(VersionSet),
+    /// The same for a client, if nothing says which release its library has. That is only worth a hint.
+    ByLibrary(VersionSet),
 }
 
 /// If the release is unknown, a fault that affects a single release or only very old ones is not worth reporting.

@@ -87,7 +87,8 @@ pub(crate) fn asked(command: &Command) -> Option<Vec<Asked<'_>>> {
     }
     let is_cub = words.get(1).is_some_and(|word| word.as_str() == "kafka-ready");
     if !is_cub {
-        tool(command)?;
+        // With this option, a tool only prints its version.
+        tool(command).filter(|_| !command.has_word("--version"))?;
     }
     let options: &[&str] = if is_cub { &["-b"] } else { &["--bootstrap-server", "--bootstrap-controller"] };
     let value = options.iter().find_map(|option| command.value(option))?;

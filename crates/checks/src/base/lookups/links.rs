@@ -1,7 +1,7 @@
 //! Which clusters the connections of a neighbour lead to.
 
 use knowledge::neighbour::mirror_maker;
-use model::{ClusterRef, Link, Model, Neighbour, Node, Resolved};
+use model::{Client, ClusterRef, Link, Model, Neighbour, Node, ProcessRef, Resolved};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 
@@ -29,7 +29,8 @@ pub(crate) fn clusters_at(
             || path::is_below(&neighbour.folder, &node.folder)
             || are_machines(node)
     };
-    let nodes = |host: String| match model.resolve_from(neighbour.process, &host) {
+    let from = neighbour.process.or_else(|| container_of_mirror(model, neighbour, link));
+    let nodes = |host: String| match model.resolve_from(from, &host) {
         Resolved::Node(node) => vec![node],
         Resolved::Outside(host) => {
             let claimed = model.claimed(&host).iter().filter_map(|n| model.node(*n));
@@ -44,6 +45,17 @@ pub(crate) fn clusters_at(
         _ => Vec::new(),
     };
     hosts(&link.servers.value).flatten().flat_map(nodes).filter_map(cluster_of).collect()
+}
+
+/// The container that runs with the file of a MirrorMaker. It may reach clusters of other projects.
+fn container_of_mirror(model: &Model, neighbour: &Neighbour, link: &Link<'_>) -> Option<ProcessRef> {
+    if neighbour.program.name != mirror_maker::PROGRAM.name {
+        return None;
+    }
+    let has_link = |client: &&Client| {
+        client.bootstrap.iter().any(|(_, servers)| servers.span() == link.servers.value.span())
+    };
+    model.clients.iter().filter(has_link).find_map(|client| client.process)
 }
 
 /// The MirrorMakers of each cluster. Unlike other programs, each belongs to several.

@@ -23,6 +23,9 @@ impl MinorRelease {
 
     /// `None` for a tag such as `latest`, which does not say what the cluster has run.
     pub(crate) fn of(node: &Node) -> Option<MinorRelease> {
+        if let Some(newer) = model::newer_release(node) {
+            return Some(MinorRelease::new(newer.major, newer.minor));
+        }
         let (major, minor, _) = node.versions.oldest()?.parts();
         node.versions.within(VersionSet::minor(major, minor)).then_some(MinorRelease { major, minor })
     }

@@ -17,6 +17,7 @@ pub(crate) mod health_target;
 pub(crate) mod heap_size;
 pub(crate) mod helm_numbers;
 pub(crate) mod inherited_ports;
+pub(crate) mod jaas_file;
 pub(crate) mod jvm;
 pub(crate) mod librdkafka;
 pub(crate) mod links;

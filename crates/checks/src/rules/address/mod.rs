@@ -15,6 +15,7 @@ mod loopback_in_template;
 mod missing_client_listener;
 mod mixed_up;
 mod moved_port;
+mod one_line;
 mod only_exposed;
 mod only_inner_published;
 mod ports_on_host_network;
@@ -44,4 +45,5 @@ pub(crate) const CHECKS: &[Check] = &[
     cluster(unadvertised_listener::check, &[KL247]),
     cluster(between_brokers::check, &[KL226, KL227, KL241]),
     node(ports_on_host_network::check, &[KL260]),
+    review(one_line::join_advice),
 ];

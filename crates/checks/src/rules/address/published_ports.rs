@@ -67,7 +67,8 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
         .into_iter()
         .find(|t| t.listener.port() == Some(target))
         .map(|t| t.listener);
-    let kafkas = matches!(target % 10_000, 9090..=9099) || advertised.is_some();
+    let kafkas =
+        matches!(target % 10_000, 9090..=9099) || advertised.is_some() || is_host_port_advertised(node, port);
     // A port of something else: JMX, an exporter, a debugger.
     const OURS: [&str; 2] = ["listeners", "advertised.listeners"];
     let digits = target.to_string();
@@ -106,6 +107,12 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     let is_spare = advertised.is_none() && are_clients_let_in(node, process);
     finding = finding.related_if(advertised.map(|listener| listener.entry), "advertised with this port");
     Some(finding.idle_if(is_spare, "clients on the host are sent to another port, which has a listener"))
+}
+
+/// Whether the node advertises the port that this entry opens on the host.
+fn is_host_port_advertised(node: &Node, port: &Port) -> bool {
+    let mut advertised = node.advertised_listeners().into_iter().filter_map(|one| one.listener.port());
+    port.published.is_some_and(|range| advertised.any(|number| range.covers(number)))
 }
 
 /// Does the node advertise `localhost`, and does each such address lead to its listener?

@@ -41,6 +41,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                         .related_text(to, "the name means this address")
                 })
             }
+            _ if is_virtual_address(cx, at, process, host) => {
+                let label = "in Swarm, this is the address of the service, not of the container";
+                Some(finding(node, &listener, label).severity(Severity::Warning))
+            }
             _ if is_own_name(process, host) => None,
             _ => match cx.model.resolve(node, host) {
                 Resolved::Node(other) => {
@@ -106,6 +110,16 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
             .key("listeners");
         out.push(finding);
     }
+}
+
+/// Whether `host` leads to Swarm's load balancer for the service. A container always knows its own host name.
+fn is_virtual_address(cx: &Context<'_>, at: ProcessRef, process: &Process, host: &str) -> bool {
+    // With `endpoint_mode: dnsrr`, there is no load balancer.
+    let has_own_mode = || process.workload().swarm.is_some_and(|key| cx.sources.text(key) == "endpoint_mode");
+    process.name.as_str() == host
+        && model::spread::is_deployed_as_stack(cx.model, at.deployment)
+        && process.instance.hostname().is_none_or(|own| own.known().is_some_and(|own| own != host))
+        && !has_own_mode()
 }
 
 /// Is `host` a name of the container, maybe with its domain or network after it?

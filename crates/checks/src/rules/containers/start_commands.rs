@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         out.extend(started.scaled(cx));
         if !start.may_have_profiles {
-            out.extend(started.needs_profile().or_else(|| started.lacks_voters(cx)));
+            out.extend(started.needs_profile(cx).or_else(|| started.lacks_voters(cx)));
         }
     }
 }
@@ -59,7 +59,7 @@ impl<'m> Started<'m> {
     }
 
     /// KL637: Compose refuses a service that needs another one whose profile is off.
-    fn needs_profile(&self) -> Option<Finding> {
+    fn needs_profile(&self, cx: &Context<'m>) -> Option<Finding> {
         let processes = self.deployment.processes.iter();
         let (process, on, other) = processes
             .filter(|s| s.workload().profiles.is_empty() && !s.workload().is_template)
@@ -79,7 +79,7 @@ impl<'m> Started<'m> {
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles");
-        Some(finding)
+        Some(finding.harm(Damage::Stops(self.nodes(cx).map(|(node, _)| node.at).collect())))
     }
 
     /// KL637: too few voters are started for a majority.
@@ -114,7 +114,7 @@ impl<'m> Started<'m> {
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles");
-        Some(finding)
+        Some(finding.harm(Damage::Stops(off.iter().map(|(node, _)| node.at).collect())))
     }
 
     /// KL638: what `docker stack deploy` refuses or ignores.

@@ -163,13 +163,16 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         && !roles.controller
         && let Some(voter) = listed
     {
-        let message = format!("{node} is only a broker, but its id {id} is in its voter list");
+        let owner = controller_with_id(cx, node);
+        let whose = owner.map(|owner| format!(", and belongs to {owner}")).unwrap_or_default();
+        let message = format!("{node} is only a broker, but its id {id} is in its voter list{whose}");
         let lacks_role = is_listed_as_controller(cx.model, node);
         let has_no_clients = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
         let meant = if has_no_clients { "controller" } else { "broker,controller" };
         let advice = match lacks_role {
             true => Assignments::one(node, "process.roles", meant)
                 .advice_after("It also has the address and the listener of that voter, so"),
+            false if owner.is_some() => "Give it an unused id.".into(),
             false => "Give it an unused id, or set process.roles=broker,controller if it is that controller."
                 .into(),
         };
@@ -186,4 +189,11 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         finding.precaution = (lacks_role && voters.len() > 1).then_some(KEEP_VOTERS);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
+}
+
+/// The controller in the cluster of a broker that has the broker's id.
+fn controller_with_id<'m>(cx: &Context<'m>, broker: &Node) -> Option<&'m Node> {
+    let own = cx.cluster_of(broker)?;
+    let mut near = cx.nodes_near(broker.anchor.file);
+    near.find(|other| other.id() == broker.id() && other.is_controller() && cx.cluster_of(other) == Some(own))
 }

@@ -1,9 +1,11 @@
 //! KL860: a login in JAAS form that Java cannot read, in a file of its own, a script, a manifest, or a setting of a program.
 
+use std::ops::Range;
+
+use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
-use model::JaasFile;
 use reading::source::Content;
 
 const HELP: &str = "Java cannot parse the login, so the program stops with \"Configuration Error\" or \
@@ -36,15 +38,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Does the node take its logins from this file?
 fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
     let Some(process) = cx.process_of(node) else { return false };
-    let Some(named) = process.values().find_map(|options| JaasFile::named_in(options.as_str())) else {
-        return false;
-    };
+    needed_jaas_file(node, process)
+        .is_some_and(|named| process.file_at(named).as_deref() == Some(cx.sources.name(file)))
+}
 
-    let has_own = node.settings.iter().any(|setting| setting.key().ends_with("sasl.jaas.config"));
-    let uses_sasl = node.listeners().is_some_and(|(_, all)| {
-        all.names().any(|name| node.protocol_of(name).is_some_and(|protocol| protocol.starts_with("SASL")))
-    });
-    uses_sasl && !has_own && process.file_at(named).as_deref() == Some(cx.sources.name(file))
+/// Whether the mistake is only where a script ends one piece of a file, to which it adds more afterwards.
+fn ends_piece(script: &str, at: &Range<usize>) -> bool {
+    let (before, rest) = script.split_at_checked(at.start).unwrap_or_default();
+    let line = rest.lines().next().unwrap_or_default().trim();
+    let opens_it = |after: &str| after.trim_start_matches(['-', ' ', '"', '\'', '\\']).starts_with(line);
+    let is_end = line.contains('>') || !line.is_empty() && before.split("<<").skip(1).any(opens_it);
+    is_end && (rest.contains(">>") || rest.contains("tee -a"))
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
@@ -88,7 +92,8 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             )
             .key("sasl.jaas.config")
     });
-    jaas_section::mistakes(text).into_iter().map(finding).chain(without_name).chain(comment).collect()
+    let mistakes = jaas_section::mistakes(text).into_iter().filter(|mistake| !ends_piece(text, &mistake.at));
+    mistakes.map(finding).chain(without_name).chain(comment).collect()
 }
 
 /// With blanks in their place. Java skips them, so they hide no mistake.

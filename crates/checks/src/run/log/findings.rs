@@ -122,7 +122,10 @@ impl<'f> Findings<'f> {
             let stops_cluster = is_obstacle && finding.severity == Severity::Error;
             let suspect =
                 Suspect { rule: finding.code, severity: finding.severity, tie, shared, stops_cluster };
-            if suspect.fits(clue.kind, names_host) {
+            // Most findings of this rule are about a port, and those do not make a name unknown.
+            let is_about_other_host =
+                finding.code == Code::KL226 && shared < Shared::Host && terms::names_unknown_host(clue.text);
+            if !is_about_other_host && suspect.fits(clue.kind, names_host) {
                 suspects.push(suspect);
             }
         }

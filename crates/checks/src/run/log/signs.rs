@@ -349,6 +349,18 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "The internal topic for consumer groups or transactions does not exist, or cannot be written.",
     },
     Sign {
+        name: "wrong-leader",
+        kind: Kind::Passing,
+        // Java, librdkafka and KafkaJS.
+        lines: &[
+            "NOT_LEADER_OR_FOLLOWER",
+            "NotLeaderOrFollowerException",
+            "Not leader for partition",
+            "This server is not the leader for that topic-partition",
+        ],
+        meaning: "The broker that answered does not lead the partition. If that goes on, the leader's address leads to another broker.",
+    },
+    Sign {
         name: "bootstrap-disconnected",
         kind: Kind::Passing,
         lines: &["Bootstrap broker … disconnected"],
@@ -361,8 +373,6 @@ pub(super) const SIGNS: &[Sign] = &[
             "Node 1 disconnected",
             // The exception below it has the cause, unless the host is the id of a container.
             "Error connecting to node",
-            "NOT_LEADER_OR_FOLLOWER",
-            "NotLeaderOrFollowerException",
             "Not Coordinator",
             "UNKNOWN_TOPIC_OR_PARTITION",
             "This server does not host this topic-partition",

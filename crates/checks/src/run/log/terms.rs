@@ -44,6 +44,11 @@ pub(super) fn of_line(line: &str) -> Vec<Term> {
     distinct(terms)
 }
 
+/// Whether the line says that a name was not found.
+pub(super) fn names_unknown_host(line: &str) -> bool {
+    BEFORE_HOST.iter().any(|sign| line.contains(sign))
+}
+
 /// Its key, and what the `sources` have at its places.
 pub(super) fn of_finding(finding: &Diagnostic, sources: Option<&Sources>) -> Vec<Term> {
     let mut terms = Vec::from_iter(finding.keys.first().map(|key| setting(key)));

@@ -20,6 +20,11 @@ pub(super) struct Trial<'m> {
 }
 
 impl Trial<'_> {
+    /// Whether the leader's own broker stays out. That is true, but reads like a contradiction.
+    pub(super) fn leaves_out_leader(&self) -> bool {
+        matches!((&self.ending, self.leader), (Ending::Without(out), Some(leader)) if out.contains(&leader))
+    }
+
     pub(super) fn describe(&self) -> String {
         match self.leader {
             Some(leader) if !self.is_unlucky => format!("if {leader} is elected, {}", self.ending.describe()),

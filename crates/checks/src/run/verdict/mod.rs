@@ -30,6 +30,7 @@ use election::{Ending, Trial};
 use fault::{Fault, Impact};
 use hindrances::add_hindrances;
 use knowledge::kafka::cluster_id::IdValue;
+use knowledge::kafka::newer::NewerRelease;
 use model::mention::unmarked;
 use model::{Clusters, Table};
 use roster::Roster;
@@ -56,6 +57,7 @@ pub(crate) fn add<'f>(
         let roster = Roster::new(cx, cluster, wiring, reported.complete);
         let own = findings.remove(&at).unwrap_or_default();
         let shown = HashSet::from_iter(own.iter().filter(|one| !one.is_consequence()).map(|one| one.code));
+        let size_fault = worst_size_fault(&own);
         let mut faults = Vec::from_iter(own.into_iter().filter_map(|finding| Fault::new(finding, &roster)));
         faults.order_by_key(|fault| {
             (
@@ -68,7 +70,7 @@ pub(crate) fn add<'f>(
 
         add_hindrances(&mut hindrances, &roster, &faults);
 
-        let mut forecast = forecast(&roster, &faults, &reported.answers);
+        let mut forecast = Forecast { size_fault, ..forecast(&roster, &faults, &reported.answers) };
         let verdict = forecast.fate.verdict();
         let obstacles =
             if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults, &shown) };
@@ -103,10 +105,16 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         errors: quotes::of_errors(faults.iter().map(|fault| fault.finding)),
         unnamed_faults: unnamed_faults(roster, faults),
         unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
-        conditions: if is_good_news { unseen::conditions(roster, answers) } else { Vec::new() },
+        conditions: if is_good_news {
+            unseen::conditions(roster, answers)
+        } else {
+            condition_of_failure(fate, faults)
+        },
         is_single_node: roster.is_single_node(),
         uses_zookeeper: roster.is_for_zookeeper(),
         lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
+        size_fault: None,
+        newer_releases: newer_releases(roster),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
         stage: roster.stage(),
         inventory: roster.inventory(),
@@ -115,6 +123,30 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
         tolerance: Vec::new(),
         id_origins: id_origins(roster),
+    }
+}
+
+fn worst_size_fault(findings: &[&Finding]) -> Option<String> {
+    let of_sizes = findings.iter().filter(|finding| finding.code == Code::KL401 && !finding.is_consequence());
+    of_sizes.min_by_key(|finding| Reverse(finding.severity))?.size_fault.clone()
+}
+
+fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
+    let mut all = Vec::new();
+    for newer in roster.nodes.iter().filter_map(|node| model::newer_release(node)) {
+        if !all.contains(&newer) {
+            all.push(newer);
+        }
+    }
+    all
+}
+
+/// What all errors assume that keep the cluster from forming.
+fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
+    let errors = faults.iter().filter(|fault| fault.is_certain && fault.is_about_joining());
+    match *distinct(errors.map(|fault| fault.finding.condition)) {
+        [Some(condition)] if matches!(fate, Fate::Fails | Fate::Partly) => vec![condition],
+        _ => Vec::new(),
     }
 }
 
@@ -158,7 +190,7 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
     let best = trials.iter().min_by_key(|trial| trial.ending.badness());
     let worst = trials
         .iter()
-        .min_by_key(|trial| Reverse(trial.ending.badness()))
+        .min_by_key(|trial| (Reverse(trial.ending.badness()), trial.leaves_out_leader()))
         .filter(|trial| trial.ending.badness() > 0);
 
     let has_error = in_joining.is_some_and(|fault| fault.is_certain);

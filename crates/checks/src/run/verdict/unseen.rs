@@ -8,6 +8,7 @@ use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Reason, Status};
 use crate::base::wording::supply::{self, is_left_to_operator};
 use crate::rules::startup::values::shows_all_settings;
+use crate::run::assumed_images::assumed_image;
 use crate::run::report::outside::{self, Need};
 use knowledge::image::Formatting;
 use knowledge::script::Format;
@@ -223,21 +224,6 @@ fn is_known_to_answer(roster: &Roster<'_>, broker: &Node) -> bool {
 
 fn has_hole(node: &Node, key: &str) -> bool {
     node.settings.get(key).is_some_and(|setting| setting.value.known().is_none())
-}
-
-/// The condition for a node that only lacks a known image, but lists its quorum in the variables of one.
-fn assumed_image(model: &Model, node: &Node) -> Option<&'static str> {
-    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
-    let lists_quorum = [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
-    if !is_only_gap || !lists_quorum || is_finished(model, node) {
-        return None;
-    }
-    match image_facts(node).name()? {
-        "bitnami" => Some("the image works like Bitnami's"),
-        "confluent" => Some("the image works like Confluent's"),
-        "apache" => Some("the image works like apache/kafka"),
-        _ => None,
-    }
 }
 
 fn has_hidden_settings(model: &Model, node: &Node) -> bool {

@@ -4,6 +4,7 @@
 //! become hints if their value may be replaced, or their command may not run.
 
 pub(crate) mod catching_up;
+pub(super) mod newer_releases;
 pub(super) mod parked;
 pub(crate) mod plain_starts;
 pub(super) mod provisional;
@@ -34,6 +35,15 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
     }
 }
 
+/// Adds to the help of each warning why it is not an error, if its rule has said that.
+pub(super) fn explain_warnings(found: &mut [Finding]) {
+    for finding in found.iter_mut().filter(|finding| finding.severity == Severity::Warning) {
+        if let Some(reason) = finding.why_only_warning {
+            finding.advice.push(format!("This is only a warning, because {reason}.").into());
+        }
+    }
+}
+
 /// Does it assume that there are no other settings or nodes? Saved files settle that.
 pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool {
     let is_about_more =
@@ -47,7 +57,8 @@ pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Cl
 /// The user's own rules are about what is written, KL903 is about the gaps themselves, and tidiness needs no proof.
 fn is_weighed(finding: &Finding) -> bool {
     let is_tidiness = finding.effect == Effect::Hygiene && finding.severity == Severity::Info;
-    finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness
+    let names_its_guess = finding.is_guessed && finding.severity == Severity::Info;
+    finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness && !names_its_guess
 }
 
 fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {

@@ -154,6 +154,15 @@ impl<'m> Comparison<'_, 'm> {
             corrected.push(expected);
         }
 
+        // Ids that were swapped would otherwise leave the entries in another order than the other nodes have.
+        let (written, meant) = (list.setting.value.slice().trim(), self.reference.setting.value.known());
+        let is_reordered =
+            !list.voters().map(|voter| voter.id).eq(self.reference.voters().map(|voter| voter.id));
+        let is_all = corrected.len() > 1 && corrected.len() == differences.len();
+        if let Some(meant) = meant.filter(|_| is_reordered && is_all && written.uses().next().is_none()) {
+            changes = vec![Change::new(Mistake::Voters, VOTERS, written, meant.trim())];
+        }
+
         let reason = match corrected.as_slice() {
             [] => return None,
             [only] => self.reason_for(only),

@@ -52,7 +52,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         }
     }
     let blocked = cx.links.to_controllers.iter().filter(|link| link.barrier().is_some());
-    for link in cx.links.listed.iter().chain(blocked) {
+    for link in cx.links.listed.iter().chain(blocked).filter(|link| !is_to_stray_voter(cx, link)) {
         has_open_port(cx, link)?;
     }
     // A template stands for all controllers, but a node with an id only for itself.
@@ -61,6 +61,13 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
 
     Ok(Outcome::Holds(reason::why_open(cx)))
+}
+
+/// Whether it is for a voter that has no node, and that most nodes do not list. That is for the check of the voters.
+fn is_to_stray_voter(cx: &Subject<'_>, link: &Link<'_>) -> bool {
+    let Some(id) = link.asked.id.filter(|_| link.to.is_none()) else { return false };
+    let lacks_it = |node: &&Node| node.voter_ids().is_some_and(|ids| !ids.contains(&id));
+    2 * cx.kraft_nodes().filter(lacks_it).count() > cx.kraft_nodes().count()
 }
 
 /// One finding for each controller.

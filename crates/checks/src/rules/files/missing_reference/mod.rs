@@ -4,6 +4,7 @@ pub(super) mod windows_path;
 
 use std::cell::LazyCell;
 
+use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use model::{Absent, Table};
 use reading::compose::{Problem, WindowsPath};
@@ -49,7 +50,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             };
             let read = node.incomplete.as_ref().map(|gap| gap.span);
-            for (source, mut finding) in mounts(cx, process, read) {
+            for (source, mut finding) in mounts(cx, process, read, needed_jaas_file(node, process)) {
                 cx.blame(node, &mut finding);
                 put(&mut found, &mut index, (source, "mount"), finding);
             }
@@ -57,7 +58,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // The programs beside the brokers.
         let is_program = |process: usize| programs.contains(&ProcessRef { deployment: at, process });
         for (_, process) in deployment.processes.iter().enumerate().filter(|(s, _)| is_program(*s)) {
-            for (source, mut finding) in mounts(cx, process, None) {
+            for (source, mut finding) in mounts(cx, process, None, None) {
                 finding.cluster = cluster;
                 put(&mut found, &mut index, (source, "mount"), finding);
             }
@@ -151,8 +152,13 @@ fn advice(absent: &Absent, file: &str, env_file: bool) -> String {
 
 /// Missing files that are mounted one by one. Docker creates a folder in place of a missing file, but no container for a config without its
 /// file (docker compose `pkg/compose/create.go`: `buildContainerConfigMounts` binds without creating the source).
-/// `read`: the place of a mount whose file certainly has the settings.
-fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Vec<(&'m str, Finding)> {
+/// `read`: the place of a mount whose file certainly has the settings. A node does not start without its `jaas_file` either.
+fn mounts<'m>(
+    cx: &WholeRun<'m>,
+    process: &'m Process,
+    read: Option<Span>,
+    jaas_file: Option<&str>,
+) -> Vec<(&'m str, Finding)> {
     let mut found = Vec::new();
     for mount in &process.mounts {
         let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
@@ -166,7 +172,7 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
         if process.actions().commands.iter().any(looks) {
             continue;
         }
-        let read = read.is_some_and(|place| place == mount.target.span());
+        let read = read.is_some_and(|place| place == mount.target.span()) || jaas_file == Some(target);
         let then = match (&absent.sample, absent.ignored) {
             (Some(sample), _) => {
                 format!(

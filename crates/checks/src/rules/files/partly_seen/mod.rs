@@ -112,7 +112,9 @@ fn placeholder(cx: &Context<'_>, node: &Node, gap: &Gap) -> Option<String> {
     let has_default = text.starts_with('$') && name.contains('-');
     let is_name =
         name.len() <= LONGEST_NAME && name.chars().all(|c| c.is_alphanumeric() || "_-. ".contains(c));
-    (is_name && !has_default).then(|| text.into_owned())
+    // This is what a pasted text gets in place of a placeholder that the engine would not know.
+    let is_mask = name.bytes().all(|letter| letter == b'x');
+    (is_name && !has_default && !is_mask).then(|| text.into_owned())
 }
 
 fn may_have_more(names: &str, why: &str) -> String {

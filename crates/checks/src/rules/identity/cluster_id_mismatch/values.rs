@@ -50,7 +50,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
             finding.advise(OF_OTHER_CLUSTER)
         }
         Some(id) => finding.advise(advice(id, expected, &deviating)).fix_if(fix(id, &deviating)),
-        None => finding.advise("Give every node the same id."),
+        None => finding.advise(advice_without_proof(expected, &deviating)),
     };
 
     let mut formatted =
@@ -204,6 +204,20 @@ fn is_tie(expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> bool {
         && expected.iter().all(|one| one.node == lone && !one.is_on_disk())
         && deviating.iter().all(|one| one.node != lone)
         && deviating.iter().any(|one| one.id.source != IdSource::Image)
+}
+
+/// Even a majority may be new, while the one node with another id has the data.
+fn advice_without_proof(expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> String {
+    let most = Vec::from_iter(expected.iter().filter_map(|one| one.node));
+    let is_majority = most.len() > deviating.len() && !deviating.iter().any(Occurrence::is_on_disk);
+    match expected.first().filter(|_| is_majority) {
+        Some(Occurrence { value, .. }) => format!(
+            "Give every node the same id: {} have {value}. There is no automatic fix, because the files do not prove that the \
+             cluster runs with that one.",
+            join_nodes(most)
+        ),
+        None => "Give every node the same id.".to_owned(),
+    }
 }
 
 /// The cluster id is not a setting of Kafka, so there is no line to paste into its configuration.

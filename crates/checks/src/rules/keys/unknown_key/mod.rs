@@ -29,7 +29,17 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let near = of_topic_name(owner, key)
         .or_else(|| catalog::nearest(owner.scopes, key, owner.versions.bits()))
         .or_else(|| catalog::nearest(&Scope::ALL, key, owner.versions.bits()));
-    let finding = describe(owner, setting, near.as_ref())?;
+    let mut finding = describe(owner, setting, near.as_ref())?;
+    if let Some(release) = owner.node.and_then(model::newer_series) {
+        finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
+        finding = finding.advise(format!(
+            "If Kafka {release} has this setting, keep it: kraftlint only knows those up to {}.",
+            release.judged_as.name()
+        ));
+        if near.is_none() {
+            return Some(finding.severity(Severity::Info));
+        }
+    }
     let finding = finding.meant(loss::meant_by_unknown(owner, setting, near.as_ref()));
     Some(if loss::by_unknown(owner, setting, near.as_ref()) {
         finding
@@ -88,7 +98,11 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
             ),
             None => help.to_owned(),
         };
-        let message = format!("Kafka 3.0 and later have no {} setting {}", owner.what, shown(setting));
+        let releases = match owner.node.and_then(model::newer_series) {
+            Some(newer) => format!("3.0 to {}", newer.judged_as.name()),
+            None => "3.0 and later".to_owned(),
+        };
+        let message = format!("Kafka {releases} have no {} setting {}", owner.what, shown(setting));
         return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
     };
     let here = owner.scopes.contains(&near.scope);

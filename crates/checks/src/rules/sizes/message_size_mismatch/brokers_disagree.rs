@@ -79,6 +79,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     }
 
     let mut finding = finding(lowest, highest);
+    finding.size_fault = Some("the brokers accept messages of different sizes".to_owned());
     for BrokerLimit { node, bytes, setting } in limits.iter().filter(|limit| limit.node != lowest.node) {
         finding = finding.node(node);
         finding = match setting {
@@ -90,6 +91,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     // The limit of a controller does not count.
     if lowest.node.roles().is_none() || highest.node.roles().is_none() {
         finding = finding.severity(Severity::Warning);
+        finding.why_only_warning = Some("the files do not show that both nodes are brokers");
     }
 
     if !limits.iter().all(|limit| has_room_for(limit.node, highest.bytes)) {

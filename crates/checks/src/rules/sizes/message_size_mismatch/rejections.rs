@@ -2,6 +2,7 @@
 
 use super::misplaced::Misplaced;
 use super::raise;
+use crate::base::english::rough_size;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 use crate::base::prelude::*;
@@ -47,7 +48,7 @@ impl<'m> Rejections<'m> {
         let producer = compared.producer;
         let finding = match compared.fit {
             Fit::Nowhere { cap, in_files } => {
-                let finding = self.rejected(compared, cap).severity(self.severity(compared, cap, in_files));
+                let finding = self.weighed(self.rejected(compared, cap), compared, cap, in_files);
                 match self.limits.files.most(&producer.topic_names()) {
                     Some(promised) if in_files.is_none() && !cap.is_from_state() => {
                         finding.related(promised.place(), "the saved state does not have this limit")
@@ -74,36 +75,49 @@ impl<'m> Rejections<'m> {
         !self.limits.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
     }
 
-    fn severity(&self, compared: &Comparison<'_>, cap: Cap<'_>, in_files: Option<Cap<'_>>) -> Severity {
+    fn weighed(
+        &self,
+        mut finding: Finding,
+        compared: &Comparison<'_>,
+        cap: Cap<'_>,
+        in_files: Option<Cap<'_>>,
+    ) -> Finding {
         let producer = compared.producer;
-        if producer.basis == Basis::Setting && in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
-            Severity::Error
-        } else if compared.may_shrink_to(cap.bytes) {
-            Severity::Info
-        } else {
-            Severity::Warning
+        if producer.basis == Basis::Setting {
+            finding.why_only_warning = match in_files {
+                Some(cap) => self.why_unproven(producer, cap),
+                None => Some("the saved state may be out of date"),
+            };
+            if finding.why_only_warning.is_none() {
+                return finding.severity(Severity::Error);
+            }
         }
+        finding.severity(if compared.may_shrink_to(cap.bytes) { Severity::Info } else { Severity::Warning })
     }
 
-    fn is_proven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> bool {
-        // Its code may send the large messages to another topic, and a command may never have run.
-        let fits_elsewhere = self.limits.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes);
-        if fits_elsewhere || cap.is_dynamic() || cap.is_of_topic_file() {
-            return false;
+    /// Why the files do not prove that messages are rejected.
+    fn why_unproven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> Option<&'static str> {
+        const OTHER_TOPIC: &str = "the large messages may go to another topic";
+        if self.limits.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes) {
+            return Some(OTHER_TOPIC);
+        }
+        if cap.is_dynamic() || cap.is_of_topic_file() {
+            return Some("the files do not show that this limit was applied");
         }
         if matches!(cap.holder, Holder::File(node) if node.roles().is_none()) {
-            return false;
+            return Some("the files do not show that this node is a broker");
         }
 
         let of_brokers = self.limits.files.inherited.map_or(0, |cap| cap.bytes);
         if producer.configured_topics().is_empty() && !(cap.bytes..producer.bytes).contains(&of_brokers) {
-            return false;
+            return Some(OTHER_TOPIC);
         }
 
         // A producer's limit only says what it may send. Someone who has also raised that of a broker, a
         // topic, a consumer or the replicas does expect large messages.
         let accepted = cap.bytes.max(of_brokers);
-        accepted > DEFAULT_LIMIT || self.largest_fetch > accepted
+        let are_expected = accepted > DEFAULT_LIMIT || self.largest_fetch > accepted;
+        (!are_expected).then_some("no other limit was raised, so such large messages may never be sent")
     }
 
     fn rejected(&self, compared: &Comparison<'_>, cap: Cap<'_>) -> Finding {
@@ -144,6 +158,7 @@ impl<'m> Rejections<'m> {
         // A higher limit of the brokers does not help if it writes to a topic that has its own.
         let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
         let mut finding = cap.show(to_raise.show(finding)).advise(lower);
+        finding.size_fault = Some(format!("Kafka rejects messages above {}", rough_size(bytes)));
         if let Some(inherited) = inherited {
             finding = inherited.show(finding);
         }

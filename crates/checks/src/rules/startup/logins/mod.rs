@@ -92,6 +92,7 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Finding> {
     for wanted in wanted(channel).unwrap_or_default() {
         let key = channel.own_key(&format!("{}.{LOGIN}", wanted.mechanism.to_lowercase()));
         match channel.node.settings.get(&key) {
+            Some(setting) if may_have_own_module(cx, setting) => {}
             Some(setting) => out.extend(malformed(channel, setting)),
             None => missing.push(wanted),
         }
@@ -254,6 +255,25 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
         )
         .key(setting.key());
     refusal(node, refusing, RefusedBy::Broker, finding)
+}
+
+/// Whether the user's jars may have the module of this login, which is without a package. Java loads it by its name, so it needs none.
+fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
+    let Ok(entry) = jaas::parse(login.value.as_str()) else { return false };
+    let (node, module) = (cx.node, entry.module.as_str());
+    let is_kafkas = || catalog::classes().any(|class| class.rsplit('.').next() == Some(module));
+    if !class::is_name(&format!("own.{module}")) || module.contains('.') || is_kafkas() {
+        return false;
+    }
+    let may_have_jars = |mount: &Mount| {
+        reading::words::contains_any(mount.target.as_str(), &[".jar", "lib", "/java"])
+            && !mount.target.as_str().starts_with("/var/")
+    };
+    let Some(process) = cx.process_of(node) else { return true };
+    process.build.is_some()
+        || !node.image_known
+        || process.variable("CLASSPATH").is_some()
+        || process.mounts.iter().any(may_have_jars)
 }
 
 /// Whether the node has a JAAS file.

@@ -86,10 +86,8 @@ struct Place<'c> {
 
 impl<'c> Maker<'c> {
     fn new(found: &'c Found<'c>, cluster: &'c StrimziCluster) -> Maker<'c> {
-        let written = cluster
-            .version
-            .as_ref()
-            .map(|version| (VersionSet::parse(version.as_str()), Some(version.clone())));
+        let written =
+            cluster.version.as_ref().map(|version| (releases_named(version.as_str()), Some(version.clone())));
         let by_default = || {
             if cluster.version.is_some() || !cluster.is_final {
                 return None;
@@ -353,4 +351,10 @@ fn directories(place: &Place<'_>, settings: &mut Settings) {
         format!("/var/lib/kafka/data{number}/kafka-log{}", place.id)
     };
     settings.make("log.dirs", Vec::from_iter(storage.volumes.iter().map(folder)).join(","));
+}
+
+/// The releases that the `version` of a Kafka resource stands for.
+fn releases_named(version: &str) -> VersionSet {
+    let newer = knowledge::kafka::newer::NewerRelease::parse(version);
+    newer.map_or_else(|| VersionSet::parse(version), |newer| newer.judged_as.into())
 }

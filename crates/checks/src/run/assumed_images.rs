@@ -1,0 +1,72 @@
+//! A private image that is assumed to work like a vendor's. It may bring settings of its own, so the rules miss none on its nodes.
+//!
+//! But the verdict must not say "should form if it works like Bitnami's" where Bitnami's would refuse the same files.
+
+use super::search;
+use super::table::CHECKS;
+use crate::base::outcome::{SERVERS, VOTERS};
+use crate::base::prelude::*;
+use crate::base::settings::Settings;
+use model::{Loaded, is_finished};
+
+/// The condition for a node that only lacks a known image, but lists its quorum in the variables of one.
+pub(super) fn assumed_image(model: &Model, node: &Node) -> Option<&'static str> {
+    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
+    let lists_quorum = || [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
+    if !is_only_gap || !lists_quorum() || is_finished(model, node) {
+        return None;
+    }
+    match image_facts(node).name()? {
+        "bitnami" => Some("the image works like Bitnami's"),
+        "confluent" => Some("the image works like Confluent's"),
+        "apache" => Some("the image works like apache/kafka"),
+        _ => None,
+    }
+}
+
+/// Adds a hint for each further reason why such a node would not start with the vendor's image.
+pub(super) fn add_refusals(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
+    let model = &loaded.model;
+    let unknown = model
+        .nodes
+        .iter()
+        .filter(|node| !node.image_known && node.entry.as_ref().is_some_and(|entry| !entry.pristine));
+    let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.at, assumed_image(model, node)?))));
+    if assumed.is_empty() {
+        return;
+    }
+
+    let known = HashSet::from_iter(found.iter().map(|finding| (finding.code, finding.primary.span)));
+    let is_new_refusal = |finding: &Finding| {
+        finding.severity == Severity::Error
+            && finding.effect == Effect::RefusesStart
+            && !known.contains(&(finding.code, finding.primary.span))
+    };
+
+    set_vendors(&mut loaded.model, &assumed, true);
+    let cx = Context::new(loaded, settings);
+    for (node, condition) in
+        assumed.iter().filter_map(|(at, condition)| Some((cx.model.node(*at)?, condition)))
+    {
+        let refusals = search::search_node(&CHECKS, &cx, node).into_iter().filter(is_new_refusal);
+        found.extend(refusals.map(|finding| as_guess(finding, condition)));
+    }
+    drop(cx);
+    set_vendors(&mut loaded.model, &assumed, false);
+}
+
+fn set_vendors(model: &mut Model, nodes: &[(NodeRef, &str)], is_vendors: bool) {
+    for (at, _) in nodes {
+        let Some(node) = model.nodes.get_mut(*at) else { continue };
+        node.image_known = is_vendors;
+        node.entry.iter_mut().for_each(|entry| entry.pristine = is_vendors);
+    }
+}
+
+fn as_guess(mut finding: Finding, condition: &str) -> Finding {
+    (finding.is_guessed, finding.refused_in) = (true, VersionSet::NONE);
+    finding.fixes.clear();
+    finding
+        .severity(Severity::Info)
+        .advise(format!("This assumes that {condition}, and has no settings of its own."))
+}

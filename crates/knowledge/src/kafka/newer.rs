@@ -1,0 +1,112 @@
+//! Kafka releases that came out after the catalog was made. Each is judged as the newest one that the catalog has.
+
+use std::fmt;
+
+use super::version::{Release, VersionSet};
+
+/// A higher minor number is the version of something else.
+const MOST_MINORS: u32 = 20;
+
+/// Confluent Platform 8 has Kafka 4.
+const CONFLUENT_AHEAD: u32 = 4;
+
+/// A release that the catalog does not have yet.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct NewerRelease {
+    /// The first of its numbers.
+    pub major: u32,
+    /// The second.
+    pub minor: u32,
+    patch: Option<u32>,
+    /// The release of the catalog that stands in for it.
+    pub judged_as: Release,
+}
+
+impl NewerRelease {
+    /// Parses one of Kafka's own numbers: `4.5`, `5.0.0`, or a new patch of a known series.
+    pub fn parse(number: &str) -> Option<NewerRelease> {
+        let mut numbers = number.split('.').map(str::parse::<u32>);
+        let (major, minor) = (numbers.next()?.ok()?, numbers.next().unwrap_or(Ok(0)).ok()?);
+        let patch = numbers.next().transpose().ok().filter(|_| numbers.next().is_none())?;
+
+        let newest = VersionSet::all().newest()?;
+        let (last_major, last_minor, _) = newest.parts();
+        if (major, minor) > (last_major, last_minor) {
+            let is_likely = major <= last_major + 1 && minor < MOST_MINORS;
+            return is_likely.then_some(NewerRelease { major, minor, patch, judged_as: newest });
+        }
+
+        // Earlier series get no more patches.
+        let last = VersionSet::minor(major, minor).and(VersionSet::since((3, 9, 0))).newest()?;
+        (patch? > last.parts().2).then_some(NewerRelease { major, minor, patch, judged_as: last })
+    }
+
+    /// Parses the version of a Confluent Platform, whose patch number says nothing about Kafka's.
+    pub fn parse_confluent(number: &str) -> Option<NewerRelease> {
+        let mut numbers = number.split('.');
+        let major = numbers.next()?.parse::<u32>().ok()?.checked_sub(CONFLUENT_AHEAD)?;
+        NewerRelease::parse(&format!("{major}.{}", numbers.next()?))
+    }
+
+    /// The release in a tag, a path or a variable, if it is the reason why a node is judged as `versions`.
+    pub fn named_in(words: &str, versions: VersionSet) -> Option<NewerRelease> {
+        let words = words.split('@').next().filter(|_| versions.is_single())?;
+        let tag = words.rsplit_once(':').map(|(_, tag)| tag);
+        let numbers = tag.unwrap_or(words).split(|sign: char| !sign.is_ascii_digit() && sign != '.');
+
+        for number in numbers.filter(|number| number.contains('.') || Some(*number) == tag) {
+            if Release::named(number).is_some() {
+                return None;
+            }
+            let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
+            if newer.is_some_and(|newer| versions == newer.judged_as.into()) {
+                return newer;
+            }
+        }
+        None
+    }
+
+    /// Whether it is more than a patch, and so may have new settings.
+    pub fn is_new_series(self) -> bool {
+        let (major, minor, _) = self.judged_as.parts();
+        (self.major, self.minor) != (major, minor)
+    }
+
+    /// What kraftlint does about it, in a sentence without its full stop.
+    pub fn note(self) -> String {
+        let series =
+            if self.is_new_series() { String::new() } else { format!(" of {}.{}", self.major, self.minor) };
+        format!(
+            "Kafka {self} is newer than the releases{series} that kraftlint knows, so it is judged as {}",
+            self.judged_as.name()
+        )
+    }
+}
+
+impl fmt::Display for NewerRelease {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.major, self.minor)?;
+        self.patch.map_or(Ok(()), |patch| write!(f, ".{patch}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plausible_successor_is_newer() {
+        let newest = VersionSet::all().newest().unwrap();
+        let (major, minor, patch) = newest.parts();
+        let found =
+            |words: String| NewerRelease::named_in(&words, newest.into()).map(|newer| newer.to_string());
+
+        let next = format!("{major}.{}", minor + 1);
+        assert_eq!(found(format!("kafka_2.13-{next}.0")), Some(format!("{next}.0")));
+        assert_eq!(found(format!("cp-kafka:{}.{}.3", major + 4, minor + 1)), Some(next));
+        assert!(found(format!("kafka:{major}.{minor}.{}", patch + 1)).is_some());
+        assert!(found(format!("kafka:{}", major + 1)).is_some());
+        assert_eq!(found(format!("kafka:{}-{}.0", newest.name(), major + 1)), None);
+        assert_eq!(found(format!("kafka:{major}.2027")), None);
+    }
+}
