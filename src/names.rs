@@ -98,9 +98,7 @@ impl<'r> ClusterNames<'r> {
         }
 
         let names = Vec::from_iter(cluster.nodes.iter().map(|node| own_name(&node.name)));
-        let stem = |name: &'_ str| name.trim_end_matches(|sign: char| sign.is_ascii_digit()).len();
-        let are_numbered =
-            names.windows(2).all(|pair| matches!(pair, [a, b] if a.get(..stem(a)) == b.get(..stem(b))));
+        let are_numbered = names.windows(2).all(|pair| matches!(pair, [one, next] if is_next(one, next)));
         let nodes = match names.as_slice() {
             [first, _, .., last] if are_numbered => format!("{first} to {last}"),
             [first, more @ ..] if more.len() > 2 => format!("{first} and {} more nodes", more.len()),
@@ -180,6 +178,13 @@ impl<'r> Counts<'r> {
         }
         counts
     }
+}
+
+/// Whether the names are like `bus1` and `bus2`.
+fn is_next(one: &str, next: &str) -> bool {
+    let stem = one.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let number = |name: &str| name.strip_prefix(stem)?.parse::<u64>().ok();
+    number(one).is_some_and(|own| own.checked_add(1) == number(next))
 }
 
 fn stage(cluster: &Cluster) -> Option<&str> {

@@ -181,7 +181,7 @@ fn copy_beside_hosts(c: &mut Complaints) {
         c.has(&with_copy(name, &COPY.replace("2@bus2:9093,", "")), &["warning[KL116]"]);
     }
     // It was copied for a further host, and not edited.
-    c.has(&with_copy("host4/server.properties", COPY), &["[KL101]"]);
+    c.has(&with_copy("new-broker/server.properties", COPY), &["[KL101]"]);
 }
 
 fn broker_beside_single_container(c: &mut Complaints) {

@@ -146,7 +146,7 @@ fn equal_limits(c: &mut Complaints) {
         let report = lint(&(compose(&changes) + client));
         let diagram = written(|out| output::picture::mermaid(&report, out));
         let lines =
-            Vec::from_iter(diagram.lines().filter(|line| line.contains("KL401") && !line.contains("shop")));
+            Vec::from_iter(diagram.lines().filter(|line| line.contains(": KL401") && !line.contains("shop")));
         c.check(matches!(lines.as_slice(), [only] if only.contains(marked)), || diagram.clone());
     }
 

@@ -87,7 +87,8 @@ fn no_good_news(c: &mut Complaints) {
 
     let private = with_keys(&single(), "volumes: [/srv/elm:/bitnami/kafka]")
         .replace("apache/kafka:4.1.0", "shop/kafka:3.9")
-        .replace("KAFKA_", "KAFKA_CFG_");
+        .replace("KAFKA_", "KAFKA_CFG_")
+        .replace("CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
     c.has(&check(&[("compose.yml", &private)]), &["should start if the image works like Bitnami's"]);
     let unmapped = with_settings(
         &private.replace("PLAINTEXT://", "SHOP://"),
@@ -111,12 +112,14 @@ fn one_line(c: &mut Complaints) {
 
 fn one_cause(c: &mut Complaints) {
     let script = ["topics", "consumer-groups"].map(|tool| {
-        format!("docker compose exec elm1 kafka-{tool}.sh --bootstrap-server elm1:9092 --list\n")
+        format!(
+            "docker compose exec elm1 /opt/kafka/bin/kafka-{tool}.sh --bootstrap-server elm1:9092 --list\n"
+        )
     });
     let files =
         [("compose.yml", &*with_settings(&single(), "JMX_PORT: 9999")), ("list.sh", &script.concat())];
     c.has(&check(&files), &["Found 1 warning", "the same problem is at list.sh:2"]);
-    c.equal("for programs", &2, &run_in(&files, &["--format=concise"]).matches("warning[KL628]").count());
+    c.equal("for programs", &2, &run_in(&files, &["--format=github"]).matches("::warning ").count());
 }
 
 fn clusters_in_one_file(c: &mut Complaints) {
@@ -181,6 +184,9 @@ fn newer_release(c: &mut Complaints) {
         &["error[KL505]"],
     );
 
+    let own_number = single().replace("apache/kafka:4.1.0", &format!("shop/kafka:{major}.{}.0", minor + 6));
+    c.lacks(&check(&[("compose.yml", &own_number)]), &["is newer than"]);
+
     let with_zookeeper = format!(
         "services:\n  elm:\n    image: confluentinc/cp-kafka:{}.{minor}.0\n    environment:\n      KAFKA_ZOOKEEPER_CONNECT: zk:2181\n      \
          KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://elm:9092\n",
@@ -212,11 +218,15 @@ fn harmless_starts(c: &mut Complaints) {
         "unset JMX_PORT; exec /etc/kafka/docker/run",
         "if [ -d /opt/kafka ]; then /etc/kafka/docker/run; else echo no; exit 1; fi",
         "test -d /opt/kafka && /etc/kafka/docker/run",
+        "/etc/kafka/docker/run & sleep 9; unset KAFKA_OPTS; wait",
     ] {
         c.has(&check(&[("compose.yml", &with_command(command))]), &["should start."]);
     }
     let without_factor = with_command("unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; /etc/kafka/docker/run");
     c.has(&check(&[("compose.yml", &without_factor)]), &["error[KL310]"]);
+
+    let later = with_command("/etc/kafka/docker/run & unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; wait");
+    c.lacks(&check(&[("compose.yml", &later)]), &["error[KL310]"]);
 
     let needs_file = with_keys(
         &with_command("[ -f /tmp/ready ] && /etc/kafka/docker/run"),
@@ -252,6 +262,11 @@ fn readable_logins(c: &mut Complaints) {
         &["KL860"],
     );
     c.has(&check(&[("compose.yml", &single()), ("jaas.sh", start)]), &["KL860"]);
+
+    c.has(
+        &check(&[("compose.yml", &single()), ("jaas.sh", &format!("{start}echo done >>setup.log\n"))]),
+        &["KL860"],
+    );
 
     let login = |module: &str| {
         with_settings(

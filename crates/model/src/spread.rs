@@ -51,12 +51,13 @@ pub fn may_be_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
 fn is_scheduled(model: &Model, node: &Node) -> bool {
     model.is_pod(node)
         || model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
-        || node.process.is_some_and(|at| is_deployed_as_stack(model, at.deployment))
+        || node.process.is_some_and(|at| model.scripts.is_stack(at.deployment))
 }
 
-/// Whether a script deploys the project to Swarm.
-pub fn is_deployed_as_stack(model: &Model, project: crate::DeploymentRef) -> bool {
-    model.scripts.is_stack(project)
+/// Whether a script deploys its service to Swarm, where the name of the service leads to a load balancer.
+pub fn has_virtual_address(model: &Model, node: &Node) -> bool {
+    node.process.is_some_and(|at| model.scripts.is_stack(at.deployment))
+        && !crate::inferred::Inferred::of(model).with_endpoint_mode.contains(&node.at)
 }
 
 /// The machine that an inventory or an env file gives it.

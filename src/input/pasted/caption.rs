@@ -26,7 +26,7 @@ static PRINTS_ALL: Pattern =
 static PRINTS_PART: Pattern = Pattern::new(
     r#"grep (?:-[^v ]+ )*["']?\^?[\w(]|\b(?:head|tail) -(?:n ?)?\d|sed -n|findstr|Select-String"#,
 );
-static TEMPLATE: Pattern = Pattern::new(r"\.properties\.(?:template|tpl|tmpl|in)\b|\benvsubst\b");
+static TEMPLATE: Pattern = Pattern::new(r"\.properties\.(?:template|tpl|tmpl|in)\b");
 /// Kafka comes with these files.
 static OPENS_SAMPLE: Pattern = Pattern::new(
     r#"\b(?:[gn]?vim?|nano|pico|micro|emacs|(?:g|mc|sudo)edit|code|notepad(?:\.exe)?|EDITOR) +(?:[-+]\w+ +)*["']?(?:\S*[/\\])?(?:server|broker|controller)\.properties"#,
@@ -40,7 +40,7 @@ pub(super) struct Caption<'t> {
     pub(super) printed: Option<Printed>,
     /// An editor opens one of Kafka's samples.
     pub(super) opens_sample: bool,
-    /// It names a template, or the program that fills one in.
+    /// It names a template.
     pub(super) is_template: bool,
 }
 

@@ -6,6 +6,7 @@ use engine::diagnostic::{Diagnostic, HelpPart, layout};
 use engine::mention::{Mention, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
+use reading::source::Sources;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
@@ -86,6 +87,12 @@ fn words_of(text: &str) -> Vec<&str> {
         c == ' ' && !is_quoted
     };
     text.split(ends_word).collect()
+}
+
+/// The text that a finding marks. A long one is only known by its place.
+pub(super) fn marked_text(d: &Diagnostic, sources: &Sources) -> String {
+    let span = d.primary.span;
+    if span.range().len() > LONGEST_VALUE { format!("{span:?}") } else { sources.text(span).into_owned() }
 }
 
 /// A part of the help of `d`, without the name of its node.

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::{all_of, plain};
-use super::likeness::{own_help, own_values};
+use super::likeness::{marked_text, own_help, own_values};
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
@@ -15,7 +15,7 @@ use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
-use reading::source::{FileId, Span};
+use reading::source::{FileId, Sources, Span, path};
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
@@ -141,30 +141,36 @@ struct Repeat<'r> {
     severity: Severity,
     node: Option<&'r String>,
     file: FileId,
-    label: &'r str,
     help: &'r str,
-    /// The line that it conflicts with, or else its message.
-    origin: Result<Span, &'r str>,
+    /// The line that it conflicts with.
+    cause: Option<Span>,
+    /// Its message and the text that it marks. With a `cause`, that text may differ.
+    words: String,
 }
 
 impl<'r> Repeat<'r> {
-    fn new(d: &'r Diagnostic) -> Repeat<'r> {
+    fn new(d: &'r Diagnostic, sources: &Sources) -> Repeat<'r> {
+        let (cause, marked) = (d.related.first().map(|label| label.span), marked_text(d, sources));
         Repeat {
             rule: d.rule(),
             severity: d.severity,
             node: d.nodes.first(),
             file: d.primary.span.file,
-            label: &d.primary.message,
             help: &d.help,
-            origin: d.related.first().map(|label| label.span).ok_or(&d.message),
+            cause,
+            words: if cause.is_some() {
+                d.message.replacen(path::file_name(&marked), "", 1)
+            } else {
+                marked + &d.message
+            },
         }
     }
 }
 
 impl<'r> Faults<'r> {
-    fn push(&mut self, d: &'r Diagnostic, kind: &str) {
+    fn push(&mut self, d: &'r Diagnostic, kind: &str, sources: &Sources) {
         let Some(cause) = party::cause(d) else {
-            self.push_alike(d, kind);
+            self.push_alike(d, kind, sources);
             return;
         };
 
@@ -177,15 +183,16 @@ impl<'r> Faults<'r> {
             fault.further.push(d);
             return;
         }
-        let at = self.push_alike(d, kind);
+        let at = self.push_alike(d, kind, sources);
         self.causes.entry(cause).or_insert_with(|| (at, HashSet::from_iter([parties])));
     }
 
     /// Returns the position of its fault.
-    fn push_alike(&mut self, d: &'r Diagnostic, kind: &str) -> usize {
-        let repeat = Repeat::new(d);
+    fn push_alike(&mut self, d: &'r Diagnostic, kind: &str, sources: &Sources) -> usize {
+        let repeat = Repeat::new(d, sources);
         if let Some(&at) = self.repeats.get(&repeat)
-            && let Some(fault) = self.list.get_mut(at)
+            && let Some(fault) =
+                self.list.get_mut(at).filter(|fault| fault.first.primary.span != d.primary.span)
         {
             fault.others.push(d);
             return at;
@@ -219,7 +226,11 @@ pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'
     let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     findings.order_by_key(|d| Reverse(d.severity));
     for d in findings {
-        clusters.entry(members.clusters(d, report)).or_default().push(d, &members.kind_in_cluster(d, report));
+        clusters.entry(members.clusters(d, report)).or_default().push(
+            d,
+            &members.kind_in_cluster(d, report),
+            &report.sources,
+        );
     }
     let mut sections: Vec<Section<'_>> =
         clusters.into_iter().map(|(clusters, faults)| Section { clusters, faults: faults.list }).collect();
@@ -260,7 +271,7 @@ pub(in crate::output) fn alike_among<'r>(
     findings: impl IntoIterator<Item = &'r Diagnostic>,
 ) -> Vec<Fault<'r>> {
     let mut faults = Faults::default();
-    findings.into_iter().for_each(|d| faults.push(d, &members.kind_in_cluster(d, report)));
+    findings.into_iter().for_each(|d| faults.push(d, &members.kind_in_cluster(d, report), &report.sources));
     faults.list
 }
 

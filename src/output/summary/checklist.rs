@@ -95,10 +95,8 @@ fn tolerance<'s>(standing: &Standing<'s>) -> &'s [String] {
 
 /// `3.3 and later, as KAFKA_VERSION has no value`
 fn release(standing: &Standing<'_>) -> String {
-    if let Some([newer]) = forecast(standing.cluster).map(|forecast| forecast.newer_releases.as_slice())
-        && standing.cluster.versions().is_single()
-    {
-        return newer.to_string();
+    if let Some(forecast) = forecast(standing.cluster).filter(|forecast| forecast.are_all_newer) {
+        return all_of(&forecast.newer_releases);
     }
     let releases = releases(standing.cluster).describe();
     let in_tags =

@@ -65,10 +65,11 @@ impl<'r> Summary<'r> {
         let mut drafts = Vec::new();
         for standing in shown {
             let by_nodes = names.by_nodes(standing.cluster).filter(|_| depth == Depth::Glance);
-            let has_own_line = by_nodes.is_some();
+            let is_long = by_nodes.is_some();
             let name = by_nodes.unwrap_or_else(|| names.of(standing.cluster));
             let draft = checklist::of(standing, &name, reader, ranking.len() == 1, &mut notes.gaps);
-            drafts.push(draft::Draft { has_own_line, ..draft });
+            // Rows would be repeated for each.
+            drafts.push(draft::Draft { has_own_line: is_long && draft.list.rows.is_empty(), ..draft });
         }
         if depth == Depth::Glance {
             drafts = draft::join_alike(drafts);

@@ -137,7 +137,7 @@ impl<'p> Problems<'p> {
         named.extend(finding.nodes.first().map(String::as_str));
         let faults =
             Vec::from_iter(self.standing.problems().filter(|fault| fault.first.code == finding.code));
-        let nodes = faults.iter().flat_map(|fault| fault.all()).filter_map(|other| other.nodes.first());
+        let nodes = faults.iter().flat_map(|fault| fault.all()).filter_map(own_node);
         let others = Vec::from_iter(
             nodes.filter(|node| named.insert(node)).map(|node| plain(self.names.in_sentence(node))),
         );
@@ -191,6 +191,14 @@ impl<'p> Problems<'p> {
         });
         plain(&short).into_owned()
     }
+}
+
+/// The first node of a finding, if its message is about that node and not about a client.
+fn own_node(finding: &Diagnostic) -> Option<&String> {
+    finding
+        .nodes
+        .first()
+        .filter(|node| names_in(layout::marked(finding, &finding.message)).any(|name| name == *node))
 }
 
 /// `message` without the details and advice that follow a colon or a semicolon, also in brackets.

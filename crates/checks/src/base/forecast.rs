@@ -38,6 +38,8 @@ pub struct Forecast {
     pub size_fault: Option<String>,
     /// The releases of its nodes that are newer than the catalog.
     pub newer_releases: Vec<NewerRelease>,
+    /// No node has another release than these.
+    pub are_all_newer: bool,
     /// The operator that manages its quorum.
     pub operator: Option<&'static str>,
     /// Its name is the one that the user gave it.

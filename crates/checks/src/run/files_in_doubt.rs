@@ -189,8 +189,10 @@ impl Doubts {
         );
         if finding.code == Code::KL240 {
             // Only the containers can open their port.
-            let lead =
-                format!("If no node runs with {name}, leave it out with --exclude, and change nothing else.");
+            let lead = format!(
+                "If no node runs with {name}, leave it out with --exclude. Otherwise that node needs this port."
+            );
+            finding.advice.retain(|advice| matches!(advice, Advice::OpenPort(_)));
             finding.advice.insert(0, lead.into());
             return Some(());
         }

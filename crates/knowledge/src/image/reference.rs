@@ -1,6 +1,7 @@
 //! The parts of an image reference, and which of them belong to the vendor.
 
 use super::IMAGES;
+use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::{Named, VersionSet};
 use reading::source::path;
 use reading::text::{HOLE, Holes as _};
@@ -70,7 +71,8 @@ impl<'r> Reference<'r> {
     pub(super) fn kafka_release(&self) -> Option<Named> {
         match self.version() {
             major @ ("3" | "4") => Some(Named::of(VersionSet::parse(major))),
-            number => Named::parse(number).or_else(|| Named::newer(number)),
+            number => Named::parse(number)
+                .or_else(|| Some(Named::of(NewerRelease::parse(number)?.judged_as.into()))),
         }
     }
 

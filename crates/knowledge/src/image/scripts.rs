@@ -43,10 +43,14 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     is_only_way && before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
 }
 
-/// The variables that a script certainly removes, unless it sets them again.
-pub fn unset_variables(script: &Script) -> impl Iterator<Item = &str> {
-    let commands = script.commands.iter().filter(|command| is_plain_unset(command));
-    commands.flat_map(|command| command.texts().skip(1))
+/// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
+pub fn unsets_variable(script: &Script, name: &str) -> bool {
+    let is_entrypoint =
+        |command: &Command| !command.delegates && command.texts().next().is_some_and(mentions_entrypoint);
+    let mut before = script.commands.iter().take_while(|command| !is_entrypoint(command));
+    let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
+    before.any(|command| is_plain_unset(command) && command.has_word(name))
+        && assigned.all(|(own, _)| own.as_str() != name)
 }
 
 fn is_plain_unset(command: &Command) -> bool {

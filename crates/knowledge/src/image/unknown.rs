@@ -4,6 +4,7 @@ use super::facts::Facts;
 use super::reference::Reference;
 use super::start::{Start, Writer};
 use super::{Family, apache, bitnami, style};
+use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::Named;
 
 pub(super) const UNKNOWN: Facts = Facts { release, start, ..Facts::NONE };
@@ -29,6 +30,11 @@ fn release(image: &Reference<'_>) -> Option<Named> {
     }
 
     let number = image.version();
+    // A number far beyond the catalog is more likely the image's own.
+    let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
+    if newer.is_some_and(|newer| !newer.is_next()) && !number.starts_with('5') {
+        return None;
+    }
     match Named::guess(number) {
         None if number.starts_with(['5', '6', '7', '8']) => Named::parse_confluent(number),
         guessed => guessed,

@@ -2,13 +2,7 @@
 
 use std::fmt;
 
-use super::version::{Release, VersionSet};
-
-/// A higher minor number is the version of something else.
-const MOST_MINORS: u32 = 20;
-
-/// Confluent Platform 8 has Kafka 4.
-const CONFLUENT_AHEAD: u32 = 4;
+use super::version::{CONFLUENT_AHEAD, Release, VersionSet, stand_in_for};
 
 /// A release that the catalog does not have yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,11 +23,8 @@ impl NewerRelease {
         let (major, minor) = (numbers.next()?.ok()?, numbers.next().unwrap_or(Ok(0)).ok()?);
         let patch = numbers.next().transpose().ok().filter(|_| numbers.next().is_none())?;
 
-        let newest = VersionSet::all().newest()?;
-        let (last_major, last_minor, _) = newest.parts();
-        if (major, minor) > (last_major, last_minor) {
-            let is_likely = major <= last_major + 1 && minor < MOST_MINORS;
-            return is_likely.then_some(NewerRelease { major, minor, patch, judged_as: newest });
+        if let Some(judged_as) = stand_in_for(major, minor) {
+            return Some(NewerRelease { major, minor, patch, judged_as });
         }
 
         // Earlier series get no more patches.
@@ -70,6 +61,12 @@ impl NewerRelease {
     pub fn is_new_series(self) -> bool {
         let (major, minor, _) = self.judged_as.parts();
         (self.major, self.minor) != (major, minor)
+    }
+
+    /// Whether it is a patch, or in the series right after the catalog.
+    pub(crate) fn is_next(self) -> bool {
+        let (major, minor, _) = self.judged_as.parts();
+        self.major == major && self.minor <= minor + 1
     }
 
     /// What kraftlint does about it, in a sentence without its full stop.

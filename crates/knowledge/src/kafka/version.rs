@@ -5,7 +5,6 @@
 //! every node has several candidates. Each image family parses its own tags.
 
 use super::catalog::{NUMBERS, RELEASES};
-use super::newer::NewerRelease;
 
 /// The numbers of a version: major, minor and patch. Such a release need not exist.
 pub type Parts = (u32, u32, u32);
@@ -249,16 +248,11 @@ impl Named {
         match (numbers.next()??, numbers.next()??) {
             (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
             (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
-            _ => Some(VersionSet::parse(number))
-                .filter(|v| !v.is_empty())
-                .map(Named::of)
-                .or_else(|| Named::newer(number)),
+            (major, minor) => {
+                let known = Some(VersionSet::parse(number)).filter(|v| !v.is_empty());
+                known.or_else(|| stand_in_for(major, minor).map(VersionSet::from)).map(Named::of)
+            }
         }
-    }
-
-    /// What stands in for a `number` that is certainly Kafka's, and newer than the catalog.
-    pub(crate) fn newer(number: &str) -> Option<Named> {
-        NewerRelease::parse(number).map(|newer| Named::of(newer.judged_as.into()))
     }
 
     /// Like [`Named::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
@@ -277,7 +271,8 @@ impl Named {
     /// (confluentinc/kafka-images#373); those from 7.9.2 on are newer than 3.9.1.
     pub fn parse_confluent(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
-        let kafka = match (numbers.next()??, numbers.next()??) {
+        let (major, minor) = (numbers.next()??, numbers.next()??);
+        let kafka = match (major, minor) {
             (3..=6, _) => return Some(Named::early()),
             (7, 9) => match numbers.next().flatten() {
                 Some(0) => VersionSet::parse("3.9.0"),
@@ -288,9 +283,22 @@ impl Named {
             (8, minor) => VersionSet::minor(4, minor),
             _ => VersionSet::NONE,
         };
-        let newer = || NewerRelease::parse_confluent(number).map(|newer| newer.judged_as.into());
+        let newer = || stand_in_for(major.checked_sub(CONFLUENT_AHEAD)?, minor).map(VersionSet::from);
         Some(kafka).filter(|v| !v.is_empty()).or_else(newer).map(Named::of)
     }
+}
+
+/// Confluent Platform 8 has Kafka 4.
+pub(super) const CONFLUENT_AHEAD: u32 = 4;
+
+/// The newest release of the catalog, for a series that may have come after it.
+pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<Release> {
+    // A higher number is the version of something else.
+    const MOST_MINORS: u32 = 20;
+    let newest = VersionSet::all().newest()?;
+    let (last_major, last_minor, _) = newest.parts();
+    ((major, minor) > (last_major, last_minor) && major <= last_major + 1 && minor < MOST_MINORS)
+        .then_some(newest)
 }
 
 fn low_bits(n: usize) -> u64 {

@@ -43,7 +43,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         script: Commands::of(seen),
         is_harmless: program == Program::Standard
             && only_leads_to_entrypoint(seen)
-            && !tests_for_missing_mount(container, seen),
+            && !depends_on_unseen_file(container, seen),
         adds_files: !build.is_empty()
             || seen
                 .commands
@@ -71,16 +71,20 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     Run { started, build, ..run }
 }
 
-/// Whether a test asks for a file that is mounted, but does not exist. The entrypoint may then never run.
-fn tests_for_missing_mount(container: &Container<'_>, script: &Script) -> bool {
-    let tests = script
-        .commands
-        .iter()
-        .filter(|command| matches!(command.program(), "[" | "[[" | "test") && command.has_word("-f"));
-    let mut sources = tests
-        .flat_map(Command::texts)
-        .filter_map(|word| container.mounts().find(|mount| mount.target.as_str() == word)?.beside());
-    sources.any(|source| container.files.kind(source) == Kind::Missing)
+/// Whether the entrypoint only runs after a test of a file that the container is not known to have.
+fn depends_on_unseen_file(container: &Container<'_>, script: &Script) -> bool {
+    let is_guarded = |command: &Command| command.is_conditional && command.texts().any(mentions_entrypoint);
+    let tests_file = |command: &&Command| {
+        matches!(command.program(), "[" | "[[" | "test")
+            && command.texts().any(|word| matches!(word, "-e" | "-f" | "-r" | "-s" | "-x"))
+    };
+    let is_there = |path: &str| match container.mount_at(path) {
+        Some(mount) => mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File),
+        None => mentions_entrypoint(path),
+    };
+    let mut paths =
+        script.commands.iter().filter(tests_file).flat_map(Command::texts).filter(|word| word.contains('/'));
+    script.commands.iter().any(is_guarded) && !paths.all(is_there)
 }
 
 fn adds_files(command: &Command) -> bool {

@@ -10,7 +10,7 @@ use crate::shared::prelude::*;
 use crate::shared::walk::Start;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{mentions_entrypoint, unset_variables};
+use knowledge::image::scripts::{mentions_entrypoint, unsets_variable};
 use knowledge::image::{self, Environment, Family, Recognised};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
@@ -306,8 +306,7 @@ impl<'s> Container<'s> {
         }
         for name in &run.script.uncertain {
             if let Some(old) = environment.get(name.as_str()) {
-                let is_unset = run.is_harmless
-                    && unset_variables(&run.started.script).any(|unset| unset == name.as_str());
+                let is_unset = run.is_harmless && unsets_variable(&run.started.script, name.as_str());
                 let value = (!is_unset).then(|| Text::hole(old.span()));
                 environment.set(name.clone(), value, Origin::Override);
             }

@@ -15,6 +15,7 @@ pub(crate) mod kubernetes;
 pub(crate) mod launch;
 mod lone_dockerfiles;
 mod machines;
+pub(crate) mod swarm;
 mod workflows;
 
 use std::collections::BTreeMap;

@@ -161,7 +161,7 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
 
     // Somebody may have copied it for a further host, and forgotten to edit it.
     let may_be_further_node = container.roles() != file.node.roles()
-        || by_name::for_two_hosts(file.folder(), &container.folder)
+        || !path::is_below(&container.folder, by_name::home(file.folder()))
         || containers.iter().any(|other| other.id().is_none())
         || is_needed_by(&file.node, &containers);
     (!may_be_further_node).then_some(container)

@@ -153,11 +153,11 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
     (lists_containers || is_on_same_machine).then_some(Sign::AmongMounted)
 }
 
-/// Whether the project is a whole cluster without the file, and is not only written for `localhost`.
+/// Whether the project is a whole cluster without the file. Voters at the addresses of machines are meant for nodes outside it.
 fn is_optional(project: &Project<'_>, file: &Server) -> bool {
     let voters = quorum::addresses(project.first).unwrap_or_default();
     project.has_all_controllers(project.first)
-        && !voters.iter().all(|voter| address::is_loopback(&voter.host))
+        && voters.iter().any(|voter| project.has_name(&voter.host))
         && !is_needed_by(&file.node, &project.nodes)
 }
 

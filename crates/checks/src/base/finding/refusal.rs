@@ -3,7 +3,7 @@
 //! Each check names the releases that refuse to start. Whether that is an error, a warning or not worth reporting depends on the releases
 //! that the node may run, and on the other findings in the same place.
 
-use crate::base::diagnostic::{Effect, RefusedBy, Severity};
+use crate::base::diagnostic::{Code, Effect, RefusedBy, Severity};
 use crate::base::finding::Finding;
 use knowledge::kafka::version::VersionSet;
 use model::{Client, Model, Node};
@@ -52,7 +52,7 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
         places.entry((d.code, d.primary.span, node, d.client)).or_default().push(i);
     }
     let mut settled: HashMap<usize, Settled> = HashMap::default();
-    for ((_, _, node, client), mut all) in places {
+    for ((code, _, node, client), mut all) in places {
         let node = node.and_then(|at| model.node(at));
         let client = client.and_then(|c| model.clients.get(c));
         let Some(versions) = client.map(|c| c.releases()).or_else(|| Some(node?.versions)) else { continue };
@@ -80,7 +80,11 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
                 if alone { Settled::AsFound } else { Settled::Sure }
             } else if is_past || node.is_some_and(Node::is_early) || !is_known && is_odd(refusing) {
                 Settled::Dropped
-            } else if client.is_some() && versions == VersionSet::all() {
+            } else if code == Code::KL505
+                && client.is_some()
+                && versions == VersionSet::all()
+                && !VersionSet::since((3, 9, 0)).within(refusing)
+            {
                 Settled::ByLibrary(refusing)
             } else {
                 Settled::Perhaps(refusing)
@@ -117,7 +121,7 @@ enum Settled {
     Sure,
     /// Only these releases refuse to start, so the message names them.
     Perhaps(VersionSet),
-    /// The same for a client, if nothing says which release its library has. That is only worth a hint.
+    /// The same for the value of a client, if nothing says which release its library has, and a recent one would do. That is only worth a hint.
     ByLibrary(VersionSet),
 }
 

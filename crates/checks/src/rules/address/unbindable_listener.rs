@@ -4,6 +4,7 @@ use std::net::Ipv4Addr;
 
 use crate::base::faults::foreign_address::finding;
 use crate::base::prelude::*;
+use model::spread::has_virtual_address;
 use reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -41,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                         .related_text(to, "the name means this address")
                 })
             }
-            _ if is_virtual_address(cx, at, process, host) => {
+            _ if is_virtual_address(cx.model, node, process, host) => {
                 let label = "in Swarm, this is the address of the service, not of the container";
                 Some(finding(node, &listener, label).severity(Severity::Warning))
             }
@@ -113,13 +114,11 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Whether `host` leads to Swarm's load balancer for the service. A container always knows its own host name.
-fn is_virtual_address(cx: &Context<'_>, at: ProcessRef, process: &Process, host: &str) -> bool {
-    // With `endpoint_mode: dnsrr`, there is no load balancer.
-    let has_own_mode = || process.workload().swarm.is_some_and(|key| cx.sources.text(key) == "endpoint_mode");
+fn is_virtual_address(model: &Model, node: &Node, process: &Process, host: &str) -> bool {
+    let is_other_name = |own: &Text| own.known().is_some_and(|own| own.split('.').next() != Some(host));
     process.name.as_str() == host
-        && model::spread::is_deployed_as_stack(cx.model, at.deployment)
-        && process.instance.hostname().is_none_or(|own| own.known().is_some_and(|own| own != host))
-        && !has_own_mode()
+        && has_virtual_address(model, node)
+        && process.instance.hostname().is_none_or(is_other_name)
 }
 
 /// Is `host` a name of the container, maybe with its domain or network after it?

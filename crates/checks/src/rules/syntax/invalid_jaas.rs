@@ -45,10 +45,24 @@ fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
 /// Whether the mistake is only where a script ends one piece of a file, to which it adds more afterwards.
 fn ends_piece(script: &str, at: &Range<usize>) -> bool {
     let (before, rest) = script.split_at_checked(at.start).unwrap_or_default();
-    let line = rest.lines().next().unwrap_or_default().trim();
-    let opens_it = |after: &str| after.trim_start_matches(['-', ' ', '"', '\'', '\\']).starts_with(line);
-    let is_end = line.contains('>') || !line.is_empty() && before.split("<<").skip(1).any(opens_it);
-    is_end && (rest.contains(">>") || rest.contains("tee -a"))
+    let (line, later) = rest.split_once('\n').unwrap_or((rest, ""));
+    let opens_it =
+        |above: &&str| above.split_once("<<").is_some_and(|(_, marker)| marker.contains(line.trim()));
+    // The piece is a quoted text, or else a here-document.
+    let command = if line.starts_with(['"', '\'']) { Some(line) } else { before.lines().rfind(opens_it) };
+
+    let Some(file) = command.and_then(written_file) else { return false };
+    later
+        .lines()
+        .any(|line| (line.contains(">>") || line.contains("tee -a")) && written_file(line) == Some(file))
+}
+
+/// The word after the last `>` or `tee` in a line of a script.
+fn written_file(line: &str) -> Option<&str> {
+    let (_, rest) = line.rsplit_once("tee ").or_else(|| line.rsplit_once('>'))?;
+    rest.split_whitespace()
+        .find(|word| !word.starts_with('-'))
+        .map(|word| word.trim_matches(['"', '\'', ';']))
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {

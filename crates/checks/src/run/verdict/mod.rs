@@ -115,6 +115,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
         size_fault: None,
         newer_releases: newer_releases(roster),
+        are_all_newer: roster.nodes.iter().all(|node| model::newer_release(node).is_some()),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
         stage: roster.stage(),
         inventory: roster.inventory(),

@@ -36,9 +36,6 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
             "If Kafka {release} has this setting, keep it: kraftlint only knows those up to {}.",
             release.judged_as.name()
         ));
-        if near.is_none() {
-            return Some(finding.severity(Severity::Info));
-        }
     }
     let finding = finding.meant(loss::meant_by_unknown(owner, setting, near.as_ref()));
     Some(if loss::by_unknown(owner, setting, near.as_ref()) {
@@ -92,18 +89,25 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         if others || is_shared || !is_own_space(key) || owner.node.is_none() {
             return None;
         }
-        let help = match catalog::units::convertible(key, owner.versions.bits()) {
+        let in_other_unit = catalog::units::convertible(key, owner.versions.bits());
+        let help = match &in_other_unit {
             Some((real, unit)) => format!(
                 "Kafka silently ignores unknown keys. Convert the value to {unit}, and set {real} instead."
             ),
             None => help.to_owned(),
         };
-        let releases = match owner.node.and_then(model::newer_series) {
+        let newer = owner.node.and_then(model::newer_series);
+        let releases = match newer {
             Some(newer) => format!("3.0 to {}", newer.judged_as.name()),
             None => "3.0 and later".to_owned(),
         };
         let message = format!("Kafka {releases} have no {} setting {}", owner.what, shown(setting));
-        return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
+        let finding = at(Code::KL501, setting, message).label("unknown key").help(help);
+        return Some(if newer.is_some() && in_other_unit.is_none() {
+            finding.severity(Severity::Info)
+        } else {
+            finding
+        });
     };
     let here = owner.scopes.contains(&near.scope);
     let right = owner.settings.get(near.key).filter(|s| s.origin != Origin::Image);

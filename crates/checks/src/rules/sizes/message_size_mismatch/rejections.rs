@@ -158,7 +158,8 @@ impl<'m> Rejections<'m> {
         // A higher limit of the brokers does not help if it writes to a topic that has its own.
         let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
         let mut finding = cap.show(to_raise.show(finding)).advise(lower);
-        finding.size_fault = Some(format!("Kafka rejects messages above {}", rough_size(bytes)));
+        let who = if cap.is_of_topic() { "a topic" } else { "Kafka" };
+        finding.size_fault = Some(format!("{who} rejects messages above {}", rough_size(bytes)));
         if let Some(inherited) = inherited {
             finding = inherited.show(finding);
         }

@@ -11,6 +11,7 @@ use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::channels::{Channel, known};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
+use knowledge::image::dockerfile::Built;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
 use model::inferred::Inferred;
@@ -270,7 +271,8 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
             && !mount.target.as_str().starts_with("/var/")
     };
     let Some(process) = cx.process_of(node) else { return true };
-    process.build.is_some()
+    let may_add_jars = |built: &Built| built.is_changed || built.files.iter().any(may_have_jars);
+    process.build.is_some() && node.built.as_deref().is_none_or(may_add_jars)
         || !node.image_known
         || process.variable("CLASSPATH").is_some()
         || process.mounts.iter().any(may_have_jars)
