@@ -62,6 +62,10 @@ fn rows(c: &mut Complaints) {
     );
     c.has(&check(&[("compose.yml", &shared)]), &["; elm2 and elm3 have the same problem (KL216)"]);
 
+    let in_default =
+        three().replacen("1@elm1:9093,2@elm2:9093,3@elm3:9093", "${VOTERS:-1@elm1:9093,2@elm2:9093}", 1);
+    c.has(&check(&[("compose.yml", &in_default)]), &["elm1 does not list voter 3"]);
+
     let extra_voter = three().replacen("3@elm3:9093", "3@elm3:9093,4@elm4:9093", 1);
     let out = check(&[("compose.yml", &extra_voter)]);
     c.has(&out, &["elm1 has 1, elm2 has 2, elm3 has 3", "the same on every node"]);

@@ -208,7 +208,11 @@ fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
         .filter(|login| before.strip_suffix(*login).is_some_and(|rest| !rest.ends_with('@')))?;
     let (user, password) = login.split_once(':')?;
     let (host, port) = after.get(1..)?.split(is_end).next()?.rsplit_once(':')?;
-    let is_login = !user.is_empty() && !is_reference(password) && !password.contains('}');
+    // `${VOTERS:-1@bus:9093}`
+    let is_default_voter =
+        user.starts_with("${") && password.strip_prefix('-').is_some_and(|id| id.parse::<u16>().is_ok());
+    let is_login =
+        !user.is_empty() && !is_reference(password) && !password.contains('}') && !is_default_voter;
     (is_login && !host.starts_with("sha") && port.parse::<u16>().is_ok()).then(|| sign - password.len()..sign)
 }
 
