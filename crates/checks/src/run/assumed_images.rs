@@ -1,4 +1,4 @@
-//! A private image that is assumed to work like a vendor's. It may bring settings of its own, so the rules miss none on its nodes.
+//! A private image that is assumed to work like a vendor's. It may bring settings of its own, so no rule reports one as missing.
 //!
 //! But the verdict must not say "should form if it works like Bitnami's" where Bitnami's would refuse the same files.
 

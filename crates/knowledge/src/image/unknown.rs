@@ -30,7 +30,7 @@ fn release(image: &Reference<'_>) -> Option<Named> {
     }
 
     let number = image.version();
-    // A number far beyond the catalog is more likely the image's own.
+    // A number far beyond the catalog is more likely the image's own. One with a 5 is an old release of Confluent.
     let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
     if newer.is_some_and(|newer| !newer.is_next()) && !number.starts_with('5') {
         return None;

@@ -258,7 +258,7 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
     refusal(node, refusing, RefusedBy::Broker, finding)
 }
 
-/// Whether the user's jars may have the module of this login, which is without a package. Java loads it by its name, so it needs none.
+/// Whether the login names a module without a package that may be in the user's jars. Java loads it by name, so it needs no package.
 fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
     let Ok(entry) = jaas::parse(login.value.as_str()) else { return false };
     let (node, module) = (cx.node, entry.module.as_str());
