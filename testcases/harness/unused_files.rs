@@ -117,6 +117,12 @@ fn serious(report: &Report, file: &str) -> Vec<String> {
 }
 
 fn contradicting_copy(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "compose.yml", compose());
+    run::write(folder.path(), "server.properties", COPY.replace("2@bus2:9093,", ""));
+    let ran = run::run(folder.path(), &["."]);
+    c.has(&(ran.out + &ran.err), &["should form, but has 1 warning"]);
+
     for (old, new, code) in CONTRADICTIONS {
         for paths in [&["."][..], &[".", "server.properties"]] {
             let found = findings(&compose(), &[("server.properties", &COPY.replace(old, new))], paths);

@@ -222,6 +222,7 @@ fn harmless_starts(c: &mut Complaints) {
         "unset JMX_PORT; exec /etc/kafka/docker/run",
         "if [ -d /opt/kafka ]; then /etc/kafka/docker/run; else echo no; exit 1; fi",
         "test -d /opt/kafka && /etc/kafka/docker/run",
+        "if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi",
         "/etc/kafka/docker/run & sleep 9; unset KAFKA_OPTS; wait",
     ] {
         c.has(&check(&[("compose.yml", &with_command(command))]), &["should start."]);

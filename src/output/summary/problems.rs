@@ -137,7 +137,12 @@ impl<'p> Problems<'p> {
         named.extend(finding.nodes.first().map(String::as_str));
         let faults =
             Vec::from_iter(self.standing.problems().filter(|fault| fault.first.code == finding.code));
-        let nodes = faults.iter().flat_map(|fault| fault.all()).filter_map(own_node);
+        let alike = faults
+            .first()
+            .into_iter()
+            .flat_map(|fault| &fault.others)
+            .filter_map(|other| other.nodes.first());
+        let nodes = alike.chain(faults.iter().flat_map(|fault| fault.all()).filter_map(own_node));
         let others = Vec::from_iter(
             nodes.filter(|node| named.insert(node)).map(|node| plain(self.names.in_sentence(node))),
         );

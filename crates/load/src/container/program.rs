@@ -78,9 +78,18 @@ fn depends_on_unseen_file(container: &Container<'_>, script: &Script) -> bool {
         matches!(command.program(), "[" | "[[" | "test")
             && command.texts().any(|word| matches!(word, "-e" | "-f" | "-r" | "-s" | "-x"))
     };
+    // Whoever stops with an error expects the file, as with certificates that a script generates.
+    let is_expected =
+        script.commands.iter().any(|command| command.program() == "exit" && !command.has_word("0"));
     let is_there = |path: &str| match container.mount_at(path) {
-        Some(mount) => mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File),
-        None => mentions_entrypoint(path),
+        Some(mount) if mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File) => {
+            true
+        }
+        // In place of a missing file, Docker mounts a folder.
+        _ if container.mounts().any(|mount| mount.target.as_str() == path && mount.beside().is_some()) => {
+            false
+        }
+        _ => is_expected || mentions_entrypoint(path),
     };
     let mut paths =
         script.commands.iter().filter(tests_file).flat_map(Command::texts).filter(|word| word.contains('/'));

@@ -34,6 +34,8 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
     let mut finding = Finding::at(code, of_copy.slice().trim(), message)
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
+        // The container runs with its own values.
+        .harm(Damage::Like(Harm::None))
         .hiding_nothing()
         .label("in this file")
         .related_value(of_container.slice().trim(), format!("in the container {container}"))
