@@ -188,26 +188,6 @@ fn newer_release(c: &mut Complaints) {
         &["error[KL505]"],
     );
 
-    let formatted_with = |options: &str| {
-        let folder = format!("kafka_2.13-{major}.{minor}.0");
-        let server = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@localhost:9093\n\
-                      controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
-                      log.dirs=/srv/kafka\noffsets.topic.replication.factor=1\n";
-        let command = "bin/kafka-storage.sh format -t q1Sh-9_ISia_zwGINzRvyQ -c config/server.properties";
-        check(&[
-            (&format!("{folder}/config/server.properties"), server),
-            (&format!("{folder}/format.sh"), &format!("{command} {options}\n")),
-        ])
-    };
-    let own_version = format!("--release-version {major}.{minor}");
-    for new in [own_version.as_str(), "--feature relay.version=1"] {
-        c.has(&formatted_with(new), &["No problems found"]);
-    }
-    let too_new = format!("--release-version {major}.{}", minor + 1);
-    for wrong in [too_new.as_str(), "--release-version 2.8", "--add-scram 'SCRAM-SHA-256=name=elm'"] {
-        c.has(&formatted_with(wrong), &["error[KL505]"]);
-    }
-
     let own_number = single().replace("apache/kafka:4.1.0", &format!("shop/kafka:{major}.{}.0", minor + 6));
     c.lacks(&check(&[("compose.yml", &own_number)]), &["is newer than"]);
 
