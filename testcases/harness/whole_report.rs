@@ -28,6 +28,8 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("whole_report::the nearest step", nearest_step),
         trial("whole_report::explain names the finding about an address", explain),
         trial("whole_report::a newer release", newer_release),
+        trial("whole_report::the values of a newer release", values_of_newer_release),
+        trial("whole_report::the format command of a newer release", format_of_newer_release),
         trial("whole_report::a plan between newer releases", plan_for_newer_releases),
         trial("whole_report::harmless starts", harmless_starts),
         trial("whole_report::a task of another platform", other_platform),
@@ -179,14 +181,6 @@ fn newer_release(c: &mut Complaints) {
 
     let with_new_key = check(&[("compose.yml", &with_settings(&newer, "KAFKA_GROUP_RELAY_MODE: fast"))]);
     c.has(&with_new_key, &["No problems found"]);
-    c.has(
-        &check(&[("compose.yml", &with_settings(&newer, "KAFKA_COMPRESSION_TYPE: brotli"))]),
-        &["warning[KL505]"],
-    );
-    c.has(
-        &check(&[("compose.yml", &with_settings(&newer, "KAFKA_NUM_PARTITIONS: many"))]),
-        &["error[KL505]"],
-    );
 
     let own_number = single().replace("apache/kafka:4.1.0", &format!("shop/kafka:{major}.{}.0", minor + 6));
     c.lacks(&check(&[("compose.yml", &own_number)]), &["is newer than"]);
@@ -197,6 +191,69 @@ fn newer_release(c: &mut Complaints) {
         major + 4
     );
     c.has(&check(&[("compose.yml", &with_zookeeper)]), &["error[KL603]", "is newer than"]);
+}
+
+fn values_of_newer_release(c: &mut Complaints) {
+    let (major, minor) = future(1);
+    let newer = single().replace("4.1.0", &format!("{major}.{minor}.0"));
+    let with_setting = |setting: &str| check(&[("compose.yml", &with_settings(&newer, setting))]);
+    for may_be_new in [
+        "KAFKA_COMPRESSION_TYPE: brotli",
+        "KAFKA_LOG_CLEANUP_POLICY: compact,archive",
+        "KAFKA_GROUP_CONSUMER_ASSIGNORS: uniform,weighted",
+    ] {
+        let out = with_setting(may_be_new);
+        c.has(&out, &["warning[KL505]", "accepts this value"]);
+        c.lacks(&out, &["error["]);
+    }
+    for wrong in [
+        "KAFKA_NUM_PARTITIONS: many",
+        "KAFKA_LOG_CLEANUP_POLICY: deleted",
+        "KAFKA_LOG_CLEANUP_POLICY: compact;delete",
+        "KAFKA_COMPRESSION_TYPE: GZIP",
+        "KAFKA_MAX_CONNECTIONS_PER_IP_OVERRIDES: elm1",
+        "KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthoriser",
+    ] {
+        c.has(&with_setting(wrong), &["error[KL505]"]);
+    }
+}
+
+fn format_of_newer_release(c: &mut Complaints) {
+    const SERVER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@localhost:9093\n\
+        controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
+        log.dirs=/srv/kafka\noffsets.topic.replication.factor=1\n";
+    let (major, minor) = future(1);
+    let formatted_with = |options: &str| {
+        let folder = format!("kafka_2.13-{major}.{minor}.0");
+        let script = format!(
+            "SERIES={major}.{minor}\nLEVEL=1\n\
+             bin/kafka-storage.sh format -t q1Sh-9_ISia_zwGINzRvyQ -c config/server.properties {options}\n"
+        );
+        check(&[
+            (&format!("{folder}/config/server.properties"), SERVER),
+            (&format!("{folder}/format.sh"), &script),
+        ])
+    };
+    for may_be_new in [
+        &format!("--release-version {major}.{minor}"),
+        "--release-version \"${SERIES}-IV0\"",
+        "--feature \"relay.version=$LEVEL\"",
+        "--feature metadata.version=99",
+    ] {
+        c.has(&formatted_with(may_be_new), &["No problems found"]);
+    }
+    for wrong in [
+        &format!("--release-version {major}.{}", minor + 1),
+        "--release-version 2.8",
+        "--release-version latest",
+        "--release-version $SERIES --feature metadata.version=99",
+        "--feature relay.version",
+        "--feature kraft.verison=0",
+        "--feature metadata.version=2",
+        "--add-scram 'SCRAM-SHA-256=name=elm'",
+    ] {
+        c.has(&formatted_with(wrong), &["error[KL505]"]);
+    }
 }
 
 fn plan_for_newer_releases(c: &mut Complaints) {
@@ -220,12 +277,18 @@ fn harmless_starts(c: &mut Complaints) {
     let with_command = |command: &str| with_keys(&single(), &format!("command: [sh, -c, '{command}']"));
     for command in [
         "unset JMX_PORT; exec /etc/kafka/docker/run",
-        "if [ -d /opt/kafka ]; then /etc/kafka/docker/run; else echo no; exit 1; fi",
-        "test -d /opt/kafka && /etc/kafka/docker/run",
-        "if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi",
         "/etc/kafka/docker/run & sleep 9; unset KAFKA_OPTS; wait",
     ] {
         c.has(&check(&[("compose.yml", &with_command(command))]), &["should start."]);
+    }
+    for guarded in [
+        "if [ -d /opt/kafka ]; then /etc/kafka/docker/run; else echo no; exit 1; fi",
+        "test -d /opt/kafka && /etc/kafka/docker/run",
+        "if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi",
+        "[ -d /opt/kafka ] || exit 1; /etc/kafka/docker/run",
+    ] {
+        let out = check(&[("compose.yml", &with_command(guarded))]);
+        c.has(&out, &["should start if the test before the start script passes."]);
     }
     let without_factor = with_command("unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; /etc/kafka/docker/run");
     c.has(&check(&[("compose.yml", &without_factor)]), &["error[KL310]"]);
@@ -258,6 +321,11 @@ fn other_platform(c: &mut Complaints) {
         &check(&[("compose.yml", &single()), ("ecs/task.json", task)]),
         &["should start.", "ecs/task.json"],
     );
+
+    let job = "job \"fir\" {\n  group \"fir\" {\n    task \"fir\" {\n      driver = \"docker\"\n      \
+        config {\n        image = \"apache/kafka:4.1.0\"\n      }\n      env {\n        KAFKA_PROCESS_ROLES = \"broker\"\n        \
+        KAFKA_CONTROLLER_QUORUM_VOTERS = \"1@elm1:9093\"\n      }\n    }\n  }\n}\n";
+    c.has(&check(&[("compose.yml", &single()), ("fir.nomad", job)]), &["should start.", "fir.nomad"]);
 }
 
 fn readable_logins(c: &mut Complaints) {

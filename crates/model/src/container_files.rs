@@ -54,6 +54,16 @@ pub fn mark_known_patch(node: &mut Node) {
     node.known.has_known_patch = true;
 }
 
+/// Records that its command only runs the start script of the image if a test passes.
+pub fn mark_guard(node: &mut Node) {
+    node.known.has_guard = true;
+}
+
+/// Whether its command only runs the start script of the image if a test passes.
+pub fn has_guard(node: &Node) -> bool {
+    node.known.has_guard
+}
+
 /// May a `RUN` have added programs and files to the vendor's image?
 pub fn is_extended(node: &Node) -> bool {
     node.built.as_ref().is_some_and(|built| built.is_changed)

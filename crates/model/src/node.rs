@@ -222,6 +222,8 @@ pub struct Known {
     pub(crate) shows_all_files: bool,
     /// And this: the user has changed the scripts of its image, but only in a known way.
     pub(crate) has_known_patch: bool,
+    /// And this: its command only runs the start script of the image if a test passes.
+    pub(crate) has_guard: bool,
 }
 
 /// The facts about the image of a node.
@@ -236,8 +238,8 @@ pub fn image_facts(node: &Node) -> &'static Facts {
 
 /// Drops the answers that were computed from the settings of a node. Call it when they change.
 pub fn forget_answers(node: &mut Node) {
-    let Known { image, shows_all_files, has_known_patch, .. } = node.known;
-    node.known = Known { image, shows_all_files, has_known_patch, ..Known::default() };
+    let Known { image, shows_all_files, has_known_patch, has_guard, .. } = node.known;
+    node.known = Known { image, shows_all_files, has_known_patch, has_guard, ..Known::default() };
 }
 
 /// Records which image a node runs.

@@ -36,7 +36,6 @@ pub(super) fn assess(
     blame::assign(found, cx, clusters, before);
 
     weigh::parked::lower(found, cx);
-    weigh::newer_releases::lower_unknown_names(found, cx.model, clusters);
     let suspected = Faults::among(cx, found.iter());
     let unparsed = Unparsed::among(found, cx.sources);
     unparsed.silence(found, cx, clusters);

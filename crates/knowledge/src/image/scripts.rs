@@ -43,10 +43,20 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     is_only_way && before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
 }
 
+fn is_entrypoint(command: &Command) -> bool {
+    !command.delegates && command.texts().next().is_some_and(mentions_entrypoint)
+}
+
+/// Whether a test decides if a script gets to the entrypoint.
+pub fn guards_entrypoint(script: &Script) -> bool {
+    let Some(at) = script.commands.iter().position(is_entrypoint) else { return false };
+    let may_give_up = |command: &Command| command.is_conditional && command.program() == "exit";
+    script.commands.get(at).is_some_and(|entrypoint| entrypoint.is_conditional)
+        || script.commands.iter().take(at).any(may_give_up)
+}
+
 /// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
 pub fn unsets_variable(script: &Script, name: &str) -> bool {
-    let is_entrypoint =
-        |command: &Command| !command.delegates && command.texts().next().is_some_and(mentions_entrypoint);
     let mut before = script.commands.iter().take_while(|command| !is_entrypoint(command));
     let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
     before.any(|command| is_plain_unset(command) && command.has_word(name))

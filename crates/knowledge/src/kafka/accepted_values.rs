@@ -279,6 +279,16 @@ fn accepts_list(def: &Def, value: &str) -> Verdict {
     Verdict::Yes
 }
 
+/// The words that a key takes, or none if it takes any text or a number.
+pub fn allowed_words(def: &Def) -> Vec<&'static str> {
+    let validator = def.validator.get();
+    let list = validator.trim_start_matches(ANY_CASE).strip_prefix('[').and_then(|rest| rest.split_once(']'));
+    match list {
+        Some((words, _)) if !words.contains("...") => words.split(", ").collect(),
+        _ => Vec::new(),
+    }
+}
+
 /// `[a, b, c]`. An element with a colon (`by_duration:PnDTnHnMn.nS`) is a pattern.
 fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> Verdict {
     let Some(elements) = allowed.strip_prefix('[').and_then(|text| text.strip_suffix(']')) else {

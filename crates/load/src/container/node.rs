@@ -11,7 +11,7 @@ use crate::shared::toolbox::is_toolbox;
 use crate::shared::{commands, edited};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::image::scripts::uses_entrypoint;
+use knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
 use knowledge::image::{self, Environment, Family, Recognised, style, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
@@ -302,6 +302,9 @@ fn by_entrypoint(
             complete: run.assigned.is_empty() && container.unseen_variables(run).is_none(),
             pristine: vendor_scripts::are_pristine(container, run),
         }));
+        if guards_entrypoint(&run.started.script) {
+            model::container_files::mark_guard(node);
+        }
     }
     true
 }

@@ -8,6 +8,7 @@ mod caution;
 mod correction;
 mod damage;
 mod message;
+pub(crate) mod newer_release;
 pub(crate) mod refusal;
 pub(crate) mod task;
 

@@ -2,10 +2,12 @@
 //!
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
+use crate::base::finding::newer_release::lower_for_release;
 use crate::base::lookups::format_refusals::{faults, log_dirs};
 use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
+use knowledge::kafka::newer::NewerRelease;
 use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
 use knowledge::script::Format;
 use model::Meta;
@@ -17,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let is_open = has_open_choice(node);
         for format in &node.formats {
             match is_open {
-                true => of_unknown_node(node.versions, format, out),
+                true => of_unknown_node(node.versions, model::newer_series(node), format, out),
                 false => of_node(node, format, out),
             }
         }
@@ -26,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let versions = cx.versions();
     let mut of_any_node = Vec::new();
     for format in &cluster.formats {
-        of_unknown_node(versions, format, &mut of_any_node);
+        of_unknown_node(versions, newest_series(cx), format, &mut of_any_node);
     }
     if of_any_node.is_empty() {
         out.extend(formats::name_assumption(
@@ -35,6 +37,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         ));
     }
     out.extend(of_any_node);
+}
+
+/// The highest release in the cluster, if it may accept more than the catalog has.
+fn newest_series(cx: &OneCluster<'_>) -> Option<NewerRelease> {
+    cx.members().filter_map(model::newer_series).max_by_key(|release| (release.major, release.minor))
 }
 
 /// The options of an assumed command that do not fit the quorum of the node.
@@ -59,7 +66,24 @@ fn of_node(node: &Node, format: &Format, out: &mut Sink) {
             _ => on,
         };
         let finding = diagnostic(node, format, &fault, &metas);
-        out.extend(refusal(node, on, RefusedBy::Format, finding));
+        let Some(finding) = refusal(node, on, RefusedBy::Format, finding) else { continue };
+        out.push(allow_for_new_value(finding, &fault, format, model::newer_series(node)));
+    }
+}
+
+/// Makes a hint of a finding about a release version or a feature that may have come with the `newer` release.
+fn allow_for_new_value(
+    finding: Finding,
+    fault: &Fault,
+    format: &Format,
+    newer: Option<NewerRelease>,
+) -> Finding {
+    match newer {
+        // Every release brings a new version, so this is far more likely to be right than a new word in a setting.
+        Some(release) if storage_tool::may_be_new_value(fault, &format.words, release) => {
+            lower_for_release(finding, Severity::Info, release)
+        }
+        _ => finding,
     }
 }
 
@@ -93,7 +117,7 @@ fn meant(mut faults: Vec<(Fault, VersionSet)>, versions: VersionSet) -> Vec<(Fau
 }
 
 /// For a command whose node is unknown: only faults that no configuration could fix.
-fn of_unknown_node(versions: VersionSet, format: &Format, out: &mut Sink) {
+fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &Format, out: &mut Sink) {
     let server = Server {
         roles: None,
         id: None,
@@ -109,7 +133,8 @@ fn of_unknown_node(versions: VersionSet, format: &Format, out: &mut Sink) {
             fault.message = format!("{} (refused by Kafka {})", fault.message, on.describe());
         }
         let finding = place(format, &fault).effect(Effect::RefusesStart, Some(RefusedBy::Format));
-        out.push(finding.severity(if all { Severity::Error } else { Severity::Warning }));
+        let finding = finding.severity(if all { Severity::Error } else { Severity::Warning });
+        out.push(allow_for_new_value(finding, &fault, format, newer));
     }
 }
 

@@ -52,7 +52,8 @@ fn own_values(node: &Node, listener: &str) -> Vec<Finding> {
             ))
             .key(setting.key())
             .key(key);
-        out.extend(refusal(node, refusing, RefusedBy::Config, finding));
+        let Some(finding) = refusal(node, refusing, RefusedBy::Config, finding) else { continue };
+        out.push(values::new_words::allow_for_new_word(finding, node, key, &setting.value));
     }
     out
 }

@@ -137,6 +137,9 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
     let mut conditions =
         distinct(roster.nodes.iter().filter_map(|node| assumed_image(roster.cx.model, node)));
+    if roster.nodes.iter().any(|node| model::container_files::has_guard(node)) {
+        conditions.push("the test before the start script passes");
+    }
     if open(answers, FoundingCheck::ClusterId).is_some() {
         conditions.push("all nodes were formatted with one cluster id");
     }

@@ -4,7 +4,6 @@
 //! become hints if their value may be replaced, or their command may not run.
 
 pub(crate) mod catching_up;
-pub(super) mod newer_releases;
 pub(super) mod parked;
 pub(crate) mod plain_starts;
 pub(super) mod provisional;

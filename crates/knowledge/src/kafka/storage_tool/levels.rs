@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::kafka::version::Release;
+use crate::spelling;
 
 include!(concat!(env!("OUT_DIR"), "/levels.rs"));
 
@@ -73,6 +74,16 @@ pub(super) fn has(feature: &str, level: i16, release: Release, unstable: bool) -
 /// Does the release have this feature?
 pub(super) fn knows(feature: &str, release: Release) -> bool {
     of(feature, release).next().is_some()
+}
+
+/// The highest level of a feature that is not in development. `None` if the release lacks the feature.
+pub(super) fn highest_stable(feature: &str, release: Release) -> Option<i16> {
+    of(feature, release).filter(|l| l.is_stable(release)).map(|l| l.level).max()
+}
+
+/// Whether a name is nearly that of a feature.
+pub(super) fn is_misspelt(name: &str) -> bool {
+    LEVELS.iter().any(|l| l.feature != name && spelling::is_near(l.feature, name))
 }
 
 /// The default level of `metadata.version`. `None` up to 3.2.

@@ -7,6 +7,7 @@
 
 mod directory;
 mod levels;
+mod newer;
 mod scram;
 mod voters;
 
@@ -20,6 +21,7 @@ use reading::hash::HashMap;
 use reading::text::{Slice, Text};
 
 pub use directory::{Directory, Stored};
+pub use newer::may_be_new_value;
 pub use voters::{InitialController, initial_controllers};
 
 const CONFIG: Opt = Opt { long: "config", letter: 'c', takes_value: true, excludes: false };

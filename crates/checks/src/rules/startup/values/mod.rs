@@ -3,6 +3,7 @@
 //! Sources: `ConfigDef.parseType` and the validators, which `crates/knowledge/catalog` has for every release. Keys with their own rule are left
 //! to that rule.
 
+pub(super) mod new_words;
 pub(crate) mod plugins;
 pub(crate) mod tls;
 
@@ -16,6 +17,7 @@ use knowledge::kafka::catalog::Type;
 use knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
 use knowledge::kafka::version::Parts;
 use knowledge::kafka::{class, placeholder};
+use new_words::allow_for_new_word;
 
 /// Keys whose values other rules judge.
 const JUDGED_ELSEWHERE: [&str; 5] = [
@@ -54,7 +56,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 (s.refusing.without(judged), finding)
             });
             for (refusing, finding) in found.into_iter().chain(special).chain(provider) {
-                out.extend(refusal(node, refusing, RefusedBy::Config, finding));
+                let Some(finding) = refusal(node, refusing, RefusedBy::Config, finding) else { continue };
+                out.push(allow_for_new_word(finding, node, setting.key(), &setting.value));
             }
         }
     }

@@ -1,0 +1,14 @@
+//! A release that is newer than the catalog may accept values that the catalog lacks.
+
+use super::Finding;
+use crate::base::diagnostic::Severity;
+use knowledge::kafka::newer::NewerRelease;
+
+/// Lowers a finding about a value that may have come with `release`, and says why.
+pub(crate) fn lower_for_release(finding: Finding, ceiling: Severity, release: NewerRelease) -> Finding {
+    let severity = finding.severity.min(ceiling);
+    finding.severity(severity).advise(format!(
+        "If Kafka {release} accepts this value, keep it: kraftlint only knows those up to {}.",
+        release.judged_as.name()
+    ))
+}

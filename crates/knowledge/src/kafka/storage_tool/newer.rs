@@ -1,0 +1,41 @@
+//! The values of `kafka-storage format` that may have come with a release that is newer than the catalog.
+
+use super::{Command, FEATURE, Fault, Kind, RELEASE_VERSION, feature, levels, newest_grammar};
+use crate::kafka::newer::NewerRelease;
+use crate::kafka::version::Release;
+use crate::script::{Arguments, Word};
+use reading::text::Slice;
+
+/// Whether `fault` only objects to a release version or a feature that `release` may have brought.
+pub fn may_be_new_value(fault: &Fault, words: &[Word], release: NewerRelease) -> bool {
+    let Ok(Arguments::Given(given)) = newest_grammar().read(words) else { return false };
+    let Some(refused) = fault.at.as_ref().filter(|_| fault.kind == Kind::Value) else { return false };
+    let is_refused = |value: &Slice<'_>| value.as_str() == refused.as_str();
+
+    let command = Command::new(&given, release.judged_as);
+    let release_version = command.value(&RELEASE_VERSION);
+    if release_version.is_some_and(|value| is_refused(&value)) {
+        return is_new_series(refused.as_str(), release);
+    }
+
+    let Some((name, Some(level))) = command.values(&FEATURE).find(is_refused).and_then(feature) else {
+        return false;
+    };
+    let is_set_twice = name == levels::METADATA && release_version.is_some();
+    !is_set_twice && is_new_level(name, level, release.judged_as)
+}
+
+/// Whether a version such as `4.5`, `4.5.0` or `4.5-IV1` lies after the catalog, but not after `release`.
+fn is_new_series(version: &str, release: NewerRelease) -> bool {
+    let mut numbers = version.split(['.', '-']).map(str::parse::<u32>);
+    let (Some(Ok(major)), Some(Ok(minor))) = (numbers.next(), numbers.next()) else { return false };
+    let (last_major, last_minor, _) = release.judged_as.parts();
+    (last_major, last_minor) < (major, minor) && (major, minor) <= (release.major, release.minor)
+}
+
+fn is_new_level(name: &str, level: i16, last: Release) -> bool {
+    match levels::highest_stable(name, last) {
+        Some(highest) => level > highest,
+        None => !levels::is_misspelt(name),
+    }
+}
