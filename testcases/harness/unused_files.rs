@@ -182,12 +182,14 @@ fn copy_beside_hosts(c: &mut Complaints) {
         findings("services: {}\n", &files, &["."]).concat()
     };
 
-    for name in ["server.properties", "host3/server.properties"] {
+    for name in ["server.properties", "host3.properties", "host3/server.properties"] {
         c.lacks(&with_copy(name, COPY), &["KL101", "KL116"]);
         c.has(&with_copy(name, &COPY.replace("2@bus2:9093,", "")), &["warning[KL116]"]);
     }
     // It was copied for a further host, and not edited.
-    c.has(&with_copy("new-broker/server.properties", COPY), &["[KL101]"]);
+    for name in ["new-broker/server.properties", "host4.properties"] {
+        c.has(&with_copy(name, COPY), &["[KL101]"]);
+    }
 }
 
 fn broker_beside_single_container(c: &mut Complaints) {

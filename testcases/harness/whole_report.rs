@@ -32,6 +32,8 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("whole_report::the format command of a newer release", format_of_newer_release),
         trial("whole_report::a plan between newer releases", plan_for_newer_releases),
         trial("whole_report::harmless starts", harmless_starts),
+        trial("whole_report::a plan for a variable that is unset", plan_for_unset),
+        trial("whole_report::logins in the defaults of variables", logins_in_defaults),
         trial("whole_report::a task of another platform", other_platform),
         trial("whole_report::logins that Java can read", readable_logins),
         trial("whole_report::tools that do not reach the node", harmless_tools),
@@ -284,7 +286,7 @@ fn harmless_starts(c: &mut Complaints) {
     for guarded in [
         "if [ -d /opt/kafka ]; then /etc/kafka/docker/run; else echo no; exit 1; fi",
         "test -d /opt/kafka && /etc/kafka/docker/run",
-        "if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi",
+        "test -x /opt/kafka/bin/kafka-topics.sh && /etc/kafka/docker/run",
         "[ -d /opt/kafka ] || exit 1; /etc/kafka/docker/run",
     ] {
         let out = check(&[("compose.yml", &with_command(guarded))]);
@@ -295,6 +297,19 @@ fn harmless_starts(c: &mut Complaints) {
 
     let later = with_command("/etc/kafka/docker/run & unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; wait");
     c.lacks(&check(&[("compose.yml", &later)]), &["error[KL310]"]);
+
+    for elsewhere in ["(unset KAFKA_PROCESS_ROLES; env) &", "sh -c \"unset KAFKA_PROCESS_ROLES\";"] {
+        let command = with_command(&format!("{elsewhere} /etc/kafka/docker/run"));
+        c.has(&check(&[("compose.yml", &command)]), &["No problems found"]);
+    }
+
+    let needs_store =
+        with_command("if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi");
+    let mounted = with_keys(&needs_store, "volumes: [./certs:/certs]");
+    c.has(&check(&[("compose.yml", &mounted)]), &["should start if the test"]);
+    for unmounted in [needs_store, with_command("[ -d /certs ] && /etc/kafka/docker/run")] {
+        c.lacks(&check(&[("compose.yml", &unmounted)]), &["should start"]);
+    }
 
     let needs_file = with_keys(
         &with_command("[ -f /tmp/ready ] && /etc/kafka/docker/run"),
@@ -311,6 +326,31 @@ fn harmless_starts(c: &mut Complaints) {
 
     let logging = with_keys(&single(), "volumes: [./log4j2.yaml:/etc/kafka/docker/log4j2.yaml]");
     c.has(&check(&[("compose.yml", &logging), ("log4j2.yaml", "Configuration: {}\n")]), &["should start."]);
+}
+
+fn plan_for_unset(c: &mut Complaints) {
+    let before = with_settings(&single(), "KAFKA_NUM_PARTITIONS: 6");
+    let after = with_keys(&before, "command: [sh, -c, 'unset KAFKA_NUM_PARTITIONS; /etc/kafka/docker/run']");
+    let plan = run_in(
+        &[("before/compose.yml", &before), ("after/compose.yml", &after)],
+        &["changes", "--before", "before", "after"],
+    );
+    c.has(&plan, &["num.partitions: 6 -> "]);
+    c.lacks(&plan, &["not set -> 6"]);
+}
+
+fn logins_in_defaults(c: &mut Complaints) {
+    for servers in
+        ["${BUS:-ann:Wv7hushQ@elm1:9099}", "${WHO:-ann}:Wv7hushQ@elm1:9099", "ann:${PW:-Wv7hushQ}@elm1:9099"]
+    {
+        let compose = format!(
+            "{}  shop:\n    image: shop\n    environment:\n      KAFKA_BOOTSTRAP_SERVERS: '{servers}'\n",
+            single()
+        );
+        let out = check(&[("compose.yml", &compose)]);
+        c.has(&out, &["@elm1:9099"]);
+        c.lacks(&out, &["Wv7hushQ"]);
+    }
 }
 
 fn other_platform(c: &mut Complaints) {
@@ -330,10 +370,10 @@ fn other_platform(c: &mut Complaints) {
 
 fn readable_logins(c: &mut Complaints) {
     let start = "cat >jaas.conf <<END\nKafkaServer {\n org.apache.kafka.common.security.plain.PlainLoginModule required\nEND\n";
-    c.lacks(
-        &check(&[("compose.yml", &single()), ("jaas.sh", &format!("{start}echo '; }};' >>jaas.conf\n"))]),
-        &["KL860"],
-    );
+    for end in [">>jaas.conf", ">>./jaas.conf 2>/dev/null", "| tee --append jaas.conf"] {
+        let script = format!("{start}echo '; }};' {end}\n");
+        c.lacks(&check(&[("compose.yml", &single()), ("jaas.sh", &script)]), &["KL860"]);
+    }
     c.has(&check(&[("compose.yml", &single()), ("jaas.sh", start)]), &["KL860"]);
 
     c.has(

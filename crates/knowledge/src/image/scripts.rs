@@ -57,10 +57,17 @@ pub fn guards_entrypoint(script: &Script) -> bool {
 
 /// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
 pub fn unsets_variable(script: &Script, name: &str) -> bool {
-    let mut before = script.commands.iter().take_while(|command| !is_entrypoint(command));
     let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
-    before.any(|command| is_plain_unset(command) && command.has_word(name))
+    unsets_for_entrypoint(script).any(|unset| is_plain_unset(unset) && unset.has_word(name))
         && assigned.all(|(own, _)| own.as_str() != name)
+}
+
+/// The `unset` commands before the entrypoint, in its shell or in one around it.
+fn unsets_for_entrypoint(script: &Script) -> impl Iterator<Item = &Command> {
+    let entrypoint = script.commands.iter().find(|command| is_entrypoint(command));
+    let shells = entrypoint.map(script::subshells_of).unwrap_or_default();
+    let before = script.commands.iter().take_while(|command| !is_entrypoint(command));
+    before.filter(|command| command.program() == "unset" && shells.starts_with(script::subshells_of(command)))
 }
 
 fn is_plain_unset(command: &Command) -> bool {
@@ -68,6 +75,7 @@ fn is_plain_unset(command: &Command) -> bool {
     command.program() == "unset"
         && !command.is_conditional
         && !command.has_own_shell
+        && !script::is_in_background(command)
         && command.texts().skip(1).all(is_name)
 }
 

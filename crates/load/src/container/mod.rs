@@ -5,6 +5,7 @@ mod claims;
 mod client;
 mod config_folder;
 mod files;
+mod guards;
 mod invisible;
 mod neighbour;
 mod node;

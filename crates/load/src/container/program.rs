@@ -1,13 +1,13 @@
 //! What a container runs, according to its entrypoint and command, and to those of their scripts that are
 //! available.
 
+use super::guards::depends_on_unseen_file;
 use super::run::{Program, Run, is_assignment};
 use super::view::{Claim, Container};
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
-use reading::source::Kind;
 use reading::text::Holes as _;
 
 /// Reads the container's entrypoint and command.
@@ -69,31 +69,6 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         run.assigned = rest.iter().filter(|w| is_assignment(w.as_str())).cloned().collect();
     }
     Run { started, build, ..run }
-}
-
-/// Whether the entrypoint only runs after a test of a file that the container is not known to have.
-fn depends_on_unseen_file(container: &Container<'_>, script: &Script) -> bool {
-    let is_guarded = |command: &Command| command.is_conditional && command.texts().any(mentions_entrypoint);
-    let tests_file = |command: &&Command| {
-        matches!(command.program(), "[" | "[[" | "test")
-            && command.texts().any(|word| matches!(word, "-e" | "-f" | "-r" | "-s" | "-x"))
-    };
-    // Whoever stops with an error expects the file, as with certificates that a script generates.
-    let is_expected =
-        script.commands.iter().any(|command| command.program() == "exit" && !command.has_word("0"));
-    let is_there = |path: &str| match container.mount_at(path) {
-        Some(mount) if mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File) => {
-            true
-        }
-        // In place of a missing file, Docker mounts a folder.
-        _ if container.mounts().any(|mount| mount.target.as_str() == path && mount.beside().is_some()) => {
-            false
-        }
-        _ => is_expected || mentions_entrypoint(path),
-    };
-    let mut paths =
-        script.commands.iter().filter(tests_file).flat_map(Command::texts).filter(|word| word.contains('/'));
-    script.commands.iter().any(is_guarded) && !paths.all(is_there)
 }
 
 fn adds_files(command: &Command) -> bool {

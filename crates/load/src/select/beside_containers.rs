@@ -162,9 +162,17 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
     // Somebody may have copied it for a further host, and forgotten to edit it.
     let may_be_further_node = container.roles() != file.node.roles()
         || !path::is_below(&container.folder, by_name::home(file.folder()))
+        || has_number_of_other_host(file, container)
         || containers.iter().any(|other| other.id().is_none())
         || is_needed_by(&file.node, &containers);
     (!may_be_further_node).then_some(container)
+}
+
+/// Whether the file is numbered neither like the container's id nor like its folder, as `host4.properties` beside `host3/`.
+fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
+    by_name::number(&file.path).is_some_and(|number| {
+        container.id() != i32::try_from(number).ok() && by_name::number(&container.folder) != Some(number)
+    })
 }
 
 fn spare() -> Verdict {

@@ -94,11 +94,12 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
     }
     for (at, deployment) in model.deployments.entries() {
         for (index, process) in deployment.processes.iter().enumerate() {
-            let known = containers.get(&ProcessRef { deployment: at, process: index }).copied();
+            let at = ProcessRef { deployment: at, process: index };
+            let known = containers.get(&at).copied();
             let place = known.unwrap_or(all.len());
             all.extend(known.is_none().then(|| new(process.name.as_str().into(), process.file, Vec::new())));
             if let Some(program) = all.get_mut(place) {
-                add_container(program, deployment, process);
+                add_container(program, deployment, process, model.node_of(at));
             }
         }
     }
@@ -142,9 +143,15 @@ fn cluster_id(node: &Node) -> Option<Entry<'_>> {
 }
 
 /// Adds the published ports, and the variables that the program does not have as a setting or as its id.
-fn add_container<'m>(program: &mut Program<'m>, deployment: &Deployment, process: &'m Process) {
+fn add_container<'m>(
+    program: &mut Program<'m>,
+    deployment: &Deployment,
+    process: &'m Process,
+    node: Option<&'m Node>,
+) {
     program.files.extend(&deployment.files);
-    let names: HashSet<&str> = program.entries.iter().map(|entry| entry.name.0).collect();
+    let mut names: HashSet<&str> = program.entries.iter().map(|entry| entry.name.0).collect();
+    names.extend(node.into_iter().flat_map(unset_variables));
     let id = program.entries.iter().rfind(|entry| entry.key == "cluster.id").map(|entry| entry.span);
     for variable in &process.environment {
         let (name, Some(value)) = (variable.name.as_str(), &variable.value) else { continue };
@@ -162,6 +169,12 @@ fn add_container<'m>(program: &mut Program<'m>, deployment: &Deployment, process
     if !ports.is_empty() {
         program.entries.push(fact("ports", process.name.span(), Read::As(ports.join(",").into())));
     }
+}
+
+/// The variables that do not reach the start script of a node, because its command unsets them.
+fn unset_variables(node: &Node) -> impl Iterator<Item = &str> {
+    let rest = node.entry.iter().flat_map(|entry| &entry.rest);
+    rest.filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str())
 }
 
 fn published(port: &Port) -> Option<String> {

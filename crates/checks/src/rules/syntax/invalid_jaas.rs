@@ -52,17 +52,21 @@ fn ends_piece(script: &str, at: &Range<usize>) -> bool {
     let command = if line.starts_with(['"', '\'']) { Some(line) } else { before.lines().rfind(opens_it) };
 
     let Some(file) = command.and_then(written_file) else { return false };
-    later
-        .lines()
-        .any(|line| (line.contains(">>") || line.contains("tee -a")) && written_file(line) == Some(file))
+    later.lines().any(|line| {
+        [">>", "tee -a", "tee --append"].iter().any(|sign| line.contains(sign))
+            && line.split(is_between_names).any(|word| word == file)
+    })
 }
 
-/// The word after the last `>` or `tee` in a line of a script.
+/// The name of the file or variable after the last `>` or `tee` in a line of a script.
 fn written_file(line: &str) -> Option<&str> {
     let (_, rest) = line.rsplit_once("tee ").or_else(|| line.rsplit_once('>'))?;
-    rest.split_whitespace()
-        .find(|word| !word.starts_with('-'))
-        .map(|word| word.trim_matches(['"', '\'', ';']))
+    let path = rest.split_whitespace().find(|word| !word.starts_with('-'))?;
+    path.rsplit(is_between_names).find(|name| !name.is_empty())
+}
+
+fn is_between_names(sign: char) -> bool {
+    !sign.is_alphanumeric() && !matches!(sign, '_' | '-' | '.')
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {

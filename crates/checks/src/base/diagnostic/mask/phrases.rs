@@ -206,14 +206,37 @@ fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
         .rsplit(is_end)
         .next()
         .filter(|login| before.strip_suffix(*login).is_some_and(|rest| !rest.ends_with('@')))?;
-    let (user, password) = login.split_once(':')?;
     let (host, port) = after.get(1..)?.split(is_end).next()?.rsplit_once(':')?;
-    // `${VOTERS:-1@bus:9093}`
-    let is_default_voter =
-        user.starts_with("${") && password.strip_prefix('-').is_some_and(|id| id.parse::<u16>().is_ok());
-    let is_login =
-        !user.is_empty() && !is_reference(password) && !password.contains('}') && !is_default_voter;
-    (is_login && !host.starts_with("sha") && port.parse::<u16>().is_ok()).then(|| sign - password.len()..sign)
+    if host.starts_with("sha") || port.trim_end_matches('}').parse::<u16>().is_err() {
+        return None;
+    }
+
+    let password = behind_user(login).filter(|password| !is_reference(password))?;
+    // `ann:${PASSWORD:-hush}@host:9092`
+    if let Some(variable) = password.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) {
+        let default = behind_name(variable).trim_start_matches('-');
+        return (!default.is_empty()).then(|| sign - 1 - default.len()..sign - 1);
+    }
+    (!password.contains('}')).then(|| sign - password.len()..sign)
+}
+
+/// What follows the colon in `ann:password`. The one in `${VOTERS:-1@bus:9093}` only begins a default.
+fn behind_user(login: &str) -> Option<&str> {
+    let mut rest = login;
+    loop {
+        let (_, from_sign) = rest.split_at(rest.find([':', '$'])?);
+        rest = match (from_sign.strip_prefix(':'), from_sign.strip_prefix("${")) {
+            (Some(password), _) => return (from_sign.len() < login.len()).then_some(password),
+            (None, Some(variable)) => behind_name(variable),
+            (None, None) => from_sign.get(1..)?,
+        };
+    }
+}
+
+/// What follows the name of a variable, and the colon after it.
+fn behind_name(variable: &str) -> &str {
+    let rest = variable.trim_start_matches(|c: char| c.is_alphanumeric() || matches!(c, '_' | '.'));
+    rest.strip_prefix(':').unwrap_or(rest)
 }
 
 fn blanks(text: &str, from: usize) -> usize {
