@@ -182,7 +182,13 @@ fn copy_beside_hosts(c: &mut Complaints) {
         findings("services: {}\n", &files, &["."]).concat()
     };
 
-    for name in ["server.properties", "host3.properties", "host3/server.properties"] {
+    for name in [
+        "server.properties",
+        "host3.properties",
+        "server-9092.properties",
+        "dc1-bus3.properties",
+        "host3/server.properties",
+    ] {
         c.lacks(&with_copy(name, COPY), &["KL101", "KL116"]);
         c.has(&with_copy(name, &COPY.replace("2@bus2:9093,", "")), &["warning[KL116]"]);
     }

@@ -30,6 +30,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("whole_report::a newer release", newer_release),
         trial("whole_report::the values of a newer release", values_of_newer_release),
         trial("whole_report::the format command of a newer release", format_of_newer_release),
+        trial("whole_report::the format command of mixed releases", format_of_mixed_releases),
         trial("whole_report::a plan between newer releases", plan_for_newer_releases),
         trial("whole_report::harmless starts", harmless_starts),
         trial("whole_report::a plan for a variable that is unset", plan_for_unset),
@@ -69,6 +70,8 @@ fn rows(c: &mut Complaints) {
     let in_default =
         three().replacen("1@elm1:9093,2@elm2:9093,3@elm3:9093", "${VOTERS:-1@elm1:9093,2@elm2:9093}", 1);
     c.has(&check(&[("compose.yml", &in_default)]), &["elm1 does not list voter 3"]);
+    let in_spring = in_default.replace("${VOTERS:-", "$${elm-voters:");
+    c.lacks(&check(&[("compose.yml", &in_spring)]), &["*@elm1"]);
 
     let extra_voter = three().replacen("3@elm3:9093", "3@elm3:9093,4@elm4:9093", 1);
     let out = check(&[("compose.yml", &extra_voter)]);
@@ -225,10 +228,10 @@ fn format_of_newer_release(c: &mut Complaints) {
         controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
         log.dirs=/srv/kafka\noffsets.topic.replication.factor=1\n";
     let (major, minor) = future(1);
-    let formatted_with = |options: &str| {
-        let folder = format!("kafka_2.13-{major}.{minor}.0");
+    let formatted_in = |series: &str, options: &str| {
+        let folder = format!("kafka_2.13-{series}.0");
         let script = format!(
-            "SERIES={major}.{minor}\nLEVEL=1\n\
+            "SERIES={series}\nLEVEL=1\n\
              bin/kafka-storage.sh format -t q1Sh-9_ISia_zwGINzRvyQ -c config/server.properties {options}\n"
         );
         check(&[
@@ -236,10 +239,14 @@ fn format_of_newer_release(c: &mut Complaints) {
             (&format!("{folder}/format.sh"), &script),
         ])
     };
+    let next_major = format!("{}.0", major + 1);
+    c.has(&formatted_in(&next_major, "--release-version $SERIES"), &["No problems found", "is newer than"]);
+
+    let formatted_with = |options: &str| formatted_in(&format!("{major}.{minor}"), options);
     for may_be_new in [
         &format!("--release-version {major}.{minor}"),
         "--release-version \"${SERIES}-IV0\"",
-        "--feature \"relay.version=$LEVEL\"",
+        "--feature \"state.version=$LEVEL\"",
         "--feature metadata.version=99",
     ] {
         c.has(&formatted_with(may_be_new), &["No problems found"]);
@@ -248,6 +255,7 @@ fn format_of_newer_release(c: &mut Complaints) {
         &format!("--release-version {major}.{}", minor + 1),
         "--release-version 2.8",
         "--release-version latest",
+        "--release-version $SERIES-iv0",
         "--release-version $SERIES --feature metadata.version=99",
         "--feature relay.version",
         "--feature kraft.verison=0",
@@ -256,6 +264,19 @@ fn format_of_newer_release(c: &mut Complaints) {
     ] {
         c.has(&formatted_with(wrong), &["error[KL505]"]);
     }
+}
+
+fn format_of_mixed_releases(c: &mut Complaints) {
+    let (major, minor) = future(1);
+    let release = format!("{major}.{minor}");
+    let script =
+        format!("kafka-storage.sh format -t Mx4tG0nVQ7e2rWb9ZyHcuA -c \"$1\" --release-version {release}\n");
+    let upgraded = |count: usize| {
+        let compose = three().replacen("4.1.0", &format!("{release}.0"), count);
+        check(&[("compose.yml", &compose), ("format.sh", &script)])
+    };
+    c.has(&upgraded(1), &["error[KL505]"]);
+    c.has(&upgraded(3), &["No problems found"]);
 }
 
 fn plan_for_newer_releases(c: &mut Complaints) {
@@ -280,6 +301,7 @@ fn harmless_starts(c: &mut Complaints) {
     for command in [
         "unset JMX_PORT; exec /etc/kafka/docker/run",
         "/etc/kafka/docker/run & sleep 9; unset KAFKA_OPTS; wait",
+        "(cd /tmp || exit 1; ls); exec /etc/kafka/docker/run",
     ] {
         c.has(&check(&[("compose.yml", &with_command(command))]), &["should start."]);
     }
@@ -288,6 +310,8 @@ fn harmless_starts(c: &mut Complaints) {
         "test -d /opt/kafka && /etc/kafka/docker/run",
         "test -x /opt/kafka/bin/kafka-topics.sh && /etc/kafka/docker/run",
         "[ -d /opt/kafka ] || exit 1; /etc/kafka/docker/run",
+        "set -e; [ -d /opt/kafka ]; /etc/kafka/docker/run",
+        "[ -f /etc/hosts ] && /etc/kafka/docker/run",
     ] {
         let out = check(&[("compose.yml", &with_command(guarded))]);
         c.has(&out, &["should start if the test before the start script passes."]);
@@ -298,7 +322,11 @@ fn harmless_starts(c: &mut Complaints) {
     let later = with_command("/etc/kafka/docker/run & unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; wait");
     c.lacks(&check(&[("compose.yml", &later)]), &["error[KL310]"]);
 
-    for elsewhere in ["(unset KAFKA_PROCESS_ROLES; env) &", "sh -c \"unset KAFKA_PROCESS_ROLES\";"] {
+    for elsewhere in [
+        "(unset KAFKA_PROCESS_ROLES; env) &",
+        "{ unset KAFKA_PROCESS_ROLES; sleep 9; } &",
+        "sh -c \"unset KAFKA_PROCESS_ROLES\";",
+    ] {
         let command = with_command(&format!("{elsewhere} /etc/kafka/docker/run"));
         c.has(&check(&[("compose.yml", &command)]), &["No problems found"]);
     }
@@ -376,10 +404,9 @@ fn readable_logins(c: &mut Complaints) {
     }
     c.has(&check(&[("compose.yml", &single()), ("jaas.sh", start)]), &["KL860"]);
 
-    c.has(
-        &check(&[("compose.yml", &single()), ("jaas.sh", &format!("{start}echo done >>setup.log\n"))]),
-        &["KL860"],
-    );
+    for other in ["echo done >>setup.log", "echo jaas.conf >>.gitignore", "echo '};' >>client/jaas.conf"] {
+        c.has(&check(&[("compose.yml", &single()), ("jaas.sh", &format!("{start}{other}\n"))]), &["KL860"]);
+    }
 
     let login = |module: &str| {
         with_settings(

@@ -49,25 +49,32 @@ fn is_entrypoint(command: &Command) -> bool {
 
 /// Whether a test decides if a script gets to the entrypoint.
 pub fn guards_entrypoint(script: &Script) -> bool {
-    let Some(at) = script.commands.iter().position(is_entrypoint) else { return false };
-    let may_give_up = |command: &Command| command.is_conditional && command.program() == "exit";
-    script.commands.get(at).is_some_and(|entrypoint| entrypoint.is_conditional)
-        || script.commands.iter().take(at).any(may_give_up)
+    let may_end_script = |command: &Command| {
+        command.is_conditional && command.program() == "exit" || command.is_needed && is_test(command)
+    };
+    let entrypoint = script.commands.iter().find(|command| is_entrypoint(command));
+    entrypoint
+        .is_some_and(|entrypoint| entrypoint.is_conditional || before_entrypoint(script).any(may_end_script))
+}
+
+/// Whether a command is `test`, in one of its spellings.
+pub fn is_test(command: &Command) -> bool {
+    matches!(command.program(), "[" | "[[" | "test")
 }
 
 /// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
 pub fn unsets_variable(script: &Script, name: &str) -> bool {
     let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
-    unsets_for_entrypoint(script).any(|unset| is_plain_unset(unset) && unset.has_word(name))
+    before_entrypoint(script).any(|command| is_plain_unset(command) && command.has_word(name))
         && assigned.all(|(own, _)| own.as_str() != name)
 }
 
-/// The `unset` commands before the entrypoint, in its shell or in one around it.
-fn unsets_for_entrypoint(script: &Script) -> impl Iterator<Item = &Command> {
+/// The commands before the entrypoint that run in its shell, or in one around it.
+fn before_entrypoint(script: &Script) -> impl Iterator<Item = &Command> {
     let entrypoint = script.commands.iter().find(|command| is_entrypoint(command));
     let shells = entrypoint.map(script::subshells_of).unwrap_or_default();
     let before = script.commands.iter().take_while(|command| !is_entrypoint(command));
-    before.filter(|command| command.program() == "unset" && shells.starts_with(script::subshells_of(command)))
+    before.filter(|command| shells.starts_with(script::subshells_of(command)))
 }
 
 fn is_plain_unset(command: &Command) -> bool {
@@ -75,7 +82,6 @@ fn is_plain_unset(command: &Command) -> bool {
     command.program() == "unset"
         && !command.is_conditional
         && !command.has_own_shell
-        && !script::is_in_background(command)
         && command.texts().skip(1).all(is_name)
 }
 

@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use super::newer::NewerRelease;
 use super::version::Named;
 use reading::sort::Order as _;
 
@@ -44,11 +45,21 @@ pub fn releases(text: &str) -> Vec<Mention> {
             let Some(number) = found else { continue };
             let words = lower.get(number.clone()).unwrap_or("");
             let named = if product == "kafka" { Named::guess(words) } else { Named::parse_confluent(words) };
+            let named = named.or_else(|| next_major(&lower, &number));
             out.extend(named.map(|named| Mention { range: at..number.end, named }));
         }
     }
     out.order_by_key(|m| m.range.start);
     out
+}
+
+/// The stand-in for `kafka_2.13-5.0.0`. Confluent's 5.x had such numbers, too, but its jars end in `-ccs` or `-ce`.
+fn next_major(text: &str, number: &Range<usize>) -> Option<Named> {
+    let (before, after) = (text.get(..number.start)?, text.get(number.end..)?);
+    if !before.ends_with("kafka_2.13-") || after.starts_with("-c") {
+        return None;
+    }
+    Some(Named::of(NewerRelease::parse(text.get(number.clone())?)?.judged_as.into()))
 }
 
 /// Is the name at `at` a complete folder or file name, and not the end of another (`spring-kafka-2.8.0.jar`)?
@@ -119,6 +130,7 @@ mod tests {
             ("/opt/confluent-7.6.1/bin", "3.6"),
             ("kafka_2.11-2.4.0.tgz", "before 3.0"),
             ("spring-kafka-2.8.0.jar", ""),
+            ("libs/kafka_2.13-5.5.0-ccs.jar", ""),
             ("kafka-1.example.com kafka-2 kafka-10.0.0.1", ""),
             ("kafka-clients-3.7.0.jar", ""),
             ("KAFKA_VERSION=$1", ""),

@@ -2,32 +2,33 @@
 
 use super::view::Container;
 use crate::shared::prelude::*;
-use knowledge::image::scripts::mentions_entrypoint;
+use knowledge::image::scripts::{is_test, mentions_entrypoint};
 use reading::source::Kind;
 use reading::text::Holes as _;
 
 /// An image brings its own folders below these.
-const SYSTEM_FOLDERS: [&str; 6] = ["/bitnami", "/etc", "/opt", "/tmp", "/usr", "/var"];
+const SYSTEM_FOLDERS: [&str; 8] = ["/bitnami", "/etc", "/home", "/opt", "/run", "/tmp", "/usr", "/var"];
 
-/// Whether the entrypoint only runs after a test of a file or folder that the container is not known to have.
+/// Docker and the image put files right into these.
+const FILLED_FOLDERS: [&str; 2] = ["/etc", "/run/secrets"];
+
+/// Whether the entrypoint only runs after a test of a file or folder that nothing seems to provide.
 pub(super) fn depends_on_unseen_file(container: &Container<'_>, script: &Script) -> bool {
     let is_guarded = |command: &Command| command.is_conditional && command.texts().any(mentions_entrypoint);
     if !script.commands.iter().any(is_guarded) {
         return false;
     }
 
-    // Whoever stops with an error expects the file, as with certificates that a script generates.
-    let is_expected =
+    let may_fail =
         script.commands.iter().any(|command| command.program() == "exit" && !command.has_word("0"));
-    let tests = script.commands.iter().filter(|command| matches!(command.program(), "[" | "[[" | "test"));
-    for test in tests {
+    for test in script.commands.iter().filter(|command| is_test(command)) {
         for (option, path) in test.texts().zip(test.texts().skip(1)) {
-            let is_there = match option {
-                "-d" => may_have_folder(container, path),
-                "-e" | "-f" | "-r" | "-s" | "-x" => may_have_file(container, path, is_expected),
-                _ => true,
+            let is_unseen = match option {
+                "-d" => !may_have_folder(container, path),
+                "-e" | "-f" | "-r" | "-s" | "-x" => !may_have_file(container, path, may_fail),
+                _ => false,
             };
-            if !is_there {
+            if is_unseen && !path.has_hole() {
                 return true;
             }
         }
@@ -36,14 +37,17 @@ pub(super) fn depends_on_unseen_file(container: &Container<'_>, script: &Script)
 }
 
 fn may_have_folder(container: &Container<'_>, folder: &str) -> bool {
-    folder.has_hole()
-        || SYSTEM_FOLDERS.iter().any(|system| path::is_below(folder, system))
+    SYSTEM_FOLDERS.iter().any(|system| path::is_below(folder, system))
         || container.mount_at(folder).is_some()
+        || container.mounts().any(|mount| path::is_below(mount.target.as_str(), folder))
 }
 
-fn may_have_file(container: &Container<'_>, file: &str, is_expected: bool) -> bool {
+/// `may_fail`: the script has an `exit` with an error.
+fn may_have_file(container: &Container<'_>, file: &str, may_fail: bool) -> bool {
     let Some(mount) = container.mount_at(file) else {
-        return file.has_hole() || file.contains("/bin/") || mentions_entrypoint(file);
+        return FILLED_FOLDERS.contains(&path::parent(file))
+            || file.contains("/bin/")
+            || mentions_entrypoint(file);
     };
     if mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File) {
         return true;
@@ -51,5 +55,6 @@ fn may_have_file(container: &Container<'_>, file: &str, is_expected: bool) -> bo
 
     // In place of a missing file, Docker mounts a folder.
     let is_folder = container.mounts().any(|mount| mount.target.as_str() == file && mount.beside().is_some());
-    is_expected && !is_folder
+    // Whoever stops with an error expects the file, as with certificates that a script generates.
+    may_fail && !is_folder
 }

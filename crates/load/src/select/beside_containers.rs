@@ -168,11 +168,16 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
     (!may_be_further_node).then_some(container)
 }
 
-/// Whether the file is numbered neither like the container's id nor like its folder, as `host4.properties` beside `host3/`.
+/// Whether the file is numbered for another host than that of the container, as `host4.properties` beside `host3/`.
 fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
-    by_name::number(&file.path).is_some_and(|number| {
-        container.id() != i32::try_from(number).ok() && by_name::number(&container.folder) != Some(number)
-    })
+    // A number further away is a port, a year or a part of an address.
+    const MOST_HOSTS: u32 = 9;
+    let name = path::file_name(&file.path).trim_end_matches(".properties");
+    let digits = name.trim_start_matches(|sign: char| !sign.is_ascii_digit());
+    let Ok(number) = digits.parse::<u32>() else { return false };
+
+    let own = [container.id().and_then(|id| u32::try_from(id).ok()), by_name::number(&container.folder)];
+    !own.contains(&Some(number)) && own.into_iter().flatten().any(|own| own.abs_diff(number) <= MOST_HOSTS)
 }
 
 fn spare() -> Verdict {

@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let versions = cx.versions();
     let mut of_any_node = Vec::new();
     for format in &cluster.formats {
-        of_unknown_node(versions, newest_series(cx), format, &mut of_any_node);
+        of_unknown_node(versions, common_newer_series(cx), format, &mut of_any_node);
     }
     if of_any_node.is_empty() {
         out.extend(formats::name_assumption(
@@ -39,9 +39,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(of_any_node);
 }
 
-/// The highest release in the cluster, if it may accept more than the catalog has.
-fn newest_series(cx: &OneCluster<'_>) -> Option<NewerRelease> {
-    cx.members().filter_map(model::newer_series).max_by_key(|release| (release.major, release.minor))
+/// The lowest release in the cluster, if all of them may accept more than the catalog has.
+fn common_newer_series(cx: &OneCluster<'_>) -> Option<NewerRelease> {
+    let releases: Option<Vec<NewerRelease>> = cx.members().map(model::newer_series).collect();
+    releases?.into_iter().min_by_key(|release| (release.major, release.minor))
 }
 
 /// The options of an assumed command that do not fit the quorum of the node.

@@ -52,21 +52,25 @@ fn ends_piece(script: &str, at: &Range<usize>) -> bool {
     let command = if line.starts_with(['"', '\'']) { Some(line) } else { before.lines().rfind(opens_it) };
 
     let Some(file) = command.and_then(written_file) else { return false };
-    later.lines().any(|line| {
-        [">>", "tee -a", "tee --append"].iter().any(|sign| line.contains(sign))
-            && line.split(is_between_names).any(|word| word == file)
-    })
+    later.lines().filter_map(appended_file).any(|appended| appended == file)
 }
 
-/// The name of the file or variable after the last `>` or `tee` in a line of a script.
+/// The file after the last `>` or `tee` in a line of a script.
 fn written_file(line: &str) -> Option<&str> {
     let (_, rest) = line.rsplit_once("tee ").or_else(|| line.rsplit_once('>'))?;
-    let path = rest.split_whitespace().find(|word| !word.starts_with('-'))?;
-    path.rsplit(is_between_names).find(|name| !name.is_empty())
+    first_file(rest)
 }
 
-fn is_between_names(sign: char) -> bool {
-    !sign.is_alphanumeric() && !matches!(sign, '_' | '-' | '.')
+/// The file to which a line of a script adds.
+fn appended_file(line: &str) -> Option<&str> {
+    let (_, rest) = ["tee -a", "tee --append", ">>"].into_iter().find_map(|sign| line.rsplit_once(sign))?;
+    first_file(rest)
+}
+
+/// The first word that is no option, without the quotes, braces and `./` that do not change which file it is.
+fn first_file(words: &str) -> Option<&str> {
+    let word = words.split_whitespace().find(|word| !word.starts_with('-'))?;
+    Some(word.trim_matches(['"', '\'', ';', '$', '{', '}']).trim_start_matches("./"))
 }
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {

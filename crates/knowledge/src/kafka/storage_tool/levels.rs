@@ -81,9 +81,9 @@ pub(super) fn highest_stable(feature: &str, release: Release) -> Option<i16> {
     of(feature, release).filter(|l| l.is_stable(release)).map(|l| l.level).max()
 }
 
-/// Whether a name is nearly that of a feature.
+/// Whether a name is one letter away from that of a feature. Two may make a new one, such as `state.version` of `share.version`.
 pub(super) fn is_misspelt(name: &str) -> bool {
-    LEVELS.iter().any(|l| l.feature != name && spelling::is_near(l.feature, name))
+    LEVELS.iter().any(|l| spelling::distance(l.feature, name) == 1)
 }
 
 /// The default level of `metadata.version`. `None` up to 3.2.

@@ -25,12 +25,18 @@ pub fn may_be_new_value(fault: &Fault, words: &[Word], release: NewerRelease) ->
     !is_set_twice && is_new_level(name, level, release.judged_as)
 }
 
-/// Whether a version such as `4.5`, `4.5.0` or `4.5-IV1` lies after the catalog, but not after `release`.
+/// Whether a version lies after the catalog, but not after `release`.
 fn is_new_series(version: &str, release: NewerRelease) -> bool {
-    let mut numbers = version.split(['.', '-']).map(str::parse::<u32>);
-    let (Some(Ok(major)), Some(Ok(minor))) = (numbers.next(), numbers.next()) else { return false };
-    let (last_major, last_minor, _) = release.judged_as.parts();
-    (last_major, last_minor) < (major, minor) && (major, minor) <= (release.major, release.minor)
+    let (major, minor, _) = release.judged_as.parts();
+    series(version).is_some_and(|series| (major, minor) < series && series <= (release.major, release.minor))
+}
+
+/// The first two numbers of `4.5`, `4.5.0` or `4.5-IV1`. `None` for any other form.
+fn series(version: &str) -> Option<(u32, u32)> {
+    let (number, level) = version.split_once("-IV").unwrap_or((version, "0"));
+    level.parse::<u32>().ok()?;
+    let mut numbers = number.split('.');
+    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
 }
 
 fn is_new_level(name: &str, level: i16, last: Release) -> bool {

@@ -594,7 +594,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 "}" if self.state.top() == Some(Kind::Function) => self.ends_function(),
                 "}" if self.state.top() == Some(Kind::Group) => {
                     if self.is_apart() {
-                        self.state.doubt();
+                        self.state.doubt_group();
                     }
                     self.state.close();
                 }

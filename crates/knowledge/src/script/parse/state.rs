@@ -332,6 +332,15 @@ impl State<'_> {
         }
     }
 
+    /// The same for a `{ … }` with a shell of its own. What it unsets is still set afterwards.
+    pub(super) fn doubt_group(&mut self) {
+        self.doubt();
+        let first = self.scopes.last().map_or(usize::MAX, |scope| scope.first_command);
+        for command in self.script.commands.iter_mut().skip(first) {
+            command.is_conditional |= command.program() == "unset";
+        }
+    }
+
     pub(super) fn is_repeated(&self) -> bool {
         self.scopes.last().is_some_and(|scope| scope.is_repeated)
     }

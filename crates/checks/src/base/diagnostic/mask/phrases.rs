@@ -206,8 +206,10 @@ fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
         .rsplit(is_end)
         .next()
         .filter(|login| before.strip_suffix(*login).is_some_and(|rest| !rest.ends_with('@')))?;
-    let (host, port) = after.get(1..)?.split(is_end).next()?.rsplit_once(':')?;
-    if host.starts_with("sha") || port.trim_end_matches('}').parse::<u16>().is_err() {
+    let address = after.get(1..)?.split(is_end).next()?;
+    let (host, port) = address.rsplit_once(':')?;
+    let has_port = port.trim_end_matches('}').parse::<u16>().is_ok() || address.contains(":${");
+    if host.starts_with("sha") || !has_port || is_default_voter(login) {
         return None;
     }
 
@@ -220,7 +222,14 @@ fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
     (!password.contains('}')).then(|| sign - password.len()..sign)
 }
 
-/// What follows the colon in `ann:password`. The one in `${VOTERS:-1@bus:9093}` only begins a default.
+/// Whether the text before an `@` is like that in `${VOTERS:-1@bus:9093}` or `${kafka-voters:1@bus:9093}`.
+fn is_default_voter(login: &str) -> bool {
+    login.split_once(':').is_some_and(|(name, default)| {
+        name.contains("${") && !name.contains('}') && default.trim_start_matches('-').parse::<u16>().is_ok()
+    })
+}
+
+/// What follows the colon in `ann:password`. The one in `${USER:-ann}` only begins a default.
 fn behind_user(login: &str) -> Option<&str> {
     let mut rest = login;
     loop {
