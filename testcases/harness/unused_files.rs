@@ -193,7 +193,7 @@ fn copy_beside_hosts(c: &mut Complaints) {
         c.has(&with_copy(name, &COPY.replace("2@bus2:9093,", "")), &["warning[KL116]"]);
     }
     // It was copied for a further host, and not edited.
-    for name in ["new-broker/server.properties", "host4.properties"] {
+    for name in ["new-broker/server.properties", "host4.properties", "dc1-bus4-server.properties"] {
         c.has(&with_copy(name, COPY), &["[KL101]"]);
     }
 }

@@ -301,6 +301,7 @@ fn harmless_starts(c: &mut Complaints) {
     for command in [
         "unset JMX_PORT; exec /etc/kafka/docker/run",
         "/etc/kafka/docker/run & sleep 9; unset KAFKA_OPTS; wait",
+        "set -e; if [ -f /tmp/note ]; then cat /tmp/note; fi; exec /etc/kafka/docker/run",
         "(cd /tmp || exit 1; ls); exec /etc/kafka/docker/run",
     ] {
         c.has(&check(&[("compose.yml", &with_command(command))]), &["should start."]);
@@ -324,7 +325,9 @@ fn harmless_starts(c: &mut Complaints) {
 
     for elsewhere in [
         "(unset KAFKA_PROCESS_ROLES; env) &",
-        "{ unset KAFKA_PROCESS_ROLES; sleep 9; } &",
+        "{ unset KAFKA_PROCESS_ROLES; sleep 9; } >/tmp/log 2>&1 &",
+        "unset KAFKA_PROCESS_ROLES && sleep 9 &",
+        "{ unset KAFKA_PROCESS_ROLES; env; } | sort;",
         "sh -c \"unset KAFKA_PROCESS_ROLES\";",
     ] {
         let command = with_command(&format!("{elsewhere} /etc/kafka/docker/run"));

@@ -49,30 +49,36 @@ fn is_entrypoint(command: &Command) -> bool {
 
 /// Whether a test decides if a script gets to the entrypoint.
 pub fn guards_entrypoint(script: &Script) -> bool {
-    let may_end_script = |command: &Command| {
-        command.is_conditional && command.program() == "exit" || command.is_needed && is_test(command)
-    };
-    let entrypoint = script.commands.iter().find(|command| is_entrypoint(command));
-    entrypoint
-        .is_some_and(|entrypoint| entrypoint.is_conditional || before_entrypoint(script).any(may_end_script))
+    let Some(entrypoint) = find_entrypoint(script) else { return false };
+    let next = before_entrypoint(script).skip(1).chain([entrypoint]);
+    entrypoint.is_conditional
+        || before_entrypoint(script).zip(next).any(|(one, next)| may_end_script(one, next))
 }
 
-/// Whether a command is `test`, in one of its spellings.
-pub fn is_test(command: &Command) -> bool {
-    matches!(command.program(), "[" | "[[" | "test")
+fn may_end_script(command: &Command, next: &Command) -> bool {
+    // With `set -e`, a failed test ends the script, unless it only chooses a branch.
+    let is_bare_test = script::is_test_command(command) && command.is_needed && !next.is_conditional;
+    is_bare_test || command.is_conditional && command.program() == "exit"
 }
 
 /// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
 pub fn unsets_variable(script: &Script, name: &str) -> bool {
+    let Some(entrypoint) = find_entrypoint(script) else { return false };
+    // A later `&` or `|` may belong to a list or a group that has the `unset` in it.
+    let is_it = |command: &Command| {
+        is_plain_unset(command) && command.has_word(name) && command.forks == entrypoint.forks
+    };
     let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
-    before_entrypoint(script).any(|command| is_plain_unset(command) && command.has_word(name))
-        && assigned.all(|(own, _)| own.as_str() != name)
+    before_entrypoint(script).any(is_it) && assigned.all(|(own, _)| own.as_str() != name)
+}
+
+fn find_entrypoint(script: &Script) -> Option<&Command> {
+    script.commands.iter().find(|command| is_entrypoint(command))
 }
 
 /// The commands before the entrypoint that run in its shell, or in one around it.
 fn before_entrypoint(script: &Script) -> impl Iterator<Item = &Command> {
-    let entrypoint = script.commands.iter().find(|command| is_entrypoint(command));
-    let shells = entrypoint.map(script::subshells_of).unwrap_or_default();
+    let shells = find_entrypoint(script).map(script::subshells_of).unwrap_or_default();
     let before = script.commands.iter().take_while(|command| !is_entrypoint(command));
     before.filter(|command| shells.starts_with(script::subshells_of(command)))
 }

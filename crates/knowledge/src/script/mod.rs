@@ -145,6 +145,8 @@ pub struct Command {
     unread: Option<Unread>,
     /// `&` follows it.
     is_in_background: bool,
+    /// How many `&` and `|` come before it in its script. Each runs what it follows in a shell of its own.
+    pub(crate) forks: u32,
     /// In a systemd unit: the first sign in it that only a shell would understand.
     pub shell_sign: Option<Text>,
 }
@@ -502,6 +504,11 @@ pub fn function_of(command: &Command) -> Option<&str> {
 /// `( … )`, `$( … )`, `sh -c` and `ssh` start one. Its folder and its variables end with it.
 pub fn subshells_of(command: &Command) -> &[u32] {
     &command.subshells
+}
+
+/// Whether a command is `test`, in one of its spellings.
+pub fn is_test_command(command: &Command) -> bool {
+    matches!(command.program(), "[" | "[[" | "test")
 }
 
 /// Does the shell go on without waiting for this command?

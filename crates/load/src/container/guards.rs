@@ -2,7 +2,7 @@
 
 use super::view::Container;
 use crate::shared::prelude::*;
-use knowledge::image::scripts::{is_test, mentions_entrypoint};
+use knowledge::image::scripts::mentions_entrypoint;
 use reading::source::Kind;
 use reading::text::Holes as _;
 
@@ -21,7 +21,7 @@ pub(super) fn depends_on_unseen_file(container: &Container<'_>, script: &Script)
 
     let may_fail =
         script.commands.iter().any(|command| command.program() == "exit" && !command.has_word("0"));
-    for test in script.commands.iter().filter(|command| is_test(command)) {
+    for test in script.commands.iter().filter(|command| script::is_test_command(command)) {
         for (option, path) in test.texts().zip(test.texts().skip(1)) {
             let is_unseen = match option {
                 "-d" => !may_have_folder(container, path),

@@ -172,9 +172,8 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
 fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
     // A number further away is a port, a year or a part of an address.
     const MOST_HOSTS: u32 = 9;
-    let name = path::file_name(&file.path).trim_end_matches(".properties");
-    let digits = name.trim_start_matches(|sign: char| !sign.is_ascii_digit());
-    let Ok(number) = digits.parse::<u32>() else { return false };
+    let mut from_end = path::file_name(&file.path).rsplit(|sign: char| !sign.is_ascii_digit());
+    let Some(number) = from_end.find_map(|digits| digits.parse::<u32>().ok()) else { return false };
 
     let own = [container.id().and_then(|id| u32::try_from(id).ok()), by_name::number(&container.folder)];
     !own.contains(&Some(number)) && own.into_iter().flatten().any(|own| own.abs_diff(number) <= MOST_HOSTS)

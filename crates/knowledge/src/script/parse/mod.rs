@@ -225,7 +225,10 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                     self.redirections.hides_errors = true;
                     self.redirection(None);
                 }
-                '|' if self.is_piped() => self.pipe(),
+                '|' if self.is_piped() => {
+                    self.state.forks += 1;
+                    self.pipe();
+                }
                 // The sign stays for later, because the command may call a function.
                 '\n' | ';' | '&' | '|' | ')'
                     if !self.at_command() || !self.redirections.writes.is_empty() =>
@@ -262,6 +265,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 '|' if self.eat("||") => self.joins(false),
                 '&' => {
                     self.at += 1;
+                    self.state.forks += 1;
                     let first = self.last.map_or(usize::MAX, |(first, _)| first);
                     for command in self.state.script.commands.iter_mut().skip(first) {
                         command.is_in_background = true;
@@ -594,7 +598,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 "}" if self.state.top() == Some(Kind::Function) => self.ends_function(),
                 "}" if self.state.top() == Some(Kind::Group) => {
                     if self.is_apart() {
-                        self.state.doubt_group();
+                        self.state.doubt();
                     }
                     self.state.close();
                 }

@@ -176,6 +176,8 @@ pub(super) struct State<'f> {
     /// The text is inside `$((…))`.
     pub(super) is_computing: bool,
     pub(super) calls: Calls,
+    /// How many `&` and `|` there were so far.
+    pub(super) forks: u32,
     /// Variables that do not keep what they are given: `declare -i`.
     opaque: HashSet<String>,
     /// Once `IFS` is set: the characters that may or may not end a word.
@@ -329,15 +331,6 @@ impl State<'_> {
     pub(super) fn doubt(&mut self) {
         if let Some(scope) = self.scopes.last_mut() {
             scope.may_be_left = true;
-        }
-    }
-
-    /// The same for a `{ … }` with a shell of its own. What it unsets is still set afterwards.
-    pub(super) fn doubt_group(&mut self) {
-        self.doubt();
-        let first = self.scopes.last().map_or(usize::MAX, |scope| scope.first_command);
-        for command in self.script.commands.iter_mut().skip(first) {
-            command.is_conditional |= command.program() == "unset";
         }
     }
 
@@ -684,6 +677,7 @@ impl State<'_> {
             has_own_shell: false,
             unread: None,
             is_in_background: false,
+            forks: self.forks,
         })
     }
 

@@ -208,7 +208,10 @@ fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
         .filter(|login| before.strip_suffix(*login).is_some_and(|rest| !rest.ends_with('@')))?;
     let address = after.get(1..)?.split(is_end).next()?;
     let (host, port) = address.rsplit_once(':')?;
-    let has_port = port.trim_end_matches('}').parse::<u16>().is_ok() || address.contains(":${");
+    // `voters:1@bus:${PORT}`
+    let ends_with_id = login.rsplit(':').next().is_some_and(|last| last.parse::<u16>().is_ok());
+    let has_port =
+        port.trim_end_matches('}').parse::<u16>().is_ok() || address.contains(":${") && !ends_with_id;
     if host.starts_with("sha") || !has_port || is_default_voter(login) {
         return None;
     }

@@ -166,8 +166,7 @@ fn mounts<'m>(
         let target = mount.target.as_str();
         // The command looks whether the file is there.
         let looks = |command: &Command| {
-            matches!(command.program(), "[" | "[[" | "test")
-                && command.texts().skip(1).take(2).eq(["-f", target])
+            knowledge::script::is_test_command(command) && command.texts().skip(1).take(2).eq(["-f", target])
         };
         if process.actions().commands.iter().any(looks) {
             continue;
