@@ -41,7 +41,7 @@ pub(super) fn write(markdown: &str, options: &Options, out: &mut dyn io::Write) 
                     let (on, off) = page.style(DIM);
                     writeln!(out, "{:INDENT$}{on}{}:{off}", "", file.trim())?;
                 }
-                for line in lines.by_ref().take_while(|l| !l.starts_with("```")) {
+                for line in lines.by_ref().take_while(|l| Block::of(l) != Block::Fence) {
                     let text = format!("{:INDENT$}  {line}", "");
                     writeln!(out, "{}", text.trim_end())?;
                 }

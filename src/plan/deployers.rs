@@ -6,7 +6,7 @@ use super::difference::Difference;
 use super::parts::Comparison;
 use super::reviews::Reviews;
 use super::side::Snapshot;
-use engine::cluster::applied::{Applied, DEPLOYING_COMMANDS};
+use engine::cluster::applied::{Applied, DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use engine::cluster::inputs::Content;
 use reading::hash::HashMap;
 use reading::text::Text;
@@ -37,7 +37,7 @@ pub(super) fn doubts<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMa
     doubts
 }
 
-/// Does this file have commands that deploy Kafka?
+/// Does this file have commands that deploy Kafka, or variables that these use?
 pub(super) fn has_commands(revision: &Snapshot<'_>, file: &str) -> bool {
     !words_in(revision, file).is_empty()
 }
@@ -72,7 +72,7 @@ fn words_in<'r>(revision: &Snapshot<'r>, file: &str) -> Vec<&'r Text> {
     else {
         return Vec::new();
     };
-    match parts.get(DEPLOYING_COMMANDS).map(|part| &part.content) {
+    match parts.get(DEPLOYING_COMMANDS).or(parts.get(DEPLOYING_VARIABLES)).map(|part| &part.content) {
         Some(Content::Values(words)) => words.iter().collect(),
         _ => Vec::new(),
     }

@@ -11,14 +11,10 @@ use reading::hash::HashSet;
 use reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
-pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>], has_down_nodes: bool) -> Vec<String> {
+pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
     if nodes.restarts.len() > 1 {
-        notes.push(if has_down_nodes {
-            "Take the nodes that serve one at a time."
-        } else {
-            "Take one node at a time."
-        });
+        notes.push("Take one node at a time.");
     }
     if steps.first().is_some_and(|step| step.action == Action::Start) {
         notes.push("New controllers start first, so that the others find a majority when they restart.");
@@ -29,13 +25,26 @@ pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>], has_down_nodes: bo
     notes.into_iter().map(str::to_owned).collect()
 }
 
-/// Why all nodes stop if half of the voters or more get another metadata directory.
-pub(super) fn on_moved_quorum(cluster: Transition<'_>) -> &'static str {
+/// Why all nodes stop if the only voter gets another metadata directory.
+pub(super) fn on_moved_voter(cluster: Transition<'_>) -> &'static str {
     if cluster.earlier().nth(1).is_none() {
         return "The node gets another metadata directory.";
     }
-    "Half of the voters or more get another metadata directory. In a rolling restart, different metadata logs could \
-     meet and damage each other."
+    "The only voter gets another metadata directory. In a rolling restart, different metadata logs could meet and \
+     damage each other."
+}
+
+/// Why there is no restart order if half or more of several voters get another metadata directory.
+pub(super) fn on_moved_quorum(nodes: &Nodes<'_>) -> Vec<String> {
+    let mut notes = vec![
+        "Half of the voters or more get another metadata directory, and the files cannot show which directories hold \
+         the cluster. A restart could damage its data or set it back in time, so this plan has no restart order.",
+        "If the cluster already runs with the new files, skip these steps.",
+    ];
+    if !nodes.added.is_empty() || !nodes.removed.is_empty() {
+        notes.push("Neither procedure adds or removes nodes, so do that in a separate change.");
+    }
+    notes.into_iter().map(str::to_owned).collect()
 }
 
 fn is_alone(nodes: &Nodes<'_>) -> bool {

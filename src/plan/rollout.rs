@@ -48,13 +48,13 @@ pub(crate) struct Rollout {
     pub(crate) notes: Vec<String>,
     /// The notes on outages, and on nodes that may start empty. Even a brief plan prints them.
     pub(crate) risks: Vec<String>,
-    /// The files are right, and only nodes that have run with a fault need the manual steps.
-    pub(crate) is_repair: bool,
+    /// The files are right. Whether and which manual steps are needed depends on the disks, so these fail no run.
+    are_files_right: bool,
 }
 
 impl Rollout {
     pub(crate) fn is_refused(&self) -> bool {
-        self.verdict == Verdict::ManualSteps && !self.is_repair
+        self.verdict == Verdict::ManualSteps && !self.are_files_right
     }
 }
 
@@ -73,7 +73,9 @@ pub(super) struct Planner<'p> {
 impl Planner<'_> {
     pub(super) fn rollout(&self) -> Rollout {
         let restarts = refs(&self.nodes.restarts);
-        let rolling = self.cluster.rolling(|node| restarts.contains(&node.at));
+        let rolling = self
+            .cluster
+            .rolling_with_priority(|node| restarts.contains(&node.at), &|node| self.order.goes_first(node));
         let full_stop_helps = !rolling.refusals.is_empty()
             && rolling.refusals.iter().all(|refusal| self.cluster.is_cured_by_full_stop(refusal));
 
@@ -81,20 +83,40 @@ impl Planner<'_> {
         if !objections.is_empty() {
             return manual_steps(objections);
         }
-        if self.findings.reported.iter().any(|finding| is_harmless_repair(finding)) {
+        // A comment on KL961 says that the cluster has the new addresses or passwords by now.
+        let can_connect = rolling.refusals.is_empty()
+            || !full_stop_helps && self.findings.accepted.iter().any(|finding| finding.code == Code::KL961);
+        if matches!(self.order, Order::Undecided(_)) && (can_connect || full_stop_helps) {
+            return self.without_order();
+        }
+        if self.has_repair() {
             return repair(rolling.refusals.is_empty());
         }
 
-        let Some(refusal) = rolling.refusals.first() else { return self.follow_order(rolling.steps) };
+        let Some(refusal) = rolling.refusals.first().filter(|_| !can_connect) else {
+            return self.follow_order(rolling.steps);
+        };
         let why = format!("A rolling restart fails: {refusal}.");
         if full_stop_helps {
             return self.stop_all(why);
         }
-        // The comment says that the cluster has the new addresses or passwords by now.
-        if self.findings.accepted.iter().any(|finding| finding.code == Code::KL961) {
-            return self.follow_order(rolling.steps);
-        }
         manual_steps(vec![why, "Stopping all nodes does not help.".to_owned()])
+    }
+
+    fn has_repair(&self) -> bool {
+        self.findings.reported.iter().any(|finding| is_harmless_repair(finding))
+    }
+
+    /// The rollout if only the disks can show how to apply the change. Both procedures of KL952 stop all nodes.
+    fn without_order(&self) -> Rollout {
+        let mut rollout = without_steps(Verdict::ManualSteps, notes::on_moved_quorum(self.nodes));
+        rollout.are_files_right = true;
+        rollout.instructions = self.instructions().compare_directories(self.cluster);
+        rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
+        if self.has_repair() {
+            rollout.notes.push("Also follow the help of KL975.".to_owned());
+        }
+        rollout
     }
 
     /// What the findings want to be done before the files are applied.
@@ -122,10 +144,10 @@ impl Planner<'_> {
 
     /// The rollout if old and new nodes can connect, so that the `rolling` steps are possible.
     fn follow_order<'s>(&'s self, rolling: Vec<rollout::Step<'s>>) -> Rollout {
-        match self.order {
-            Order::AllAtOnce(_) => self.stop_all(notes::on_moved_quorum(self.cluster).to_owned()),
-            Order::DownNodesFirst(_) | Order::NodeByNode => self.keep_running(rolling),
+        if matches!(self.order, Order::AllAtOnce(_)) {
+            return self.stop_all(notes::on_moved_voter(self.cluster).to_owned());
         }
+        self.keep_running(rolling)
     }
 
     fn stop_all(&self, why: String) -> Rollout {
@@ -161,11 +183,7 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(verdict, &steps, &outages);
         rollout.notes.extend(self.nodes.handlers.note());
         if self.instructions().are_by_hand(&steps) {
-            rollout.notes.extend(notes::on_order(
-                self.nodes,
-                &steps,
-                self.instructions().has_down_nodes(&steps),
-            ));
+            rollout.notes.extend(notes::on_order(self.nodes, &steps));
         }
         rollout.risks = notes::on_outages(self.nodes, &outages);
         rollout.risks.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
@@ -230,6 +248,7 @@ impl Planner<'_> {
             after: self.after,
             applying: &self.nodes.applying,
             order: &self.order,
+            has_several_nodes: !self.nodes.is_count_exact || self.nodes.kept.len() > 1,
         }
     }
 }
@@ -261,8 +280,8 @@ fn repair(can_roll: bool) -> Rollout {
     }
 
     let note = "If these nodes have never run, just apply the files. Otherwise follow the help of KL975, and \
-                then update any other changed nodes, one at a time.";
-    Rollout { is_repair: true, ..without_steps(Verdict::ManualSteps, vec![note.to_owned()]) }
+                then, once all nodes are up, update any other changed nodes one at a time.";
+    Rollout { are_files_right: true, ..without_steps(Verdict::ManualSteps, vec![note.to_owned()]) }
 }
 
 fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
@@ -272,7 +291,7 @@ fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
         instructions: Vec::new(),
         notes,
         risks: Vec::new(),
-        is_repair: false,
+        are_files_right: false,
     }
 }
 

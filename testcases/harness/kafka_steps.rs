@@ -73,7 +73,7 @@ fn upgrade(c: &mut Complaints) {
     let lines = plan("3.9.2", "4.3.1");
     check_order(
         c,
-        &lines,
+        lines.split_once('\n').unwrap().1,
         &[
             "next three steps",
             "(id 1)",

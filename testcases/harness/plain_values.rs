@@ -6,7 +6,7 @@ use tempfile::TempDir;
 
 use super::{Complaints, run, scratch, trial};
 
-type Files<'f> = &'f [(&'f str, &'f str)];
+pub(super) type Files<'f> = &'f [(&'f str, &'f str)];
 
 const NODE: &str = "  kafka@N@:
     image: apache/kafka:4.1.0
@@ -255,15 +255,30 @@ fn included_from_above(c: &mut Complaints) {
         ("include: [kafka/compose.yml]\nnetworks:\n  backend:", "none"),
         ("include:\n  - path: ./kafka/compose.yml\n  - networks.yml", "none"),
         ("include: [kafka/compose.yml]\nnetworks:\n  frontend:", "error"),
+        ("include: [kafka/compose.yml]\nvolumes:\n  backend:", "error"),
+        ("include: [kafka/compose.yml, db/compose.yml]", "error"),
+        ("include: [kafka/compose.yml, db/compose.yml, shared/all.yml]", "none"),
+        ("include: [kafka/compose.yml, '${EXTRA}']", "none"),
         ("services: {web: {image: nginx}}\nnetworks:\n  backend:", "error"),
     ] {
-        let folder = written(&[("compose.yml", above), ("kafka/compose.yml", &below), (".git/HEAD", "")]);
+        let folder = written(&[
+            ("compose.yml", above),
+            ("kafka/compose.yml", &below),
+            ("db/compose.yml", "services: {backend: {image: postgres}}"),
+            ("shared/all.yml", "include: [networks.yml]"),
+            ("shared/networks.yml", "networks: {backend: {}}"),
+            (".git/HEAD", ""),
+        ]);
         c.equal(above, &expected, &severity(&folder, "KL010", &["kafka"]).as_str());
     }
 
     // Outside a work tree, the file above is not read.
     let folder = written(&[("compose.yml", "include: [kafka/compose.yml]"), ("kafka/compose.yml", &below)]);
     c.equal("unread", &"none", &severity(&folder, "KL010", &["kafka"]).as_str());
+    c.has(
+        &words(&run::run(folder.path(), &["kafka"]).err),
+        &["cannot tell", "may include this file, was not read"],
+    );
 }
 
 fn dropped_overlay(c: &mut Complaints) {
@@ -308,7 +323,7 @@ fn java_agent(c: &mut Complaints) {
     }
 }
 
-fn cluster() -> String {
+pub(super) fn cluster() -> String {
     let nodes = [("1", "1"), ("2", "2"), ("3", "${ID3:-3}")];
     format!(
         "services:\n{}",
@@ -341,7 +356,7 @@ fn with_application(variable: &str, common: &str, with_limit: &str, others: File
     folder
 }
 
-fn written(files: Files<'_>) -> TempDir {
+pub(super) fn written(files: Files<'_>) -> TempDir {
     let folder = scratch::new_folder();
     write(&folder, "", files);
     folder
@@ -353,7 +368,7 @@ fn write(folder: &TempDir, below: &str, files: Files<'_>) {
     }
 }
 
-fn revisions(same: Files<'_>, before: Files<'_>, after: Files<'_>) -> TempDir {
+pub(super) fn revisions(same: Files<'_>, before: Files<'_>, after: Files<'_>) -> TempDir {
     let folder = scratch::new_folder();
     for (side, own) in [("before", before), ("after", after)] {
         write(&folder, side, same);
@@ -362,18 +377,18 @@ fn revisions(same: Files<'_>, before: Files<'_>, after: Files<'_>) -> TempDir {
     folder
 }
 
-fn plan(same: Files<'_>, before: Files<'_>, after: Files<'_>) -> run::Ran {
+pub(super) fn plan(same: Files<'_>, before: Files<'_>, after: Files<'_>) -> run::Ran {
     run::run(revisions(same, before, after).path(), &["changes", "--before", "before", "after"])
 }
 
 /// That of the first finding of a rule, or "none".
-fn severity(folder: &TempDir, code: &str, args: &[&str]) -> String {
+pub(super) fn severity(folder: &TempDir, code: &str, args: &[&str]) -> String {
     let ran = run::run(folder.path(), &[&["--format=json"], args].concat());
     let report: Value = serde_json::from_str(&ran.out).unwrap();
     let found = report["diagnostics"].as_array().unwrap().iter().find(|finding| finding["code"] == code);
     found.map_or("none", |finding| finding["severity"].as_str().unwrap()).to_owned()
 }
 
-fn words(text: &str) -> String {
+pub(super) fn words(text: &str) -> String {
     Vec::from_iter(text.split_whitespace()).join(" ")
 }

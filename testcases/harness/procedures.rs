@@ -79,6 +79,8 @@ fn pages(c: &mut Complaints) {
     for (rule, names) in PAGES {
         let page = std::fs::read_to_string(case::root().join(format!("rules/{rule}.md"))).unwrap();
         let (_, advice) = page.split_once("## What to do").unwrap();
+        // `repairs::` covers the sections of KL952 before this one.
+        let advice = advice.rsplit("### Drop one of several directories").next().unwrap();
         check_followed(c, advice, &recordings, names);
     }
 }

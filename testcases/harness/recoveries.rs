@@ -50,7 +50,7 @@ struct Outcome {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("recoveries::pages", pages), trial("recoveries::copy command", copy_command)];
+    let mut trials = vec![trial("recoveries::pages", pages)];
     for (number, recovery) in recording().into_iter().enumerate() {
         trials.push(trial(format!("recoveries::{}", recovery.name), move |c| {
             replay(c, &recovery, &cli::empty(&format!("recovery-{number}")));
@@ -124,23 +124,6 @@ fn section(heading: &str) -> Option<String> {
     let page = page(PAGE);
     let (_, below) = page.split_once(&format!("### {heading}\n"))?;
     Some(below.split("\n#").next()?.trim().to_owned())
-}
-
-/// The command on the page of KL952 fills an empty directory, and leaves one with messages alone.
-fn copy_command(c: &mut Complaints) {
-    let page = page("rules/KL952-data-directory-changed.md");
-    let command = page.split('`').find(|words| words.contains("cp -a")).unwrap();
-    let folder = cli::empty("copy-command");
-    let copy = || run::sh().args(["-c", command]).current_dir(&folder).output().unwrap().status.success();
-
-    run::write(&folder, "OLD/orders-0/0.log", "first");
-    std::fs::create_dir(folder.join("NEW")).unwrap();
-    c.check(copy(), || "it does not copy into an empty directory".to_owned());
-
-    run::write(&folder, "OLD/orders-0/0.log", "");
-    c.check(!copy(), || "it copies into a directory that has data".to_owned());
-    let kept = std::fs::read_to_string(folder.join("NEW/orders-0/0.log")).unwrap();
-    c.equal("the segment", &"first", &kept.as_str());
 }
 
 /// The finding asks for the edit that was made, and its fix makes the same.

@@ -22,7 +22,7 @@ use super::{Complaints, run, sample, scratch};
 
 const REVISIONS: [&str; 4] = ["--isolated", "--before", "before", "after"];
 const WAIT: &str = "Only go on when";
-const UPDATES_DOWN_NODES: &str = "further down";
+const NAMES_UNREACHABLE: &str = "may be down or unreachable";
 
 /// With an error of one of these, some replicas are never in sync.
 const STOP_REPLICATION: [Code; 3] = [Code::KL225, Code::KL232, Code::KL241];
@@ -51,6 +51,11 @@ fn check(subject: &Subject, c: &mut Complaints) {
     }
 
     let Some(plan) = plan_that_waits(folder.path()) else { return };
+    // The first check finds the nodes that are down, but not those that only fail to replicate.
+    let has_down_nodes = formations(subject.report()).any(leaves_nodes_down);
+    if has_down_nodes && !plan["instructions"].to_string().contains(NAMES_UNREACHABLE) {
+        return;
+    }
     let restarts = names(&plan["restarts"]);
     for updated in updated_at_each_wait(&plan) {
         let waiting = BTreeSet::from_iter(restarts.difference(&updated).copied());
@@ -68,14 +73,21 @@ fn lint(files: &Files) -> Report {
 
 /// The verdict that rules out a quorum, a node or a replica.
 fn obstacle(report: &Report) -> Option<String> {
-    let mut formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
-    formations.find(|formation| ends_no_wait(formation)).map(|formation| formation.summary.clone())
+    formations(report).find(|formation| ends_no_wait(formation)).map(|formation| formation.summary.clone())
+}
+
+fn formations(report: &Report) -> impl Iterator<Item = &Formation> {
+    report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref())
+}
+
+fn leaves_nodes_down(formation: &Formation) -> bool {
+    matches!(ClusterVerdict::of(formation), ClusterVerdict::Fails | ClusterVerdict::Partly)
 }
 
 fn ends_no_wait(formation: &Formation) -> bool {
     let mut errors = formation.obstacles.iter().filter(|one| one.severity == Severity::Error);
     match ClusterVerdict::of(formation) {
-        ClusterVerdict::Fails | ClusterVerdict::Partly => true,
+        _ if leaves_nodes_down(formation) => true,
         ClusterVerdict::Unusable if formation.summary.contains("cannot copy data") => true,
         _ => errors.any(|one| STOP_REPLICATION.contains(&one.code)),
     }
@@ -132,13 +144,12 @@ fn names(list: &Value) -> BTreeSet<&str> {
     list.as_array().unwrap().iter().map(text).collect()
 }
 
-/// The nodes that have the later files at each wait, if none of those that might not serve does.
+/// The nodes that have the later files at each wait that must end. Those that may be down or unreachable come before the first.
 fn updated_at_each_wait(plan: &Value) -> Vec<BTreeSet<&str>> {
     let mut lines =
         plan["instructions"].as_array().unwrap().iter().map(text).take_while(|line| !line.contains(WAIT));
-    let together = lines.find(|line| line.contains(UPDATES_DOWN_NODES)).unwrap_or_default();
-    let is_named =
-        |name: &&str| [" (", ":", ","].iter().any(|end| together.contains(&format!(" {name}{end}")));
+    let together = lines.find(|line| line.contains(NAMES_UNREACHABLE)).unwrap_or_default();
+    let is_named = |name: &&str| [" ", ","].iter().any(|end| together.contains(&format!(" {name}{end}")));
 
     let mut updated = BTreeSet::from_iter(names(&plan["restarts"]).into_iter().filter(is_named));
     let mut all = Vec::from_iter((!updated.is_empty()).then(|| updated.clone()));

@@ -75,7 +75,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
     model.places = Places::new(&model.deployments, &model.nodes, &model.neighbours);
-    platform::swarm::note_endpoint_modes(&reader.sources, &mut model);
     setup_scripts::firewalls::read(&mut reader, &mut model, &other_files);
     setup_scripts::other_files::find(&mut reader, &mut model);
 

@@ -143,3 +143,6 @@ pub struct SecretUse {
 
 /// The title of the words of a script, a makefile or a pipeline among the [deployers](Applied::deployers).
 pub const DEPLOYING_COMMANDS: &str = "the commands that deploy Kafka";
+
+/// The name of the part with the variables that those commands load from an env file.
+pub const DEPLOYING_VARIABLES: &str = "the variables of the commands that deploy Kafka";

@@ -32,8 +32,8 @@ pub struct Inferred {
     pub commands: Vec<(Origin, Arc<Script>)>,
     /// Those of pipelines that start a Compose project.
     pub starts_in_jobs: Vec<Start>,
-    /// The nodes in Swarm that may have no load balancer in front of them.
-    pub with_endpoint_mode: reading::hash::HashSet<NodeRef>,
+    /// For each project that is deployed to Docker Swarm, the first command that does so.
+    pub stacks: HashMap<DeploymentRef, crate::launch::StackDeploy>,
     /// What findings and answers may rest on.
     pub doubts: Doubts,
     /// The nodes whose files are named like a copy and repeat a node, but seem to be meant for another one.

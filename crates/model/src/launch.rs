@@ -74,3 +74,18 @@ pub struct Removal {
     /// It is in a branch or a function, together with its `up`.
     pub is_conditional: bool,
 }
+
+/// A `docker stack deploy`.
+#[derive(Debug)]
+pub struct StackDeploy {
+    /// The whole command.
+    pub span: Span,
+    /// The name of the stack, if all commands for the project agree on it. It may have holes.
+    pub name: Option<String>,
+    /// The command gets the output of another program, such as `docker compose config`, in place of the files.
+    pub is_rendered: bool,
+    /// Another command starts the same project with Compose.
+    pub is_also_for_compose: bool,
+    /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
+    pub skipped_variables: Vec<(String, Span)>,
+}

@@ -70,6 +70,7 @@ pub mod state;
 pub mod storage;
 pub mod strimzi_details;
 pub mod subject;
+pub mod swarm;
 mod table;
 mod tables;
 pub mod unfollowed;

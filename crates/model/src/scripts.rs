@@ -7,7 +7,7 @@ use crate::saved::Saved;
 use crate::table::DeploymentRef;
 use knowledge::kafka::version::{Named, VersionSet};
 use knowledge::script::{Certificate, Created, Request, Script};
-use reading::hash::{HashMap, HashSet};
+use reading::hash::HashMap;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
@@ -97,8 +97,6 @@ pub struct Scripts {
     by_file: HashMap<FileId, usize>,
     /// The numbers of those that give rights to users.
     granting: Vec<usize>,
-    /// The projects that they deploy to Docker Swarm.
-    stacks: HashSet<DeploymentRef>,
     /// The files that they create.
     pub created: Created,
     /// Where they and the Dockerfiles download Kafka.
@@ -112,13 +110,7 @@ impl Scripts {
         if script.actions.commands.iter().any(|command| command.value("--allow-principal").is_some()) {
             self.granting.push(self.rows.len());
         }
-        self.stacks.extend(script.starts.iter().filter(|start| start.is_stack).map(|start| start.deployment));
         self.rows.push(script);
-    }
-
-    /// Does one of them deploy this project to Docker Swarm?
-    pub(crate) fn is_stack(&self, deployment: DeploymentRef) -> bool {
-        self.stacks.contains(&deployment)
     }
 
     /// The script in this file, if it is one.

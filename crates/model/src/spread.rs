@@ -3,7 +3,7 @@
 use crate::inferred::Inferred;
 use crate::node::Node;
 use crate::tables::{Cluster, Model};
-use crate::{Resolved, machine, quorum};
+use crate::{Resolved, machine, quorum, swarm};
 use knowledge::kafka::address;
 use reading::text::HOLE;
 
@@ -50,14 +50,8 @@ pub fn may_be_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
 /// Kubernetes or Swarm chooses its machine.
 fn is_scheduled(model: &Model, node: &Node) -> bool {
     model.is_pod(node)
-        || model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
-        || node.process.is_some_and(|at| model.scripts.is_stack(at.deployment))
-}
-
-/// Whether a script deploys its service to Swarm, where the name of the service leads to a load balancer.
-pub fn has_virtual_address(model: &Model, node: &Node) -> bool {
-    node.process.is_some_and(|at| model.scripts.is_stack(at.deployment))
-        && !crate::inferred::Inferred::of(model).with_endpoint_mode.contains(&node.at)
+        || swarm::is_in_swarm(model, node)
+        || node.process.is_some_and(|at| swarm::deploy_command(model, at.deployment).is_some())
 }
 
 /// The machine that an inventory or an env file gives it.

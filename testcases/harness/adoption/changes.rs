@@ -110,7 +110,7 @@ fn rolling(c: &mut Complaints) {
         &[
             "`48` → `72`",
             "prod/k4 (id 4), prod/k1 (id 1).",
-            "2. Update the node: install",
+            "3. Update the node: install",
             "Topics with one replica",
         ],
     );

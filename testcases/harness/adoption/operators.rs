@@ -75,7 +75,7 @@ metadata: {name: kafka, namespace: flux-system}
 spec: {path: ./kafka, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
 ";
     let plan = files.and("flux.yaml", flux).plan("4.1.1", "4.2.0");
-    c.has(&plan, &["2. Merge this change so that Flux applies it."]);
+    c.has(&plan, &["3. Merge this change so that Flux applies it."]);
     c.lacks(&plan, &["kubectl apply"]);
 }
 

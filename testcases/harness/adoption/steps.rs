@@ -30,7 +30,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("steps: a repair passes, unless it can lose data", repairs),
 ];
 
-const SIDES: [&str; 3] = ["--before", "before", "after"];
+pub(super) const SIDES: [&str; 3] = ["--before", "before", "after"];
 
 /// The controllers `c1` to `cN`, and the brokers `b11` to `b13`.
 pub(super) fn project(controllers: u32) -> String {
@@ -66,7 +66,7 @@ pub(super) fn tuned(files: &str) -> String {
     files.replace("THREADS: 8", "THREADS: 16")
 }
 
-fn sides(test: &str, file: &str, before: &str, after: &str) -> PathBuf {
+pub(super) fn sides(test: &str, file: &str, before: &str, after: &str) -> PathBuf {
     let folder = empty(&format!("steps-{test}"));
     run::write(&folder, format!("before/{file}"), before);
     run::write(&folder, format!("after/{file}"), after);

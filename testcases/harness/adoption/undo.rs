@@ -1,23 +1,29 @@
-//! The order of a plan: a quorum on other disks stops as a whole, and nodes that do not serve come before any wait.
+//! The order of a plan: it begins with a check, unreachable nodes go first, and a quorum on other disks gets no order at all.
 
 use super::Test;
-use super::steps::{cluster, instructions, outline, project, tuned};
-use crate::harness::Complaints;
+use super::steps::{SIDES, cluster, instructions, outline, project, sides, tuned};
+use crate::harness::{Complaints, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
-    ("undo: nodes that are down start together", together),
+    ("undo: every rolling plan begins with a check", first_check),
+    ("undo: nodes with a corrected cluster id come first", corrected_id),
     ("undo: a node that could not start comes first", refused_node),
-    ("undo: brokers that could not replicate come first", without_replication),
+    ("undo: an unreachable broker comes first", one_unreachable),
+    ("undo: no wait for replicas blocks unreachable brokers", all_unreachable),
     ("undo: pods that are down are deleted", pods),
-    ("undo: a cluster whose nodes serve has no such step", healthy),
-    ("undo: half of the voters on other disks stop all nodes", other_disks),
+    ("undo: a healthy cluster keeps its order", healthy),
+    ("undo: half of several voters on other disks get no order", other_disks),
+    ("undo: the only voter on another disk stops all nodes", only_voter),
     ("undo: fewer voters on other disks go node by node", one_other_disk),
-    ("undo: that stop erases no broker unasked", broker_without_disk),
+    ("undo: a dynamic voter on another disk must vote again", dynamic_voter),
+    ("undo: a stop of all nodes erases no broker unasked", broker_without_disk),
     ("undo: data that was copied onto its volume", copied_to_volume),
     ("undo: pods on other claims", other_claims),
+    ("undo: a repair is not blamed for a broken connection", broken_before),
 ];
 
-const MIGHT_NOT_SERVE: &str = "might not serve";
+const CHECK: &str = "To check that all nodes are up";
+const UNREACHABLE: &str = "may be down or unreachable";
 const START: &str = "up -d --no-deps";
 
 /// Gives the brokers `b12` and `b13` this cluster id, and all other nodes the right one.
@@ -31,47 +37,75 @@ fn with_cluster_id(id: &str) -> String {
     files
 }
 
-fn comes_before_waits(c: &mut Complaints, plan: &str, command: &str) {
-    let before_waits = plan.split("Only go on when").next().unwrap();
-    c.has(before_waits, &[MIGHT_NOT_SERVE, "describe --replication", command]);
+fn first_check(c: &mut Complaints) {
+    let one_broker = project(3).replace("b13:9092\n", "b13:9092\n      KAFKA_BROKER_RACK: north\n");
+    for after in [tuned(&project(3)), one_broker] {
+        let plan = cluster("first-check", &project(3), &after);
+        c.has(
+            &plan["instructions"][0].to_string(),
+            &[CHECK, "describe --replication", "all of those together"],
+        );
+    }
 }
 
-fn together(c: &mut Complaints) {
+fn corrected_id(c: &mut Complaints) {
     let accepted = "      # kraftlint: ignore[KL975] the disks have this id\n      CLUSTER_ID";
-    let after = with_cluster_id("Mx4tG0nVQ7e2rWb9ZyHcuA").replace("      CLUSTER_ID", accepted);
-    let plan = instructions("undo-together.yml", &with_cluster_id("b7KpQ1sXTuOe5cJd3LzfNg"), &after);
-    comes_before_waits(c, &plan, &format!("{START} b12 b13`"));
+    let after = tuned(&with_cluster_id("Mx4tG0nVQ7e2rWb9ZyHcuA")).replace("      CLUSTER_ID", accepted);
+    let plan = cluster("undo-together", &with_cluster_id("b7KpQ1sXTuOe5cJd3LzfNg"), &after);
+    c.has(&outline(&plan), &["rolling-restart: restart b12, restart b13, restart c1"]);
+    c.has(&plan["instructions"][1].to_string(), &["b12 and b13", UNREACHABLE, "one at a time"]);
 }
 
 fn refused_node(c: &mut Complaints) {
     let before = project(3).replace("PLAINTEXT://b13:9092", "PLAINTEXT://b13:port");
-    let plan = instructions("undo-refused.yml", &before, &tuned(&project(3)));
-    comes_before_waits(c, &plan, &format!("{START} b13`"));
+    let plan = cluster("undo-refused", &before, &tuned(&project(3)));
+    c.has(&outline(&plan), &["rolling-restart: restart b13, restart c1"]);
 }
 
-fn without_replication(c: &mut Complaints) {
-    let mut before = project(3);
-    for id in 11..=13 {
-        let listener = format!("PLAINTEXT://b{id}:9092\n");
+/// Lets the brokers with these ids advertise localhost.
+fn on_localhost(ids: &[u32]) -> String {
+    let mut files = project(3);
+    for id in ids {
         let wrong = "PLAINTEXT://:9092\n      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092\n";
-        before = before.replace(&listener, wrong);
+        files = files.replace(&format!("PLAINTEXT://b{id}:9092\n"), wrong);
     }
-    let plan = instructions("undo-localhost.yml", &before, &tuned(&project(3)));
-    comes_before_waits(c, &plan, &format!("{START} b11 b12 b13`"));
-    c.has(&plan, &["If one of b11, b12 and b13 is alone in the Isr"]);
+    files
+}
+
+fn one_unreachable(c: &mut Complaints) {
+    let plan = cluster("undo-follower", &on_localhost(&[13]), &tuned(&project(3)));
+    c.has(&outline(&plan), &["rolling-restart: restart b13, restart c1"]);
+    has_in_order(c, &plan["instructions"].to_string(), &[CHECK, UNREACHABLE, "in this order: b13"]);
+}
+
+fn all_unreachable(c: &mut Complaints) {
+    let plan = cluster("undo-localhost", &on_localhost(&[11, 12, 13]), &tuned(&project(3)));
+    c.has(&outline(&plan), &["restart b11, restart b12, restart b13, restart c1"]);
+    c.has(&plan["instructions"][1].to_string(), &["b11, b12 and b13", "replicas may stay out of sync"]);
 }
 
 fn pods(c: &mut Complaints) {
-    let files = |threads: &str| STATEFUL_SET.replace("THREADS_VALUE", threads);
-    let plan = instructions("undo-pods.yml", &files("many"), &files("16"));
-    c.has(plan.split("rollout status").next().unwrap(), &["delete all that did not serve"]);
-    c.lacks(&instructions("undo-healthy-pods.yml", &files("8"), &files("16")), &[MIGHT_NOT_SERVE]);
+    let files = |threads: &str| three_pods().replace("THREADS_VALUE", threads);
+    let plan = instructions("undo-pods.yml", &files("8"), &files("16"));
+    has_in_order(c, &plan, &[CHECK, "delete all of their pods", "rollout status"]);
+
+    let alone = |threads: &str| STATEFUL_SET.replace("THREADS_VALUE", threads);
+    c.lacks(&instructions("undo-one-pod.yml", &alone("8"), &alone("16")), &[CHECK]);
+}
+
+/// Three voters, each with the ordinal of its pod as its id.
+fn three_pods() -> String {
+    let index = "valueFrom: {fieldRef: {fieldPath: \"metadata.labels['apps.kubernetes.io/pod-index']\"}}";
+    STATEFUL_SET
+        .replace("replicas: 1", "replicas: 3")
+        .replace("value: '1'}", &format!("{index}}}"))
+        .replace("1@localhost:9093", "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093")
 }
 
 fn healthy(c: &mut Complaints) {
     let plan = instructions("undo-healthy.yml", &project(3), &tuned(&project(3)));
     c.has(&plan, &["Only go on when"]);
-    c.lacks(&plan, &[MIGHT_NOT_SERVE]);
+    c.lacks(&plan, &[UNREACHABLE, "observer"]);
 
     let for_clients = |port: &str| {
         let listeners = format!(
@@ -86,7 +120,7 @@ fn healthy(c: &mut Complaints) {
     };
     let plan = instructions("undo-clients.yml", &for_clients("29093"), &tuned(&for_clients("29092")));
     c.has(&plan, &["Only go on when"]);
-    c.lacks(&plan, &[MIGHT_NOT_SERVE]);
+    c.lacks(&plan, &[UNREACHABLE]);
 }
 
 /// `files`, in which the nodes with these ids get other volumes, and a comment accepts that.
@@ -109,28 +143,50 @@ fn has_in_order(c: &mut Complaints, text: &str, parts: &[&str]) {
 }
 
 fn other_disks(c: &mut Complaints) {
-    for (voters, moved) in [(3, &[1, 2][..]), (2, &[1]), (1, &[1])] {
-        let plan = cluster("other-disks", &project(voters), &with_other_volumes(project(voters), moved));
-        c.has(&outline(&plan), &["stop-all: stop b11 b12 b13"]);
-        let parts = [
-            "--entrypoint ls c1",
-            "stop nothing",
-            "KL952",
-            " stop b11",
-            " stop c1",
-            "c1.old",
-            "c1.new",
-            START,
-        ];
-        has_in_order(c, &plan["instructions"].to_string(), &parts);
+    for (voters, moved) in [(3, &[1, 2][..]), (2, &[1]), (3, &[1, 2, 3, 11])] {
+        let after = with_other_volumes(project(voters), moved);
+        let plan = cluster("other-disks", &project(voters), &after);
+        c.has(&outline(&plan), &["manual-steps: ."]);
+        let steps = plan["instructions"].to_string();
+        has_in_order(
+            c,
+            &steps,
+            &["Stop nothing yet", "kafka-dump-log", "shop_data1,", "shop_own1.", "TopicId", "KL952"],
+        );
+        c.check(steps.contains("partition.metadata") == moved.contains(&11), || steps.clone());
+        c.lacks(&steps, &["docker compose"]);
+
+        let folder = sides("other-disks", "compose.yml", &project(voters), &after);
+        c.equal("exit code", &0, &run::run(&folder, &[&["changes", "--strict"], &SIDES[..]].concat()).code);
     }
 }
 
+fn only_voter(c: &mut Complaints) {
+    let plan = cluster("only-voter", &project(1), &with_other_volumes(project(1), &[1]));
+    c.has(&outline(&plan), &["stop-all: stop b11 b12 b13"]);
+    let parts =
+        ["--entrypoint ls c1", "stop nothing", "KL952", " stop b11", " stop c1", "c1.old", "c1.new", START];
+    has_in_order(c, &plan["instructions"].to_string(), &parts);
+}
+
 fn one_other_disk(c: &mut Complaints) {
-    let plan =
-        cluster("one-other-disk", &project(3), &with_other_volumes(tuned(&project(3)), &[3, 11, 12, 13]));
+    let files = project(3).replace("kafka:4.1.0", "kafka:4.0.0");
+    let plan = cluster("one-other-disk", &files, &with_other_volumes(tuned(&files), &[3, 11, 12, 13]));
     c.has(&outline(&plan), &["rolling-restart: restart c1"]);
-    comes_before_waits(c, &plan["instructions"].to_string(), &format!("{START} c3 b11 b12 b13`"));
+    c.lacks(&plan["instructions"].to_string(), &["observer"]);
+}
+
+fn dynamic_voter(c: &mut Complaints) {
+    let servers = "BOOTSTRAP_SERVERS: c1:9093,c2:9093,c3:9093";
+    let dynamic = project(3).replace("VOTERS: 1@c1:9093,2@c2:9093,3@c3:9093", servers);
+    // From 4.1 on, an upgrade may have made the quorum with a voter list dynamic.
+    for (files, needs_format) in [(dynamic, true), (project(3), false)] {
+        let plan = cluster("dynamic-voter", &files, &with_other_volumes(tuned(&files), &[3]));
+        c.has(&outline(&plan), &["rolling-restart: restart c3, restart c1"]);
+        let steps = plan["instructions"].to_string();
+        has_in_order(c, &steps, &["Update c3", "Observer", "One node starts empty", "Update c1"]);
+        c.check(steps.contains("--no-initial-controllers") == needs_format, || steps.clone());
+    }
 }
 
 fn broker_without_disk(c: &mut Complaints) {
@@ -152,7 +208,8 @@ fn copied_to_volume(c: &mut Complaints) {
     let before = project(3).replace("      KAFKA_LOG_DIRS: /var/lib/kafka/data\n", "");
     let after = project(3).replace("  c1:\n", "  # kraftlint: ignore[KL974] copied\n  c1:\n");
     let plan = cluster("copied", &before, &after);
-    c.has(&outline(&plan), &["stop-all:", "start c1 c2 c3"]);
+    c.has(&outline(&plan), &["manual-steps: ."]);
+    c.has(&plan["instructions"].to_string(), &["KL952", "No persistent disk has the data of c1", "KL974"]);
     c.lacks(&plan["changes"].to_string(), &["mount"]);
     c.lacks(&plan["notes"].to_string(), &["may start empty"]);
 }
@@ -163,6 +220,20 @@ fn other_claims(c: &mut Complaints) {
     let moved = format!("            # kraftlint: ignore[KL952] undo\n{}", line.replace("logs", "first"));
     let plan = instructions("other-claims.yml", &before, &before.replace(line, &moved));
     has_in_order(c, &plan, &["Look into", "stop nothing", "--replicas=0", "back up", "scale them back up"]);
+}
+
+fn broken_before(c: &mut Complaints) {
+    let other_port = project(3).replace("CONTROLLER://:9093", "CONTROLLER://:19093");
+    let listed = cluster("listed-port", &other_port, &other_port.replace(":9093", ":19093"));
+    c.has(&outline(&listed), &["rolling-restart:"]);
+    c.lacks(&listed["diagnostics"].to_string(), &["KL961"]);
+
+    let map = "\n      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INNER:PLAINTEXT,CONTROLLER:PLAINTEXT\n      KAFKA_INTER_BROKER_LISTENER_NAME: INNER\n";
+    let renamed = project(3).replace("PLAINTEXT://", "INNER://").replace(":9092\n", &format!(":9092{map}"));
+    for (unreachable, is_blamed) in [(&[11, 12, 13][..], false), (&[13], true), (&[], true)] {
+        let found = cluster("new-listener", &on_localhost(unreachable), &renamed)["diagnostics"].to_string();
+        c.check(found.contains("KL961") == is_blamed, || format!("{unreachable:?}: {found}"));
+    }
 }
 
 const STATEFUL_SET: &str = "\

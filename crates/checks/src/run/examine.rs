@@ -11,7 +11,7 @@ use super::search::{self, Searched};
 use super::table::CHECKS;
 use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
-use super::{assumed_images, deletions, files_in_doubt, stakes, unfilled, views, weigh};
+use super::{assumed_images, deletions, files_in_doubt, skipped_dotenv, stakes, unfilled, views, weigh};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -61,6 +61,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     run.judge(&mut assessed, &of_change);
     run.tidy();
     run.add_change(of_change);
+    skipped_dotenv::point_to_commands(&mut run.found, &run.loaded.model);
     run.report(assessed.health)
 }
 

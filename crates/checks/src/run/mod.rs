@@ -19,6 +19,7 @@ pub mod log;
 pub(crate) mod passed_secrets;
 pub(crate) mod report;
 pub(crate) mod search;
+mod skipped_dotenv;
 mod stakes;
 pub(crate) mod suppression;
 pub(crate) mod table;

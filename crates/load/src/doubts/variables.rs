@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::compose_calls::{Action, RoutineCalls};
+use crate::shared::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use crate::shared::resolved::exports::Export;
@@ -51,7 +52,9 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         }
         let is_script =
             role_of(reader.sources.name(file)).is_some() && !by_name::is_env_file(reader.sources.name(file));
-        let (code, handed_over) = (reader.code(file), handed_over.get(&file));
+        // A value that goes through an env file is not among those that the shell hands over.
+        let handed_over = handed_over.get(&file).filter(|_| !may_write_env_file(reader, file));
+        let code = reader.code(file);
         let set =
             handed_over.cloned().unwrap_or_else(|| code.slice().split(b'\n').flat_map(assignments).collect());
         for (name, value) in set.into_iter().filter(|(name, _)| !followed.contains(&name.span())) {

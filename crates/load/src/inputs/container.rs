@@ -42,7 +42,7 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
         add_option(opener, option, parts);
     }
 
-    if is_left_to_compose(opener, model, node, process) {
+    if is_left_to_compose(opener, model, node) {
         options.retain(|option| is_in_definition(option));
         fields::add_definition(service_hash::hashed(process, &options), parts);
     }
@@ -84,11 +84,11 @@ fn add_build_options(build: &Build, parts: &mut Parts) {
 }
 
 /// Swarm and Ansible have their own reasons to replace a container.
-fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node, process: &Process) -> bool {
+fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node) -> bool {
     let has_playbook =
         node.host.as_ref().is_some_and(|host| opener.reader.deliveries.contains_key(&host.folder));
     matches!(model.platform(node.process), Platform::Compose)
-        && process.workload().swarm.is_none()
+        && !model::swarm::is_in_swarm(model, node)
         && !has_playbook
 }
 

@@ -15,7 +15,7 @@ pub(crate) mod kubernetes;
 pub(crate) mod launch;
 mod lone_dockerfiles;
 mod machines;
-pub(crate) mod swarm;
+mod swarm;
 mod workflows;
 
 use std::collections::BTreeMap;
@@ -62,6 +62,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     compose::add(reader, &mut model, projects);
     machines.add_to(reader, &mut model);
     launch::read(reader, &mut model);
+    swarm::find_stacks(reader, &mut model);
 
     let mut used = model.files_of_deployments();
     used.extend(&templates);

@@ -112,7 +112,17 @@ impl RoutineCalls {
         budget: &Budget,
     ) -> RoutineCalls {
         let (sources, (actions, series, originals)) = (loader.sources, Default::default());
-        let mut search = Search { sources, routine, around, loader, budget, actions, series, originals };
+        let mut search = Search {
+            sources,
+            routine,
+            around,
+            loader,
+            budget,
+            actions,
+            series,
+            originals,
+            switches_context: false,
+        };
         search.add_prerequisites();
         for shell in &routine.shells {
             for command in resolved::commands_as_called(shell, budget).take_while(|_| budget.spend(1)) {
@@ -150,6 +160,8 @@ struct Search<'s, 'l> {
     series: HashMap<ProjectKey, Span>,
     /// For each folder on a host, the local one that is copied there.
     originals: HashMap<String, String>,
+    /// An earlier command was `docker context use`.
+    switches_context: bool,
 }
 
 /// The name, the files, the folder and the hosts of a project, as a command has them.
@@ -170,6 +182,7 @@ impl Search<'_, '_> {
             return;
         }
         transfers::made_by(self.routine.file, resolved).into_iter().for_each(|copy| self.note_copy(copy));
+        self.switches_context |= resolved.command.has_word("context") && resolved.command.has_word("use");
         if stops_containers(resolved) {
             self.series.clear();
         }
@@ -299,6 +312,7 @@ impl Search<'_, '_> {
         add_variables(&mut command, &variables, resolved.command.span);
         // A function of this name may add files.
         command.has_unread_source |= shell.defines(resolved.bare.name());
+        command.is_remote = self.may_be_remote(shell, resolved, &variables);
 
         Some(ComposeCall {
             span: resolved.command.span,
@@ -315,6 +329,15 @@ impl Search<'_, '_> {
             variables,
             is_in_variable,
         })
+    }
+
+    /// Whether a call of Compose may act on another machine than the one of a developer.
+    fn may_be_remote(&self, shell: &Shell, resolved: &ResolvedCommand<'_>, variables: &Variables) -> bool {
+        shell.is_remote
+            || matches!(shell.origin, Origin::Job | Origin::Task | Origin::Unit)
+            || !resolved.hosts().is_empty()
+            || ["DOCKER_CONTEXT", "DOCKER_HOST"].iter().any(|name| variables.by_name.contains_key(*name))
+            || self.switches_context
     }
 
     fn basis(&self, line: &CommandLine<'_>, is_in_variable: bool) -> Basis {

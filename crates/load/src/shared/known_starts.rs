@@ -1,11 +1,14 @@
 //! The calls of Compose that certainly start one known project, as the rules about starts get them.
 
 use super::compose_calls::{Action, ComposeCall, RoutineCalls, path_in};
+use super::env_writers::WrittenVariables;
 use super::pipelines;
 use super::prelude::*;
 use super::resolved::is_on_host;
 use model::commands::Origin;
 use model::{DeploymentRef, Platform, Start};
+
+const PROFILES: &str = "COMPOSE_PROFILES";
 
 /// The Compose projects by their folder, and by their file if they have only one. `None` if several have that path.
 type Projects<'m> = HashMap<&'m str, Option<DeploymentRef>>;
@@ -33,6 +36,7 @@ fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
     let is_from_outside = |file| {
         reader.says(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
             || reader.says(file, &["COMPOSE_PROFILES"]) && reader.says(file, &["GITHUB_ENV"])
+            || WrittenVariables::of(reader, file).is_some_and(|written| written.has(PROFILES))
     };
     let files = distinct(reader.calls.iter().map(|one| one.routine.file));
     let has_profiles = |one: &&RoutineCalls| one.actions.iter().any(passes_profiles);
@@ -41,7 +45,6 @@ fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
 }
 
 fn passes_profiles(action: &Action) -> bool {
-    const PROFILES: &str = "COMPOSE_PROFILES";
     match action {
         Action::Compose(call) => {
             // An unknown word in place of the verb may be an option.
@@ -87,7 +90,7 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &Com
         is_stack: call.is_stack(),
         scaled: scaled(&call.arguments),
         may_have_profiles: is_guess
-            || call.variables.unread.is_some()
+            || call.variables.may_have_others()
             || call.arguments.iter().any(|word| may_be_service(project, &word.text))
             || project.env_files.iter().any(|file| reader.says(*file, &["COMPOSE_PROFILES"])),
     })

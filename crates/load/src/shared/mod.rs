@@ -15,6 +15,7 @@ pub(crate) mod delivery;
 pub(crate) mod directives;
 pub(crate) mod dockerfiles;
 pub(crate) mod edited;
+pub(crate) mod env_writers;
 pub(crate) mod examples;
 pub(crate) mod firewall;
 pub(crate) mod framework;

@@ -5,12 +5,14 @@
 //! | leaves the value alone, or only loads the project's own `.env` | counts in full | counts in full |
 //! | loads a file that is optional and absent | counts in full | is a warning |
 //! | needs a file or a program that cannot be read | counts in full | is a hint |
+//! | creates the missing `.env` with another value, or from an unknown source, and loads it | counts in full | is a hint |
 //! | replaces the value | is a warning | is a hint, or a warning if only builds, tests and demos do that |
 //!
 //! Of several starts, the most severe result counts. A replaced value still gets a warning, because people rarely commit one that
 //! nothing uses.
 
 use super::compose_calls::{Action, Callee, ComposeCall};
+use super::env_writers::WrittenVariables;
 use super::prelude::*;
 use super::references::variables_in;
 use super::resolved::variables::Value;
@@ -76,15 +78,18 @@ pub(crate) struct CallIndex<'r> {
     by_place: HashMap<Span, &'r ComposeCall>,
     /// Each with the file of a command that does that.
     given_to_make: HashMap<&'r str, FileId>,
+    /// For each file that loads a missing `.env`, what it may write there first.
+    written: HashMap<FileId, Option<WrittenVariables>>,
 }
 
 impl<'r> CallIndex<'r> {
     pub(crate) fn new(reader: &'r Reader<'_>) -> CallIndex<'r> {
-        let mut index = CallIndex { by_place: HashMap::default(), given_to_make: HashMap::default() };
+        let (by_place, given_to_make, written) = Default::default();
+        let mut index = CallIndex { by_place, given_to_make, written };
         let mut seen = HashSet::default();
         for action in reader.calls.iter().flat_map(|one| &one.actions) {
             match action {
-                Action::Compose(call) => _ = index.by_place.insert(call.handover.place, call),
+                Action::Compose(call) => index.add_call(reader, call),
                 Action::Run(Callee::Target(_), handover) => {
                     let lists = [&handover.exports, &handover.inherited];
                     for list in lists.into_iter().filter(|list| seen.insert(std::rc::Rc::as_ptr(list))) {
@@ -101,6 +106,22 @@ impl<'r> CallIndex<'r> {
             }
         }
         index
+    }
+
+    fn add_call(&mut self, reader: &Reader<'_>, call: &'r ComposeCall) {
+        self.by_place.insert(call.handover.place, call);
+        if call.variables.lacks_own_file {
+            self.written
+                .entry(call.span.file)
+                .or_insert_with(|| WrittenVariables::of(reader, call.span.file));
+        }
+    }
+
+    /// Whether `call` loads a missing `.env`, which its script may create with another value than the default of `usage`.
+    fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &Usage) -> bool {
+        let Some(Some(written)) = self.written.get(&call.span.file) else { return false };
+        call.variables.lacks_own_file
+            && written.may_change(&usage.name, |value| is_default(sources, usage, value))
     }
 
     /// The file of a command that replaces the value which `call` has for this variable from make's `?=`.
@@ -133,17 +154,22 @@ impl<'s> KnownStarts<'s> {
 
     /// Whether one of them may change any value.
     pub(crate) fn may_set_variables(&self) -> bool {
-        let may_set = |call: &&ComposeCall| {
-            let variables = &call.variables;
-            !variables.by_name.is_empty() || variables.unread.is_some() || variables.absent.is_some()
-        };
+        let may_set =
+            |call: &&ComposeCall| !call.variables.by_name.is_empty() || call.variables.may_have_others();
         !self.is_given
             && (self.calls.iter().any(may_set) || self.described.iter().any(|one| one.has_values()))
     }
 
     /// The doubt beneath a fault in the plain value. `None` if it counts in full.
-    pub(crate) fn doubt(&self, reader: &Reader<'_>, usage: &Usage, env_files: &[FileId]) -> Option<Doubt> {
-        let of_calls = self.calls.iter().map(|call| effect_of_call(&reader.sources, call, usage, env_files));
+    pub(crate) fn doubt(
+        &self,
+        reader: &Reader<'_>,
+        index: &CallIndex<'_>,
+        usage: &Usage,
+        env_files: &[FileId],
+    ) -> Option<Doubt> {
+        let of_calls =
+            self.calls.iter().map(|call| effect_of_call(&reader.sources, index, call, usage, env_files));
         let of_guides = self.described.iter().filter_map(|start| effect_of_guide(reader, start, usage));
         let mut effects = Vec::from_iter(of_calls.chain(of_guides));
         // Without a plain value, a start that sets none is no reason to believe in an empty one.
@@ -194,6 +220,7 @@ impl Effect<'_> {
 
 fn effect_of_call<'c>(
     sources: &Sources,
+    index: &CallIndex<'_>,
     call: &'c ComposeCall,
     usage: &Usage,
     env_files: &[FileId],
@@ -207,7 +234,9 @@ fn effect_of_call<'c>(
     }
     match &variables.absent {
         _ if usage.source != Source::Default => Effect::Keeps,
-        _ if variables.unread.is_some() => Effect::LoadsUnread(file),
+        _ if variables.unread.is_some() || index.may_create_value(sources, call, usage) => {
+            Effect::LoadsUnread(file)
+        }
         Some(absent) => Effect::LacksFile(file, absent),
         None => Effect::Keeps,
     }
@@ -216,12 +245,18 @@ fn effect_of_call<'c>(
 /// Whether a command only passes on what Compose would find by itself.
 fn is_plain_value(sources: &Sources, value: &Value, usage: &Usage, env_files: &[FileId]) -> bool {
     let is_own = |path: &str| sources.find(path).is_some_and(|file| env_files.contains(&file));
-    let is_default = |own: &str| sources.text(usage.place).ends_with(&format!("-{own}}}"));
     match value {
         Value::Loaded(assignment) if is_own(&assignment.file) => true,
         Value::MayBeLoaded(file) => is_own(file),
-        _ => usage.source == Source::Default && value.known().is_some_and(is_default),
+        _ => {
+            usage.source == Source::Default
+                && value.known().is_some_and(|own| is_default(sources, usage, own))
+        }
     }
+}
+
+fn is_default(sources: &Sources, usage: &Usage, value: &str) -> bool {
+    sources.text(usage.place).ends_with(&format!("-{value}}}"))
 }
 
 /// `None` if the guide speaks of the variable elsewhere, so that its reader may have set it.

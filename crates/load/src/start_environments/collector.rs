@@ -14,6 +14,8 @@ pub(super) struct Collector<'c, 'r> {
     files: &'c SourcedFiles<'c>,
     project: &'c Deployment,
     uses: &'c Uses,
+    /// The command is `docker stack deploy`, which reads no env file of the project by itself.
+    is_stack: bool,
     settled: HashSet<String>,
     environment: StartEnvironment,
 }
@@ -24,12 +26,14 @@ impl<'c, 'r> Collector<'c, 'r> {
         files: &'c SourcedFiles<'c>,
         project: &'c Deployment,
         uses: &'c Uses,
+        is_stack: bool,
     ) -> Self {
         Collector {
             reader,
             files,
             project,
             uses,
+            is_stack,
             settled: HashSet::default(),
             environment: StartEnvironment::default(),
         }
@@ -118,7 +122,7 @@ impl<'c, 'r> Collector<'c, 'r> {
     }
 
     fn is_read_by_compose(&self, path: &str) -> bool {
-        self.project.env_files.iter().any(|file| self.reader.sources.name(*file) == path)
+        !self.is_stack && self.project.env_files.iter().any(|file| self.reader.sources.name(*file) == path)
     }
 }
 

@@ -107,8 +107,9 @@ impl Project<'_, '_> {
     }
 
     fn of_command(&self, up: Span) -> Option<StartEnvironment> {
-        let (routine, ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
-        let mut collector = Collector::new(self.reader, self.files, self.deployment, &self.uses);
+        let (routine, call @ ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
+        let mut collector =
+            Collector::new(self.reader, self.files, self.deployment, &self.uses, call.is_stack());
         collector.add_handover(handover, true);
         if !handover.exports.is_cut_off {
             for caller in self.routes.callers(&self.reader.sources, routine) {
@@ -128,7 +129,8 @@ impl Project<'_, '_> {
 
     /// For a start from a guide or from the settings.
     fn of_unparsed_start(&self, start: &Start) -> StartEnvironment {
-        let mut collector = Collector::new(self.reader, self.files, self.deployment, &self.uses);
+        let mut collector =
+            Collector::new(self.reader, self.files, self.deployment, &self.uses, start.is_stack);
         for (name, value) in &start.variables {
             collector.add_variable(name.as_str(), Some(value), name.span(), true);
         }

@@ -198,19 +198,23 @@ impl Model {
         if dots > 1 && !host.contains('_') {
             return false;
         }
+        let project = deployment;
         let Some((names, deployment)) =
-            self.places.deployments.get(deployment).zip(self.deployments.get(deployment))
+            self.places.deployments.get(project).zip(self.deployments.get(project))
         else {
             return false;
         };
+        let is_in_swarm =
+            |process| crate::swarm::evidence(self, ProcessRef { deployment: project, process }).is_some();
         let is_service = |name: &str| !names.called(name).is_empty();
         let ends_with_service = |name: &str, marks: &[char]| {
             name.match_indices(marks).any(|(i, _)| name.get(i + 1..).is_some_and(is_service))
         };
+        // A command whose files are unknown may also deploy this project.
         let is_of_stack = |name: &str| {
             ends_with_service(name, &['_'])
                 && (self.scripts.iter().any(|script| script.deploys_stack)
-                    || deployment.processes.iter().any(|s| s.workload().swarm.is_some()))
+                    || (0..deployment.processes.len()).any(is_in_swarm))
         };
         let is_network = |name: &str| {
             let is_it = |key: &str| match deployment.network_name(key) {

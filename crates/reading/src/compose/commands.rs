@@ -41,6 +41,11 @@ pub struct Command {
     pub has_open_variables: bool,
     /// See [`Start::series`](super::Start::series).
     pub series: Option<Span>,
+    /// See [`Start::is_remote`](super::Start::is_remote).
+    pub is_remote: bool,
+    /// Its shell may get the variables of a `.env` in a way that its values do not show.
+    pub may_load_dotenv: bool,
+    pub(super) is_stack: bool,
     pub(super) env_files: Vec<String>,
     pub(super) project_directory: Option<String>,
     pub(super) creates: Creates,
@@ -75,6 +80,7 @@ impl Command {
             services: services(verb, arguments),
             project_directory: line.values("--project-directory").last().map(str::to_owned),
             creates: creates(verb, arguments),
+            is_stack: *verb == "deploy",
             ..Command::default()
         }
     }
@@ -242,6 +248,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             .map(|word| word.trim_matches([',', ';']));
         let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
 
+        let is_remote = names_other_machine(&line);
         let mut at = 0;
         while at < words.len() {
             if let Some(["cd", folder, ..]) = words.get(at..) {
@@ -260,11 +267,18 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             command
                 .folders
                 .extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
-            found.push(Command { file: file.to_owned(), ..command });
+            found.push(Command { file: file.to_owned(), is_remote, ..command });
             at = next;
         }
     }
     found
+}
+
+/// Whether a text has one of the ways to run Docker on another machine.
+fn names_other_machine(text: &str) -> bool {
+    const WAYS: [&str; 7] =
+        ["ssh ", "ssh:", "--context", "context use", " -H ", "DOCKER_CONTEXT", "DOCKER_HOST="];
+    WAYS.iter().any(|way| text.contains(way))
 }
 
 /// The command that begins at this word, and the position after its options.

@@ -9,13 +9,15 @@ use std::ops::Bound;
 
 use super::consistency::{Lack, Need};
 use super::finder::Finder;
-use super::includer::Includer;
+use super::includer::{Above, Includers};
 use super::load::Loaded;
 use super::options::Spec;
+use super::problem::Problem;
 use super::recognise::{MAIN, OVERRIDE};
+use crate::container::Gap;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{self, Order as _};
-use crate::source::{FileId, Sources, path};
+use crate::source::{FileId, ReadError, Sources, path};
 
 impl Finder<'_> {
     /// Reads fragments together with files of their folder that complete them.
@@ -74,18 +76,25 @@ impl Finder<'_> {
         }
         self.leave_out(&mut loaded);
         let givers = Givers::new(&loaded);
-        let (sources, files) = (&*self.store.sources, self.files);
-        let lost: Vec<Vec<bool>> = loaded
-            .iter()
-            .map(|one| {
-                let above = Includer::find(files, sources, one);
-                let is_lost = |lack: &Lack| {
-                    let is_given_above = above.as_ref().is_some_and(|above| above.may_provide(&lack.need));
-                    one.is_chosen() || !is_given_above && is_lost(sources, one, &givers, lack)
-                };
-                one.lacks.iter().map(is_lost).collect()
-            })
-            .collect();
+        let (sources, mut includers) = (&*self.store.sources, Includers::new(self.files));
+        let (mut lost, mut gaps) = (Vec::new(), Vec::new());
+        for (position, one) in loaded.iter().enumerate() {
+            let own = one.project.files.first().map_or("", |file| sources.name(*file));
+            let mut is_lost_here = |lack: &Lack| match includers.look_for(&lack.need, own) {
+                Above::Nothing => true,
+                Above::MayDeclare => false,
+                Above::Unread(file) => {
+                    gaps.push((position, unread_includer(lack, &file)));
+                    false
+                }
+            };
+            let is_missing =
+                |lack: &Lack| one.is_chosen() || is_lost(sources, one, &givers, lack) && is_lost_here(lack);
+            lost.push(Vec::from_iter(one.lacks.iter().map(is_missing)));
+        }
+        for (position, gap) in gaps {
+            loaded.get_mut(position).into_iter().for_each(|one| one.project.problems.push(gap.clone()));
+        }
         for (one, lost) in loaded.iter_mut().zip(lost) {
             one.project.fragment = lost.contains(&false);
             let mut lost = lost.into_iter();
@@ -356,4 +365,14 @@ impl Groups {
         }
         true
     }
+}
+
+/// Says that only a file which was not read can declare what a project lacks.
+fn unread_includer(lack: &Lack, file: &str) -> Problem {
+    let why = format!(
+        "{} here, and {file}, which may include this file, was not read: {}; check its folder instead",
+        lack.message,
+        ReadError::Outside
+    );
+    Problem::NotSeen(Gap { span: lack.span, why })
 }

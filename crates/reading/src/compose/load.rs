@@ -80,6 +80,7 @@ pub(super) fn load(
     state.active = active_profiles(&state, options, spec);
 
     let model = state.model(&spec.files, 0);
+    let mut without_load_balancer = Vec::new();
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
         let Some(mut read) = service::read(&mut state, &model, name, raw) else { continue };
@@ -89,6 +90,9 @@ pub(super) fn load(
             other_options::for_rules(&mut state, raw, &read)
         };
         read.service.other_options.extend(others);
+        if read.service.swarm.is_some() && !service::has_load_balancer(&mut state, raw) {
+            without_load_balancer.push(read.service.name.to_string());
+        }
         services.push(read);
     }
 
@@ -126,7 +130,7 @@ pub(super) fn load(
     let declared = consistency::declared(&model);
     Loaded {
         project,
-        starts: Starts { selected_profiles, ..Starts::default() },
+        starts: Starts { selected_profiles, without_load_balancer, ..Starts::default() },
         lacks,
         partly_seen,
         declared,

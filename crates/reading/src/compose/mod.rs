@@ -84,7 +84,7 @@ pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project,
 pub use projects::{
     Projects, Resolved, project, project_with_profiles, projects, projects_with_starts, resolve,
 };
-pub use recognise::is_default_file;
+pub use recognise::{default_files, is_default_file};
 pub use start::{Basis, Creates, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
 pub use unseen::Unseen;

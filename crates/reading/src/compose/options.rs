@@ -72,6 +72,8 @@ pub(super) struct Spec {
     pub(super) variables: Vec<(Text, Text)>,
     /// The last env file is that of one host.
     pub(super) is_for_host: bool,
+    /// See [`Start::skips_dotenv`](super::Start::skips_dotenv).
+    pub(super) skips_dotenv: bool,
     /// `-p`, which wins over every other name.
     pub(super) name: Option<String>,
     pub(super) profiles: Vec<String>,

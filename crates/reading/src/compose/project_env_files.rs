@@ -41,6 +41,7 @@ pub(super) fn of_project(
     let (asked, files): (bool, Vec<String>) = match (named, listed) {
         _ if disabled => (false, Vec::new()),
         (Some(named), _) => (true, named.iter().map(|f| path::normalise(f)).collect()),
+        _ if spec.skips_dotenv => (false, Vec::new()),
         (None, Some(listed)) => (true, listed.split(',').map(path::normalise).collect()),
         (None, None) => (false, vec![path::child(&spec.folder, ".env")]),
     };

@@ -18,6 +18,11 @@ pub(super) const OVERRIDE: [&str; 4] = [
     "docker-compose.override.yaml",
 ];
 
+/// The names of the files that Compose reads without being told to.
+pub fn default_files() -> impl Iterator<Item = &'static str> {
+    MAIN.into_iter().chain(OVERRIDE)
+}
+
 /// Does Compose read a file of this name without being told to?
 pub fn is_default_file(name: &str) -> bool {
     MAIN.contains(&name) || OVERRIDE.contains(&name)

@@ -402,7 +402,7 @@ fn within(state: &mut Loading<'_, '_>, raw: &RawService, field: Field, keys: &[&
     found
 }
 
-/// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses. `endpoint_mode` comes first, as it changes addresses.
+/// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
 fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
     const KEYS: [&str; 4] = ["endpoint_mode", "placement", "update_config", "rollback_config"];
     raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
@@ -410,6 +410,11 @@ fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
         let entry = KEYS.iter().find_map(|key| values.tree().get(layer.at.node, key))?;
         Some(values.span(entry.key))
     })
+}
+
+/// Whether the name of a service leads to a load balancer if it runs in Swarm. With `dnsrr`, it leads to the containers.
+pub(super) fn has_load_balancer(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
+    deployed(state, raw, &["endpoint_mode"]).is_none_or(|mode| mode.known() == Some("vip"))
 }
 
 /// The last `healthcheck.test`.

@@ -41,6 +41,12 @@ pub struct Start {
     pub may_lack_files: bool,
     /// Which containers its command creates.
     pub creates: Creates,
+    /// Its command is `docker stack deploy`.
+    pub is_stack: bool,
+    /// It does not get the values in the project's `.env`, because only Compose reads that file by itself.
+    pub skips_dotenv: bool,
+    /// Its command may start the project on another machine than the one of a developer.
+    pub is_remote: bool,
 }
 
 /// Which containers a command creates.
@@ -128,7 +134,8 @@ impl Start {
 
     pub(super) fn spec(&self) -> Spec {
         let Start { folder, home, files, env_files, variables, .. } = self.clone();
-        Spec { folder, home, files, env_files, variables, is_for_host: self.is_copied, ..Spec::default() }
+        let (is_for_host, skips_dotenv) = (self.is_copied, self.skips_dotenv);
+        Spec { folder, home, files, env_files, variables, is_for_host, skips_dotenv, ..Spec::default() }
     }
 }
 
@@ -145,6 +152,8 @@ pub struct Starts {
     pub needs_env_files: bool,
     /// The profiles that the user or `COMPOSE_PROFILES` had switched on when the project was read.
     pub selected_profiles: Vec<String>,
+    /// The services whose `endpoint_mode` may lead their name to their containers, if they run in Swarm.
+    pub without_load_balancer: Vec<String>,
 }
 
 impl Starts {

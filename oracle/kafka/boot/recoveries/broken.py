@@ -144,15 +144,10 @@ class Broken(Rollout):
         self.bring_up([server(node) for node in nodes])
 
     def obey(self, step: str, nodes: list[str], files: Files) -> None:
-        """Takes a step of a plan for these nodes: it stops them, or gives them the `files`."""
+        """Takes a step of a plan that restarts these nodes with the `files`."""
         self.halt(nodes)
-        if not step.startswith("Stop"):
-            self.put({path: text for path, text in files.items() if machine_of(path) in nodes})
-            self.launch(nodes)
-
-    def copy_as_on_page(self) -> None:
-        """Takes the first two steps of KL952's page for moving a directory."""
-        raise Failed("a new directory is empty", "")
+        self.put({path: text for path, text in files.items() if machine_of(path) in nodes})
+        self.launch(nodes)
 
     @contextlib.contextmanager
     def cut_off(self, node: str) -> Iterator[None]:

@@ -130,22 +130,23 @@ class Operator:
             old = [row for row in rows if row.id == self.id_of(node) and row.directory != self.directory_of(node)]
             for row in filter(Row.votes, old):
                 command = quoted(text, "remove-controller").replace(" ID", f" {row.id}")
-                self.change_voters(node, command.replace("DIRECTORY_ID", row.directory))
+                change_voters(self.cluster, node, command.replace("DIRECTORY_ID", row.directory))
 
     def add_controller(self, node: str, text: str) -> None:
         self.cluster.command(node, CAUGHT_UP)
-        self.change_voters(node, quoted(text, "--command-config"))
+        change_voters(self.cluster, node, quoted(text, "--command-config"))
 
-    def change_voters(self, node: str, command: str) -> None:
-        """A broker may still send it to a former leader."""
 
-        def error() -> str:
-            try:
-                self.cluster.command(node, command)
-            except Failed as failure:
-                if "NotLeaderOrFollowerException" not in failure.args[-1]:
-                    raise
-                return str(failure.args[-1])
-            return ""
+def change_voters(cluster: Broken, node: str, command: str) -> None:
+    """A broker may still send the command to a former leader."""
 
-        until("not the leader", error)
+    def error() -> str:
+        try:
+            cluster.command(node, command)
+        except Failed as failure:
+            if "NotLeaderOrFollowerException" not in failure.args[-1]:
+                raise
+            return str(failure.args[-1])
+        return ""
+
+    until("not the leader", error)

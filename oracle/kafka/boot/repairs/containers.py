@@ -1,15 +1,15 @@
-"""A stand-in for Docker and Compose, which knows the commands that plans print. Kafka is real; containers and volumes are folders."""
+"""A stand-in for Compose, which knows the commands that plans print. Kafka is real; containers and volumes are folders."""
 
 import dataclasses
+import pathlib
 import re
-import shlex
 import shutil
 import time
 
 from case import CLUSTER_ID, properties
 from change import Files
 from changes.states import DATA
-from recoveries.advisor import RULES, quoted
+from recoveries.advisor import quoted
 from recoveries.broken import SETTLE, Broken, server, until
 from recoveries.slips import Slip
 from rollout import Failed
@@ -17,7 +17,6 @@ from rollout import Failed
 from repairs.project import Project, Service
 
 FORMAT = f"#!/bin/sh\nkafka-storage.sh format -t {CLUSTER_ID} -c server.properties --ignore-formatted\n"
-OLD_CONTAINER = r'"\$\(docker compose ps -aq \S+\)"'
 
 
 @dataclasses.dataclass(frozen=True)
@@ -26,8 +25,6 @@ class History:
 
     deployed: tuple[Project, ...]
     repair: Project
-    # The page of KL952 was followed up to the copy, before the change was accepted.
-    is_copied: bool = False
 
 
 class Containers(Broken):
@@ -51,8 +48,6 @@ class Containers(Broken):
             self.up(self.nodes)
             time.sleep(2 * SETTLE)
         self.project = self.history.repair
-        if self.history.is_copied:
-            self.copy_as_on_page()
 
     def up(self, nodes: list[str]) -> None:
         """A service that has changed gets a new container, and one that is down starts again."""
@@ -80,45 +75,30 @@ class Containers(Broken):
             volume = self.root / "volumes" / service.volume
             volume.mkdir(parents=True, exist_ok=True)
             return f"{volume}{word.removeprefix(DATA)}"
-        if word.startswith("/backup/"):
-            return f"{self.home(node)}/kafka-backup{word.removeprefix('/backup')}"
         return f"{self.home(node)}/container{word}" if word.startswith("/") else word
 
     def obey(self, step: str, nodes: list[str], files: Files) -> None:
-        """The services that the step leaves out are left out of its command."""
-        verb, services = re.findall(r"docker compose (stop|up -d --no-deps) (.*)", quoted(step))[0]
-        if not self.project.is_spread and not set(nodes) <= set(services.split()):
-            raise Failed("the command lacks a service", step)
-        (self.halt if verb == "stop" else self.up)(nodes)
+        if not self.project.is_spread and quoted(step).split("up -d --no-deps")[1].split() != nodes:
+            raise Failed("the command is for other services", step)
+        self.up(nodes)
+
+    def directories(self, node: str) -> tuple[pathlib.Path, pathlib.Path]:
+        services = self.containers[node], self.project.services[node]
+        used, new = (pathlib.Path(self.outside(node, service, service.log_dir())) for service in services)
+        return used, new
+
+    def is_voter(self, _: str, /) -> bool:
+        return True
+
+    def start_with(self, nodes: list[str], files: Files) -> None:
+        self.up(nodes)
+
+    def expect_earlier_quorum(self) -> None:
+        """Only the first quorum gets messages."""
 
     def command(self, machine: str, text: str, failure: str = "command failed") -> str:
         if text.startswith("/opt/kafka/bin/"):
             if self.is_down(machine):
                 raise Failed(failure, f"the container of {machine} is not running")
             text = text.removeprefix("/opt/kafka/bin/")
-        elif "docker " in text:
-            text = self.without_docker(machine, text).replace("$HOME", str(self.home(machine)))
         return super().command(machine, text, failure)
-
-    def without_docker(self, node: str, text: str) -> str:
-        old, new = self.containers[node], self.project.services[node]
-        if found := re.fullmatch(rf"(mkdir -p \S+) && docker cp {OLD_CONTAINER}:(\S+) (\S+)", text):
-            return f"{found[1]} && cp -R {self.outside(node, old, found[2])} {found[3]}"
-        if found := re.fullmatch(rf"docker run --rm --volumes-from {OLD_CONTAINER} busybox (\w+) (.*)", text):
-            service = old
-        elif found := re.fullmatch(r"docker compose run --rm --no-deps .*--entrypoint (\w+) \S+ (.*)", text):
-            service = new
-        else:
-            raise ValueError(f"unknown command: {text}")
-        return shlex.join([found[1], *(self.outside(node, service, word) for word in shlex.split(found[2]))])
-
-    def copy_as_on_page(self) -> None:
-        if error := self.lacks("kafka-a", self.messages()):
-            raise Failed("the cluster does not serve before the copy", error)
-        copy = quoted((RULES / "KL952-data-directory-changed.md").read_text(), "cp -a")
-        self.halt(self.nodes)
-        for node in self.nodes:
-            old, new = (
-                self.outside(node, one, one.log_dir()) for one in (self.containers[node], self.project.services[node])
-            )
-            self.command(node, copy.replace("OLD", old).replace("NEW", new))

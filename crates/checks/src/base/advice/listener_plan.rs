@@ -252,8 +252,9 @@ fn all_brokers_publish_alike(cx: &Context<'_>, node: &Node) -> bool {
 
 /// The first port that a node's container publishes: its number on the host, and in the container.
 fn first_published_port(cx: &Context<'_>, node: &Node) -> Option<(u16, u16)> {
-    let process =
-        cx.process_of(node).filter(|own| is_compose_service(cx, node) && own.workload().swarm.is_none())?;
+    let process = cx
+        .process_of(node)
+        .filter(|_| is_compose_service(cx, node) && !model::swarm::is_in_swarm(cx.model, node))?;
     let port = process.instance.ports.first()?;
     let outer = port.published.filter(|range| range.start == range.end)?;
     Some((outer.start, port.target.start))

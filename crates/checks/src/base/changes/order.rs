@@ -7,12 +7,21 @@ use reading::hash::HashSet;
 /// The order in which the nodes get a change.
 #[derive(Debug)]
 pub enum Order<'m> {
-    /// Half of the voters or more get another metadata directory, so all nodes stop before any starts.
+    /// Half or more of several voters get another metadata directory. Only the disks show which directories hold the
+    /// cluster, and every fixed order damages data in some situation.
+    Undecided(Vec<MovedLog<'m>>),
+    /// The only voter gets another metadata directory, so all nodes stop before any starts.
     AllAtOnce(Vec<MovedLog<'m>>),
-    /// Those that do not serve come first, together. The others go node by node.
-    DownNodesFirst(DownNodes),
     /// Node by node, as long as old and new nodes can connect.
-    NodeByNode,
+    NodeByNode(SpecialNodes),
+}
+
+impl Order<'_> {
+    /// Whether a node of the later revision restarts before the others.
+    pub fn goes_first(&self, new: &Node) -> bool {
+        let Order::NodeByNode(special) = self else { return false };
+        special.repaired.contains(&new.at) || special.losing_vote.contains(&new.at)
+    }
 }
 
 /// A node that gets another metadata directory.
@@ -27,10 +36,13 @@ pub struct MovedLog<'m> {
     pub(crate) keeps_old_dir: bool,
 }
 
-/// The nodes that may not serve if the earlier files were deployed, by their refs in the later revision.
+/// The nodes that need more than the usual steps of a rolling restart, by their refs in the later revision.
 #[derive(Debug, Default)]
-pub struct DownNodes {
-    pub(crate) all: HashSet<NodeRef>,
-    /// Those of them that may follow the quorum, and still fail to replicate.
+pub struct SpecialNodes {
+    /// The earlier files may keep these nodes down or unreachable, and the change repairs that.
+    pub(crate) repaired: HashSet<NodeRef>,
+    /// The repaired nodes whose fault keeps replicas out of sync.
     pub(crate) without_replication: HashSet<NodeRef>,
+    /// These voters get another disk, which a dynamic quorum only accepts as an observer.
+    pub(crate) losing_vote: HashSet<NodeRef>,
 }

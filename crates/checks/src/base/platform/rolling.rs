@@ -78,7 +78,7 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     let loses_unnamed_volumes = match Form::in_revision(model, node) {
         _ if model.is_pod(node) => return true,
         Form::DockerRun => true,
-        _ => process.workload().swarm.is_some(),
+        _ => model::swarm::is_in_swarm(model, node),
     };
     match keeper(node, process, dir.path) {
         Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,

@@ -14,6 +14,7 @@ use super::applier::Applier;
 use super::command::{argument, explained};
 use super::form::Form;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
+use super::stack::{STOP_SERVICE, deploy_stack};
 use super::start_variables::NodeStarts;
 use super::target::{AS_STARTED, ComposeCall, option_words, scale_to_zero};
 use crate::base::context::revision::Revision;
@@ -21,10 +22,8 @@ use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use model::handling::Handling;
 use model::launch::Launch;
+use model::swarm::is_in_swarm;
 use reading::source::Sources;
-
-pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
-pub(super) const DEPLOY_STACK: &str = "`docker stack deploy -c COMPOSE_FILE STACK`";
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
@@ -47,7 +46,7 @@ pub(super) fn in_revision(
 ) -> String {
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
-        Form::Compose if is_in_swarm(model, node) => with_swarm(step),
+        Form::Compose if is_in_swarm(model, node) => with_swarm(&deploy_stack(model, sources, node), step),
         Form::Compose => with_compose(model, sources, None, node, nodes, step),
         Form::DockerRun | Form::Workflow => with_docker(model, node, step),
         Form::Host => on_hosts(node, step),
@@ -61,10 +60,6 @@ pub(super) fn in_revision(
         Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
         Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
     }
-}
-
-pub(super) fn is_in_swarm(model: &Model, node: &Node) -> bool {
-    model.process_of(node).is_some_and(|process| process.workload().swarm.is_some())
 }
 
 pub(super) fn uses_compose(model: &Model, node: &Node) -> bool {
@@ -123,12 +118,12 @@ fn with_compose(
     }
 }
 
-fn with_swarm(step: Apply) -> String {
+fn with_swarm(deploy: &str, step: Apply) -> String {
     match step {
-        Apply::AllAtOnce => format!("Stop all nodes: for each, run {STOP_SERVICE}. Then run {DEPLOY_STACK}."),
-        Apply::WithoutRestart => format!("Apply this change: run {DEPLOY_STACK}."),
+        Apply::AllAtOnce => format!("Stop all nodes: for each, run {STOP_SERVICE}. Then {deploy}."),
+        Apply::WithoutRestart => format!("Apply this change: {deploy}."),
         Apply::StopNode => format!("Stop the node: run {STOP_SERVICE}."),
-        Apply::StartNode => format!("Apply this change: run {DEPLOY_STACK}. Then scale the service back up."),
+        Apply::StartNode => format!("Apply this change: {deploy}. Then scale the service back up."),
     }
 }
 

@@ -90,6 +90,8 @@ pub(crate) fn explained(text: String) -> String {
 
 /// The parts of a command before and behind the variables for Compose. `HOST=kafka1` has no blank.
 fn around_variables(code: &str) -> [&str; 2] {
-    let Some((lead, rest)) = code.split_once(" docker compose") else { return [code, ""] };
+    let Some((lead, rest)) = code.split_once(" docker compose").or(code.split_once(" docker stack")) else {
+        return [code, ""];
+    };
     [lead.split_once("\"$(").map_or("", |(outer, _)| outer), rest]
 }

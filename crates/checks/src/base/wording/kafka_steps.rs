@@ -5,12 +5,14 @@
 use super::command::argument;
 use super::downgrade::pinned_metadata_version;
 use super::form::Form;
-use super::repair_page::REAL_VOTERS;
+use super::repair_page::{ONE_STARTS_EMPTY, REAL_VOTERS};
 use super::run_tool;
+use crate::base::changes::order::Order;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::finding::task::ToolRun;
 use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
 use crate::base::lookups::minor_release::MinorRelease;
+use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::script::Format;
@@ -24,6 +26,7 @@ const NO_WAY_BACK: &str = "After that, there is no way back to an older release.
 pub(super) struct KafkaSteps<'s, 'm> {
     cluster: Transition<'m>,
     steps: &'s [Step<'m>],
+    order: &'s Order<'s>,
     /// The user starts each node, and the brokers answer meanwhile.
     can_add_voters_between: bool,
     /// The first steps that restart a broker and a controller, if it is up to the user to wait for them.
@@ -32,7 +35,12 @@ pub(super) struct KafkaSteps<'s, 'm> {
 }
 
 impl<'s, 'm> KafkaSteps<'s, 'm> {
-    pub(super) fn new(cluster: Transition<'m>, steps: &'s [Step<'m>], are_by_hand: bool) -> Self {
+    pub(super) fn new(
+        cluster: Transition<'m>,
+        steps: &'s [Step<'m>],
+        order: &'s Order<'s>,
+        are_by_hand: bool,
+    ) -> Self {
         let restarts = Vec::from_iter(steps.iter().filter(|step| step.action == Action::Restart));
         let runs_once = cluster.later().any(|new| Form::in_revision(cluster.model, new) == Form::Workflow);
         let must_wait = are_by_hand && restarts.len() > 1 && !runs_once;
@@ -45,6 +53,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         KafkaSteps {
             cluster,
             steps,
+            order,
             can_add_voters_between: !is_full_stop && !has_pods,
             first_broker: first_with(Node::serves_clients),
             first_controller: first_with(Node::is_controller),
@@ -69,8 +78,14 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let tools = tools_among(&self.cluster.before.model, self.cluster.earlier())?;
         let lead = "This quorum began with one voter. To check that the other controllers vote too,";
         let describe = tool_sentence(&tools, lead, Task::command("metadata-quorum", "describe --status"));
+        let moved = Vec::from_iter(self.steps.iter().flat_map(|step| self.losing_vote(step)));
+        let do_not = if moved.is_empty() {
+            "Do not".to_owned()
+        } else {
+            format!("Apart from {}, do not", join_nodes(moved))
+        };
         Some(format!(
-            "{describe} Do not start or restart a voter whose directoryId there is not the directory.id in its \
+            "{describe} {do_not} start or restart a voter whose directoryId there is not the directory.id in its \
              meta.properties: see {REAL_VOTERS}."
         ))
     }
@@ -79,7 +94,11 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     pub(super) fn before(&self, step: &Step<'m>) -> Vec<String> {
         let empty = step.nodes.iter().filter(|node| node.before.is_none());
         let voters = empty.filter_map(|node| self.new_voter(node));
-        voters.filter_map(|new| self.format_voter(new)).collect()
+        let mut lines = Vec::from_iter(voters.filter_map(|new| self.format_voter(new)));
+        for new in self.losing_vote(step) {
+            lines.extend(self.format_other_disk(new));
+        }
+        lines
     }
 
     /// After them. How to wait is only said once, in words that also fit further up.
@@ -99,6 +118,9 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
                 "After each step that restarts a broker, wait until it has started, and",
             ));
         }
+        for new in self.losing_vote(step) {
+            lines.extend(self.vote_again(new, step));
+        }
         if self.can_add_voters_between {
             lines.extend(self.add_voters(&step.nodes, Some(step)));
         }
@@ -108,6 +130,9 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     /// The waits behind each restart, if the steps are only worded once. `None` if a node needs more than these.
     pub(super) fn after_each(&self) -> Option<Vec<String>> {
         if self.steps.iter().flat_map(|step| &step.nodes).any(|node| self.new_voter(node).is_some()) {
+            return None;
+        }
+        if self.steps.iter().any(|step| !self.losing_vote(step).is_empty()) {
             return None;
         }
         let are_all = |has_role: fn(&Node) -> bool| self.steps.iter().flat_map(Step::latest).all(has_role);
@@ -135,7 +160,9 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
         if self.has_data() {
             lines.extend(self.check_listed_voters());
-            lines.extend(self.elect_leaders());
+            if self.first_broker.is_none() {
+                lines.extend(self.tools(None).and_then(|tools| self.elect_leaders(&tools)));
+            }
             lines.extend(self.fill_brokers());
             lines.extend(self.finalize());
         }
@@ -163,7 +190,10 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     fn wait_for_broker(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
-        Some(wait_for_replicas(&self.tools(Some(step))?, lead))
+        let tools = self.tools(Some(step))?;
+        // A partition without a leader stays in the list.
+        let parts = [Some(wait_for_replicas(&tools, lead)), self.elect_leaders(&tools)];
+        Some(Vec::from_iter(parts.into_iter().flatten()).join(" "))
     }
 
     fn wait_for_controller(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
@@ -203,9 +233,42 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             ));
         }
 
+        Some(format!("Format {title}: {}", self.format_command(new, WITHOUT_VOTERS)))
+    }
+
+    fn format_command(&self, new: &Node, options: &str) -> String {
         let id = self.cluster_id().map_or("CLUSTER_ID".into(), |id| argument(id, "CLUSTER_ID"));
-        let format = run_tool::format_storage(&Tools::in_revision(model, new), WITHOUT_VOTERS, &id);
-        Some(format!("Format {title}: {format}"))
+        run_tool::format_storage(&Tools::in_revision(self.cluster.model, new), options, &id)
+    }
+
+    /// The voters that `step` restarts on a disk which a dynamic quorum may not know.
+    fn losing_vote(&self, step: &Step<'m>) -> Vec<&'m Node> {
+        let (Order::NodeByNode(special), Action::Restart) = (self.order, step.action) else {
+            return Vec::new();
+        };
+        step.latest().filter(|new| special.losing_vote.contains(&new.at) && !self.is_managed(new)).collect()
+    }
+
+    /// The voter's own format command could give an empty disk the vote of the old one, or a quorum of its own.
+    fn format_other_disk(&self, new: &Node) -> Option<String> {
+        let formats_safely = new.formats.iter().any(|format| format.no_initial_controllers.is_some());
+        if formats_safely || bootstrap_servers(new).is_none() || is_erased_by_restart(self.cluster.model, new)
+        {
+            return None;
+        }
+        Some(format!(
+            "If the new metadata directory of {new} is empty, format it yourself before the node starts on it: {}",
+            self.format_command(new, &format!("--ignore-formatted {WITHOUT_VOTERS}"))
+        ))
+    }
+
+    fn vote_again(&self, new: &Node, step: &Step<'m>) -> Option<String> {
+        Some(format!(
+            "On another disk, {new} may only be an observer, so that the next failure could lose the quorum. {} Repeat \
+             it until {new} has a row with a Lag of 0. If that row says Observer, make the node a voter again before you \
+             go on, with remove-controller and add-controller: see step 4 of {ONE_STARTS_EMPTY}.",
+            list_lags(&self.tools(Some(step))?, "When it has started,")
+        ))
     }
 
     /// The id of the cluster that runs, if its files agree on it.
@@ -249,16 +312,12 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     /// A broker may report its other directory too late for the election at its start.
-    fn elect_leaders(&self) -> Option<String> {
+    fn elect_leaders(&self, tools: &Tools) -> Option<String> {
         if !self.cluster.nodes.iter().any(|node| self.replaces_directory(node)) {
             return None;
         }
         let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
-        Some(tool_sentence(
-            &self.tools(None)?,
-            "If a partition of a broker with another directory has no leader,",
-            elect,
-        ))
+        Some(tool_sentence(tools, "If a partition of a broker with another directory has no leader,", elect))
     }
 
     fn replaces_directory(&self, node: &NodeChange<'m>) -> bool {
@@ -368,7 +427,7 @@ fn joins_by_itself(new: &Node) -> bool {
         && setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
 }
 
-fn tool_sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
+pub(super) fn tool_sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
     run_tool::word(&ToolRun { tools: tools.clone(), lead, task })
 }
 
@@ -380,16 +439,13 @@ pub(super) fn list_lags(tools: &Tools, lead: &'static str) -> String {
     tool_sentence(tools, lead, Task::command("metadata-quorum", "describe --replication"))
 }
 
-pub(super) fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
+fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
     format!("{} Only go on when it lists {whom} with a Lag of 0.", list_lags(tools, lead))
 }
 
-pub(super) fn list_under_replicated(tools: &Tools, lead: &'static str) -> String {
-    tool_sentence(tools, lead, Task::command("topics", "--describe --under-replicated-partitions"))
-}
-
-pub(super) fn wait_for_replicas(tools: &Tools, lead: &'static str) -> String {
-    format!("{} Only go on when it lists no partition.", list_under_replicated(tools, lead))
+fn wait_for_replicas(tools: &Tools, lead: &'static str) -> String {
+    let list = Task::command("topics", "--describe --under-replicated-partitions");
+    format!("{} Only go on when it lists no partition.", tool_sentence(tools, lead, list))
 }
 
 /// Those of the first broker, or else of the first node.

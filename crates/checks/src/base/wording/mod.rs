@@ -22,6 +22,7 @@ pub(crate) mod repair_page;
 mod run_tool;
 pub(crate) mod save_state;
 pub(crate) mod set_key;
+mod stack;
 mod start_variables;
 pub(crate) mod supply;
 mod target;

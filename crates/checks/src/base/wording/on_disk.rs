@@ -4,7 +4,6 @@
 //! `--volumes-from` (docs.docker.com/reference/cli/docker/container/run). That needs no name of a volume, finds
 //! unnamed ones, and works if the node has exited or its image has no shell.
 
-use super::apply::is_in_swarm;
 use super::command::{argument, explained};
 use super::form::Form;
 use super::start_variables::NodeStarts;
@@ -14,6 +13,7 @@ use crate::base::english::join_all;
 use crate::base::prelude::*;
 use model::storage::disks::{DataDir, dir_at};
 use model::storage::keeper::{Keeper, keeper};
+use model::swarm::is_in_swarm;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
 const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";

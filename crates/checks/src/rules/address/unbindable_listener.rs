@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use crate::base::faults::foreign_address::finding;
 use crate::base::prelude::*;
-use model::spread::has_virtual_address;
+use model::swarm::has_virtual_address;
 use reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

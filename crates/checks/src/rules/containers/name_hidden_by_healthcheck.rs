@@ -7,15 +7,13 @@ use super::broken_healthcheck::connect::rest_host;
 use crate::base::faults::hidden_name::finding;
 use crate::base::lookups::health_command::is_one_command;
 use crate::base::prelude::*;
+use model::swarm;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let stacks = super::start_commands::stacks(cx);
     for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.fragment) {
         for (s, service) in deployment.processes.iter().enumerate() {
-            let Some(swarm) = swarm(deployment, service).or_else(|| stacks.get(&p).copied()) else {
-                continue;
-            };
             let at = ProcessRef { deployment: p, process: s };
+            let Some(swarm) = sign_of_swarm(cx, at, service) else { continue };
             let found = controller(cx, at, service)
                 .or_else(|| connect(service))
                 .or_else(|| own_name(cx, at, service));
@@ -24,11 +22,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-/// A sign that the service is deployed with `docker stack deploy`.
-fn swarm(deployment: &Deployment, service: &Process) -> Option<Span> {
+/// A sign that the service is deployed with `docker stack deploy`, whether or not Compose starts it too.
+fn sign_of_swarm(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Span> {
     let is_on = |name: &Text| service.instance.networks.iter().any(|n| n == name.as_str());
-    let overlay = deployment.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
-    service.workload().swarm.or(overlay.map(|n| n.name.span()))
+    let overlay = cx.model.deployment_of(at)?.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
+    let command = swarm::deploy_command(cx.model, at.deployment).map(|command| command.span);
+    swarm::evidence(cx.model, at).or(overlay.map(|n| n.name.span())).or(command)
 }
 
 /// Does `host` only exist in Swarm's DNS? A container always knows its own host name.

@@ -20,12 +20,6 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-/// The projects that a script deploys to Swarm, each with the command.
-pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<DeploymentRef, Span> {
-    let starts = model::commands::starts(cx.model);
-    starts.filter(|start| start.is_stack).map(|start| (start.deployment, start.span)).collect()
-}
-
 /// A deployment, and the command that starts it.
 struct Started<'m> {
     start: &'m Start,

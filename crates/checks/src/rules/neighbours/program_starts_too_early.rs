@@ -13,7 +13,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let (Some(process), Some(broker)) = (cx.model.process(at), cx.model.process(broker)) else {
             continue;
         };
-        if is_together && seen.insert(at) && ends_for_good(process) {
+        // Swarm starts a service again by default.
+        let is_in_swarm = model::swarm::evidence(cx.model, at).is_some();
+        if is_together && seen.insert(at) && !is_in_swarm && ends_for_good(process) {
             out.extend(finding(cx, client, at, process, broker));
         }
     }
@@ -60,7 +62,6 @@ fn ends_for_good(process: &Process) -> bool {
     let restarts =
         process.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
     !restarts
-        && process.workload().swarm.is_none()
         && process.workload().profiles.is_empty()
         && !process.depends_on.iter().any(waits)
         && !script.has_conditional_loop()

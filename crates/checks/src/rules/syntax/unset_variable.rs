@@ -5,6 +5,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
+use model::launch::StackDeploy;
+use model::swarm::deploy_command;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
@@ -33,6 +35,9 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
             finding = finding.severity(Severity::Warning).help(format!(
                 "The brace closes before the default, which then stays in the text. Write ${{{name}:-value}}."
             ));
+        } else if let Some(command) = deploy_command(cx.model, at).filter(|_| deployment.env_files.is_empty())
+        {
+            finding = for_stack(finding, command, name);
         } else if let Some(file) = beside_script(cx, deployment, name) {
             finding = finding.help(format!(
                 "{file} sets {name}, but Compose only reads that file if you start it in the same folder. Move it beside the compose file, or start \
@@ -65,6 +70,23 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
         out.push(finding);
     }
     out
+}
+
+/// `docker stack deploy` does not read `.env`, so the usual advice would not work.
+fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
+    if command.is_rendered || command.is_also_for_compose {
+        return finding;
+    }
+    if command.skipped_variables.iter().all(|(skipped, _)| skipped != name) {
+        return finding.help(format!(
+            "Export {name} before `docker stack deploy`, or write a default: ${{{name}:-value}}. Until then, checks that \
+             depend on it are skipped."
+        ));
+    }
+    finding.severity(Severity::Warning).related(command.span, "does not read .env").help(format!(
+        ".env sets {name}, but only Compose reads that file by itself. Load it before `docker stack deploy`, with \
+         `set -a; . ./.env; set +a`."
+    ))
 }
 
 /// If the variable is the image of a node or its tag: the env file that sets it for another node of the cluster.

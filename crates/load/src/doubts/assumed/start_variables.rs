@@ -28,7 +28,7 @@ pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
                 if followed.contains(usage.name.as_str()) {
                     return replaced_default_of_make(reader, &starts, &index, &usage);
                 }
-                starts.doubt(reader, &usage, &project.env_files)
+                starts.doubt(reader, &index, &usage, &project.env_files)
             });
             if let Some(doubt) = doubt {
                 let mounted = mounted_through(&reader.sources, project, usage.place).map(Target::File);

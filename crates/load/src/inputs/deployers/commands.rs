@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::objects::is_operator_chart;
+use super::variables::UsedNames;
 use super::words;
 use crate::inputs::files::Opener;
 use crate::inputs::harmless::Harmless;
@@ -13,9 +14,10 @@ use crate::shared::resolved::{self, BareCommand};
 use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
-use model::applied::DEPLOYING_COMMANDS;
+use model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use model::inferred::Inferred;
 use model::inputs::{self, Content, Parts, Takes};
+use reading::comments;
 use reading::compose::CommandLine;
 use reading::source::Kind;
 use reading::text::{HOLE, Holes as _};
@@ -92,7 +94,7 @@ pub(super) fn add(
     }
     let chosen = search.choose(&all);
 
-    let mut env_files = Vec::new();
+    let (mut env_files, mut used) = (Vec::new(), UsedNames::new());
     for routines in all.chunk_by(|one, other| one.file == other.file) {
         let Some(Routine { file, .. }) = routines.first() else { continue };
         let (own, others): (Vec<_>, Vec<_>) = routines.iter().partition(|one| chosen.contains(&one.place));
@@ -107,21 +109,33 @@ pub(super) fn add(
         left_out.extend(own.iter().flat_map(|routine| search.understood(model, routine)));
         let words = words::of(reader, *file, &left_out);
         env_files.extend(search.read_by_shell(*file, &words));
+        search.add_used_names(*file, &words, &mut used);
         add(*file, words);
     }
+    add_env_files(opener, model, env_files, &used, found);
+}
 
-    // Compose reads it anyway, so the plan compares what it does.
-    let own = model
-        .deployments
-        .iter()
-        .flat_map(|project| &project.env_files)
-        .map(|file| reader.sources.name(*file));
-    let own: HashSet<&str> = own.filter(|name| path::file_name(name) == ".env").collect();
-    env_files.retain(|(name, _)| !own.contains(name.as_str()));
-    for (name, place) in env_files {
-        let part = opener.part(&name, place, Takes::NoRestart);
-        let title = "the variables of the commands that deploy Kafka".to_owned();
-        found.entry(name).or_default().extend(part.map(|part| (title, part)));
+/// Adds the env files that the commands load, each given with the place that names it.
+fn add_env_files(
+    opener: &Opener<'_>,
+    model: &Model,
+    env_files: Vec<(String, Span)>,
+    used: &UsedNames,
+    found: &mut BTreeMap<String, Parts>,
+) {
+    let sources = &opener.reader.sources;
+    let of_projects: HashSet<&FileId> =
+        model.deployments.iter().flat_map(|project| &project.env_files).collect();
+    let mut seen = HashSet::default();
+    for (name, place) in env_files.into_iter().filter(|(name, _)| seen.insert(name.clone())) {
+        let own =
+            sources.find(&name).filter(|file| path::file_name(&name) == ".env" && of_projects.contains(file));
+        let part = match own.map(|file| used.lines_in(sources, file)) {
+            Some(lines) if lines.is_empty() => continue,
+            Some(lines) => Some(inputs::part(Content::Values(lines), Takes::NoRestart)),
+            None => opener.part(&name, place, Takes::NoRestart),
+        };
+        found.entry(name).or_default().extend(part.map(|part| (DEPLOYING_VARIABLES.to_owned(), part)));
     }
 }
 
@@ -286,18 +300,38 @@ impl<'s> Search<'s> {
         places
     }
 
+    /// Adds the `words` of a file, and those of each script or included makefile that they name.
+    fn add_used_names(&self, file: FileId, words: &[Text], used: &mut UsedNames) {
+        let above = self.above(file);
+        for word in distinct(words.iter().map(Text::as_str)) {
+            used.add_words_of(word);
+            let name = named_path(word);
+            if !by_name::is_source(name) && !matches!(by_name::extension(name), "mk" | "sh") {
+                continue;
+            }
+            if let Some(content) = paths(&above, name).find_map(|path| self.reader.content(&path).ok()) {
+                used.add_words_of(&comments::blank(name, &String::from_utf8_lossy(content.bytes())));
+            }
+        }
+    }
+
     /// The env files among the `words` of a file, apart from those that Compose is given.
     fn read_by_shell(&self, file: FileId, words: &[Text]) -> Vec<(String, Span)> {
         let (above, mut found) = (self.above(file), Vec::new());
         for (before, word) in words.iter().zip(words.iter().skip(1)) {
-            let name = word.as_str().trim_matches(['"', '\'', ')', ';']);
-            let name = if name.contains('$') { name.split_once('/').unwrap_or_default().1 } else { name };
+            let name = named_path(word.as_str());
             if by_name::is_env_file(name) && before.as_str() != "--env-file" {
                 found.extend(paths(&above, name).map(|path| (path, word.span())));
             }
         }
         found
     }
+}
+
+/// The path in a word, without its quotes and without a folder that is in a variable.
+fn named_path(word: &str) -> &str {
+    let name = word.trim_matches(['"', '\'', ')', ';']);
+    if name.contains('$') { name.split_once('/').unwrap_or_default().1 } else { name }
 }
 
 /// For the place of a routine, the places of others.

@@ -4,6 +4,7 @@
 
 mod commands;
 mod objects;
+mod variables;
 mod words;
 
 use std::collections::BTreeMap;

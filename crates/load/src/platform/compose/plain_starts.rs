@@ -71,7 +71,8 @@ fn plain_start(
 
     let mut usages = plain_values::usages(reader, &first.project.files, &first.project.env_files);
     usages.retain(|usage| usage.source != Source::Nowhere && in_all.remove(usage.name.as_str()));
-    let mut doubts = usages.iter().filter_map(|usage| starts.doubt(reader, usage, &first.project.env_files));
+    let mut doubts =
+        usages.iter().filter_map(|usage| starts.doubt(reader, index, usage, &first.project.env_files));
     let is_suspect = doubts.any(|doubt| doubt.about == About::Replaced);
 
     let mut start = Start { basis: Basis::Plain, routine: None, place: None, series: None, ..first.whole() };

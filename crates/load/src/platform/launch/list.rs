@@ -1,6 +1,7 @@
 //! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
 
 use super::deploys::NOT_FOLLOWED;
+use super::dotenv_loaders::DotenvLoaders;
 use crate::shared::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
 use crate::shared::resolved::inherited::Surroundings;
@@ -46,7 +47,24 @@ pub(crate) fn list_calls(
     }
     reader.log.left_out.extend(left_out);
     reader.calls = all.into();
+    note_dotenv_loaders(reader, &mut commands);
     commands
+}
+
+/// Marks each `docker stack deploy` whose shell may get a `.env` from elsewhere.
+fn note_dotenv_loaders(reader: &Reader<'_>, commands: &mut [compose::Command]) {
+    let calls = reader.calls.iter().flat_map(RoutineCalls::compose_calls);
+    let deploys = Vec::from_iter(calls.filter(|call| call.is_stack()));
+    if deploys.is_empty() {
+        return;
+    }
+
+    let loaders = DotenvLoaders::find(reader);
+    let reached = deploys.into_iter().filter(|deploy| loaders.may_reach(deploy));
+    let places: HashSet<Span> = reached.map(|deploy| deploy.handover.place).collect();
+    for command in commands {
+        command.may_load_dotenv = command.place.is_some_and(|place| places.contains(&place));
+    }
 }
 
 fn calls_in(

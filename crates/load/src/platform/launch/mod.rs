@@ -2,6 +2,7 @@
 
 mod calls;
 mod deploys;
+mod dotenv_loaders;
 mod list;
 mod reread;
 

@@ -41,6 +41,8 @@ pub(crate) struct Variables {
     pub(crate) unread: Option<Span>,
     /// The name of a file that is loaded if it exists, and that does not exist here.
     pub(crate) absent: Option<String>,
+    /// The shell loads the project's own `.env`, and that does not exist here.
+    pub(crate) lacks_own_file: bool,
 }
 
 /// What is known about one variable.
@@ -121,7 +123,8 @@ impl<'l> Loader<'l> {
     /// `passed_on`: see [`Exports::passed_on`].
     fn apply(&self, load: &Load, is_own: bool, passed_on: &BTreeSet<String>, variables: &mut Variables) {
         let Some(file) = self.files.read(load) else {
-            // Compose looks for that file anyway, so the command is no less known than a plain one.
+            // Compose looks for that file anyway, so its values are no less known than those of a plain command.
+            variables.lacks_own_file |= is_own;
             if !is_own && !self.is_for_tools(load) {
                 self.miss_file(load, passed_on, variables);
             }
@@ -194,6 +197,11 @@ fn words_in_yaml(sources: &Sources) -> HashSet<String> {
 }
 
 impl Variables {
+    /// Whether the program may get variables from a file or a program that was not read.
+    pub(crate) fn may_have_others(&self) -> bool {
+        self.unread.is_some() || self.absent.is_some() || self.lacks_own_file
+    }
+
     /// Forgets the values that `may_be_replaced`.
     pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &Value) -> bool) {
         for (name, value) in &mut self.by_name {

@@ -10,7 +10,7 @@ use super::merge::{Parts, Way};
 use super::outline::unset;
 use super::resolve::Resolver;
 use super::search::{self, Family};
-use super::{Basis, Known, Purpose, Start, Starts};
+use super::{Basis, Creates, Known, Purpose, Start, Starts};
 use crate::budget::{Budget, beyond};
 use crate::by_name;
 use crate::compose::commands::{self, Habits};
@@ -192,11 +192,13 @@ impl Finder<'_> {
     }
 
     fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
+        agree_on_dotenv(&mut family);
         if let [(only, _)] = family.stacks.as_mut_slice() {
             let is_plain = |start: &Start| {
                 start.files == only.project.files
                     && start.folder == only.project.folder
                     && !start.has_values()
+                    && !start.skips_dotenv
             };
             let has_choice =
                 only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
@@ -272,6 +274,27 @@ impl Finder<'_> {
         }
         parts.keys().for_each(|file| self.store.forget(*file));
         projects
+    }
+}
+
+/// Only lets the commands for some files skip `.env` if none of them starts these files with its values.
+fn agree_on_dotenv(family: &mut Family) {
+    if !family.commands.iter().any(|start| start.skips_dotenv) {
+        return;
+    }
+    let (mut skipping, mut reading) = (HashSet::default(), HashSet::default());
+    let chosen_by_dotenv = family.stacks.iter().flat_map(|(stack, _)| &stack.starts.all);
+    for start in family.commands.iter().chain(chosen_by_dotenv) {
+        // A guide, or the search in the text of a script, often repeats the command that was parsed.
+        let is_repeated = start.is_stack && start.place.is_none();
+        if start.skips_dotenv {
+            skipping.insert(start.files.clone());
+        } else if start.creates != Creates::Nothing && !is_repeated {
+            reading.insert(start.files.clone());
+        }
+    }
+    for start in &mut family.commands {
+        start.skips_dotenv = skipping.contains(&start.files) && !reading.contains(&start.files);
     }
 }
 

@@ -113,7 +113,8 @@ pub(super) fn home(start: &Start) -> &str {
 /// Its env files and variables, as text.
 pub(super) fn values(start: &Start) -> Vec<String> {
     let variables = start.variables.iter().map(|(name, value)| format!("{name}={value}"));
-    start.env_files.iter().cloned().chain(variables).collect()
+    let without_dotenv = start.skips_dotenv.then(|| "without .env".to_owned());
+    start.env_files.iter().cloned().chain(variables).chain(without_dotenv).collect()
 }
 
 /// Removes the ways that cannot be meant as they stand: a guide may leave out a step, or the caller's shell may set variables.

@@ -153,6 +153,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
         // The missing file may choose other compose files, or complete these.
         let is_unseen = start.env_files.is_empty() && !command.env_files.is_empty();
         start.basis = if is_unseen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
+        (start.is_stack, start.is_remote) = (command.is_stack, command.is_remote);
+        start.skips_dotenv = self.skips_dotenv(command, &start);
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
@@ -167,6 +169,20 @@ impl<'r, 'f> Resolver<'r, 'f> {
             && start.home.is_none()
             && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file().is_some());
         Some(start)
+    }
+
+    /// Whether it is a parsed `docker stack deploy`, and nothing loads the `.env` beside its files.
+    fn skips_dotenv(&self, command: &Command, start: &Start) -> bool {
+        if !command.is_stack
+            || command.place.is_none()
+            || command.has_open_variables
+            || command.may_load_dotenv
+        {
+            return false;
+        }
+        let dotenv = path::child(&start.folder, ".env");
+        command.assignments.iter().all(|loaded| loaded.file != dotenv)
+            && self.finder.files.kind(&dotenv) == Kind::File
     }
 
     fn with_files(&self, command: &Command, first: &str) -> Option<Start> {

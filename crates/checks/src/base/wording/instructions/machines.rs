@@ -1,21 +1,23 @@
 //! Steps for containers and hosts, which the user takes node by node.
 
-use super::Instructions;
 use super::formatting::Formatting;
+use super::{Instructions, nodes_for};
 use crate::base::changes::transition::{Action, Step};
 use crate::base::platform::applying::Because;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
-use crate::base::wording::apply::{DEPLOY_STACK, STOP_SERVICE, is_in_swarm, uses_compose, with_cp_ansible};
+use crate::base::wording::apply::{uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::KafkaSteps;
+use crate::base::wording::stack::{STOP_SERVICE, deploy_stack};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 use model::project_name::ProjectName;
 use model::stage::Stage;
+use model::swarm::is_in_swarm;
 use reading::compose::Basis;
 
 impl Instructions<'_> {
@@ -26,17 +28,6 @@ impl Instructions<'_> {
         }
         let groups = step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other));
         groups.filter_map(|group| self.line(step.action, group)).collect()
-    }
-
-    /// The commands for restarts that must not wait for each other, in sentences.
-    pub(super) fn commands_for_all(&self, step: &Step<'_>) -> String {
-        let mut sentences = Vec::new();
-        for group in step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other)) {
-            let nodes = Vec::from_iter(group.iter().filter_map(|node| node.after));
-            let how = self.how(step.action, group).unwrap_or_else(|| at_once_with_cp_ansible(&nodes));
-            sentences.push(format!("For {}: {how}.", titles(&nodes)));
-        }
-        sentences.join(" ")
     }
 
     /// Words the steps as a loop, if each restarts one node.
@@ -88,6 +79,21 @@ impl Instructions<'_> {
                  variables. Otherwise a node may start on an empty disk."
             )
         })
+    }
+
+    /// What to know before the commands for a stack.
+    pub(super) fn about_stack(&self, steps: &[Step<'_>]) -> Option<String> {
+        let mut nodes = steps.iter().flat_map(|step| &step.nodes).filter_map(|node| node.after);
+        if !nodes.any(|new| is_in_swarm(&self.after.model, new)) {
+            return None;
+        }
+        let mut line =
+            "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned();
+        if nodes_for(Action::Restart, steps).len() > 1 {
+            line += " Swarm updates all changed services at once, so in each step, deploy files that only have the change \
+                     for that node and for those before it.";
+        }
+        Some(line)
     }
 
     /// Starting a container does not build an image that it only names.
@@ -148,9 +154,7 @@ impl Instructions<'_> {
         Some(match Form::in_revision(model, new) {
             Form::CpAnsible | Form::Workflow => return None,
             Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
-            Form::Compose if is_in_swarm(model, new) => {
-                format!("run {DEPLOY_STACK} with the changes of no other service")
-            }
+            Form::Compose if is_in_swarm(model, new) => deploy_stack(model, &self.after.report.sources, new),
             Form::Compose if Stage::of(model, new).is_some_and(|stage| stage.basis == Basis::Plain) => {
                 "if it runs with the plain values, use the command that started it".to_owned()
             }
@@ -300,24 +304,17 @@ pub(super) fn place_for_compose(model: &Model, node: &Node) -> String {
     }
 }
 
-/// `run the playbook with --limit kafka1,kafka2`, with the options in backticks.
-fn run_playbook(nodes: &[&Node], options: &str) -> String {
+/// `run the playbook with --limit kafka1,kafka2`, with the option in backticks.
+fn run_playbook(nodes: &[&Node]) -> String {
     let hosts = nodes
         .iter()
         .map(|node| node.host.as_ref().map_or("HOST".into(), |host| argument(&host.name, "HOST")));
-    format!("run the playbook with `--limit {}{options}`", Vec::from_iter(hosts).join(","))
-}
-
-/// Its rolling strategy would wait for each host.
-fn at_once_with_cp_ansible(nodes: &[&Node]) -> String {
-    let options =
-        ["controller", "broker"].map(|role| format!(" -e kafka_{role}_deployment_strategy=parallel"));
-    format!("{}, and check that Kafka restarts", run_playbook(nodes, &options.concat()))
+    format!("run the playbook with `--limit {}`", Vec::from_iter(hosts).join(","))
 }
 
 fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
     let verb = if action == Action::Restart { "restarts" } else { "starts" };
-    let run = run_playbook(nodes, "");
+    let run = run_playbook(nodes);
     match formatting.step() {
         Some(format) => format!(
             "{run}. If that leaves no meta.properties in the data directory, {format}. Then make sure that Kafka runs"

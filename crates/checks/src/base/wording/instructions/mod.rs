@@ -1,11 +1,12 @@
 //! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
 
-mod down_nodes;
+mod first_check;
 mod formatting;
 mod machines;
 mod moved_logs;
 mod operators;
 mod pods;
+mod topic_ids;
 
 use super::applier::Applier;
 use super::apply;
@@ -20,6 +21,7 @@ use crate::base::platform::applying::{Applying, Because};
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
 use model::project_name::ProjectName;
+use model::swarm::is_in_swarm;
 
 /// What it takes to word the steps of one cluster.
 #[derive(Debug)]
@@ -32,16 +34,20 @@ pub struct Instructions<'m> {
     pub applying: &'m HashMap<NodeRef, Applying>,
     /// The order that the steps were chosen for.
     pub order: &'m Order<'m>,
+    /// The cluster may have more than one node that stays.
+    pub has_several_nodes: bool,
 }
 
 impl Instructions<'_> {
     /// One sentence or two for each thing to do. One command may cover many steps.
     pub fn of<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> Vec<String> {
-        let kafka = KafkaSteps::new(cluster, steps, self.are_by_hand(steps));
+        let kafka = KafkaSteps::new(cluster, steps, self.order, self.are_by_hand(steps));
         let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
 
         let mut lines = kafka.at_start();
+        lines.extend(self.first_check(cluster, steps));
         lines.extend(self.about_images(steps));
+        lines.extend(self.about_stack(steps));
         match first_pod {
             Some(first) => {
                 for step in steps {
@@ -53,29 +59,21 @@ impl Instructions<'_> {
             None if steps.is_empty() => lines.extend(
                 cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
             ),
-            None => lines.extend(self.for_all_machines(cluster, steps, &kafka)),
+            None => lines.extend(self.for_all_machines(steps, &kafka)),
         }
         once_each(lines.into_iter().chain(kafka.at_end()).map(explained))
     }
 
-    fn for_all_machines<'m>(
-        &self,
-        cluster: Transition<'m>,
-        steps: &[Step<'m>],
-        kafka: &KafkaSteps<'_, 'm>,
-    ) -> Vec<String> {
-        let mut down = self.for_down_machines(cluster, steps);
-        let mut lines = down.first;
+    fn for_all_machines<'m>(&self, steps: &[Step<'m>], kafka: &KafkaSteps<'_, 'm>) -> Vec<String> {
         if let Some(round) = self.for_each_node(steps, kafka) {
-            return [lines, down.before_restarts, round].concat();
+            return round;
         }
 
+        let mut lines = Vec::new();
         let (mut look, mut backups) = (self.look_at_new_logs(), self.back_up_logs());
         for step in steps {
-            match step.action {
-                Action::Restart => lines.append(&mut down.before_restarts),
-                Action::Start => lines.append(&mut backups),
-                Action::Stop | Action::Scale => {}
+            if step.action == Action::Start {
+                lines.append(&mut backups);
             }
             lines.extend(kafka.before(step));
             lines.extend(self.about_compose(step));
@@ -83,7 +81,6 @@ impl Instructions<'_> {
             lines.extend(self.for_machines(step));
             lines.extend(kafka.after(step));
         }
-        lines.extend(down.last);
         lines
     }
 
@@ -95,7 +92,7 @@ impl Instructions<'_> {
             None if old.process.is_none() => {
                 "Stop Kafka on the host that leaves, and disable its service.".to_owned()
             }
-            None if apply::is_in_swarm(model, old) => {
+            None if is_in_swarm(model, old) => {
                 "Remove its service: run `docker service rm STACK_SERVICE`.".to_owned()
             }
             None if self.has_heir_of_container(old) => format!(

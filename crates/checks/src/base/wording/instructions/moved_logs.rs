@@ -1,4 +1,5 @@
-//! The look into the new metadata directories before a full stop, and the backups during it.
+//! The steps for a cluster whose only voter gets another metadata directory: a look into the new directories before the
+//! full stop, and the backups during it.
 //!
 //! The files may only suggest the name of a new volume, so a container of the later service reaches it
 //! (docs.docker.com/reference/cli/docker/compose/run). `docker cp` also reads from a stopped container.
@@ -41,7 +42,7 @@ enum Way<'m> {
 type Run = (String, String);
 
 impl<'i> Instructions<'i> {
-    /// Stopping the voters and starting them on empty disks leaves no topic, so this comes before any stop.
+    /// Stopping the voter and starting it on an empty disk leaves no topic, so this comes before any stop.
     pub(super) fn look_at_new_logs(&self) -> Option<String> {
         let Order::AllAtOnce(moved) = self.order else { return None };
         let how = commands_for(moved, |log| self.list_new(log)).unwrap_or_else(|| self.list_in_words(moved));
@@ -193,7 +194,7 @@ fn commands_for<'m>(moved: &[MovedLog<'m>], run: impl Fn(&MovedLog<'m>) -> Optio
     (sentences.len() <= MOST_COMMANDS).then(|| sentences.join(" "))
 }
 
-fn how_to_reach(moved: &[MovedLog<'_>]) -> &'static str {
+pub(super) fn how_to_reach(moved: &[MovedLog<'_>]) -> &'static str {
     match moved.iter().any(|log| log.new.process.is_some()) {
         true => " To reach a volume or a claim, mount it in a temporary container or pod.",
         false => "",

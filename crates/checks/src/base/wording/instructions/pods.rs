@@ -1,6 +1,5 @@
 //! Steps for Kubernetes, where the user applies the files and waits.
 
-use super::down_nodes::DownNodeLines;
 use super::{Instructions, general, nodes_for, owner};
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::applying::Because;
@@ -29,7 +28,7 @@ impl Instructions<'_> {
                 first_steps.chain(self.full_stop(cluster, first)).collect()
             }
             Some(_) => self.for_operator(cluster, first, steps),
-            None => self.roll(cluster, first, steps).into_iter().chain(self.held_back(cluster)).collect(),
+            None => self.roll(first, steps).into_iter().chain(self.held_back(cluster)).collect(),
         };
 
         let owners: HashSet<_> = cluster.later().map(|new| owner(&self.after.model, new)).collect();
@@ -54,11 +53,15 @@ impl Instructions<'_> {
         [vec![stop], backups, vec![start]].concat()
     }
 
-    fn roll<'m>(&self, cluster: Transition<'m>, first: &Node, steps: &[Step<'m>]) -> Vec<String> {
+    /// Whether the pods that restart get the change at once, and not workload by workload.
+    pub(super) fn is_one_command(&self, restarts: &[&Node]) -> bool {
+        roll_together(&self.after.model, restarts)
+            || restarts.iter().any(|node| self.ignores(node, Because::OnDelete))
+    }
+
+    fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
         let model = &self.after.model;
-        let restarts = nodes_for(Action::Restart, steps);
-        let waits = |node: &&Node| self.ignores(node, Because::OnDelete);
-        let is_one_command = roll_together(model, &restarts) || restarts.iter().any(waits);
+        let is_one_command = self.is_one_command(&nodes_for(Action::Restart, steps));
 
         let (verb, how) = match self.applier(first) {
             Applier::Deployer(_) => ("Merge", ""),
@@ -69,14 +72,10 @@ impl Instructions<'_> {
             Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
         };
 
-        // Once the change is applied, the check would also see the pods that are being replaced.
-        let DownNodeLines { first: mut lines, before_restarts, .. } =
-            self.for_down_pods(cluster, steps, is_one_command);
-        lines.push(match is_one_command {
+        let mut lines = vec![match is_one_command {
             true => self.apply(first),
             false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
-        });
-        lines.extend(before_restarts);
+        }];
         for step in steps.iter().filter(|step| step.action != Action::Stop) {
             for node in step.latest() {
                 let Some(workload) = workload(model, node) else { continue };

@@ -4,11 +4,11 @@ use super::preamble::{Preamble, is_name, quoted};
 use crate::base::finding::task::Shell;
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
-use crate::base::wording::apply::is_in_swarm;
 use crate::base::wording::form::Form;
 use crate::base::wording::start_variables::{NodeStarts, StartVariables};
 use crate::base::wording::target::{compose_options, namespace};
 use crate::base::wording::tools::is_made_up;
+use model::swarm::is_in_swarm;
 use model::{Operator, Phase};
 use reading::source::Sources;
 

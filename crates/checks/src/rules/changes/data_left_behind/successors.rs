@@ -115,10 +115,13 @@ fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
     stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
 }
 
-/// The name of its Compose project, unless a script deploys that to another machine.
+/// The name of its Compose project, unless a command deploys that to another machine.
 fn local_project<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
     let project = ProjectName::of(model, node)?;
-    project.site.is_none().then(|| project.name.as_deref().unwrap_or_default())
+    let starts = Stages::of(model).starts.get(&node.process?.deployment);
+    let is_remote =
+        starts.is_some_and(|starts| starts.all.iter().any(|start| start.is_remote || start.is_stack));
+    (project.site.is_none() && !is_remote).then(|| project.name.as_deref().unwrap_or_default())
 }
 
 /// The hosts of one compose file share its folder, but not their disks.

@@ -1,9 +1,10 @@
 //! The steps that take a cluster from its earlier files to the later ones, and what happens at each.
 //!
 //! `order` decides whether the cluster can be rolled, and `steps` proposes the steps. `refusals` tries whether the
-//! old and the new nodes that run together can connect (`peer`), and `outages` counts the voters and replicas that
-//! are left. KL961, KL974 and `kraftlint changes` all ask here, so they cannot disagree.
+//! old and the new nodes that run together can connect (`peer`), unless they could not before (`broken_links`). `outages`
+//! counts the voters and replicas that are left. KL961, KL974 and `kraftlint changes` all ask here.
 
+mod broken_links;
 mod networks;
 mod order;
 mod outages;

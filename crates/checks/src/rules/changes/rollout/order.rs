@@ -1,13 +1,14 @@
 //! Decides whether a cluster can be rolled, from its disks and from the verdict on its earlier files.
 
 use super::copies;
-use crate::base::changes::order::{DownNodes, MovedLog, Order};
+use crate::base::changes::order::{MovedLog, Order, SpecialNodes};
 use crate::base::changes::transition::Transition;
 use crate::base::changes::view::Pair;
 use crate::base::context::health::Ability;
 use crate::base::context::revision::Revision;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::platform::operators::operator_keeps_claims;
+use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use model::storage::disks::DataDir;
 
@@ -17,12 +18,10 @@ impl<'m> Transition<'m> {
         let mut moved = self.moved_logs();
         let repaired = repaired_by_hand(after);
         moved.retain(|log| !repaired.contains(log.new.name.as_str()));
-        if self.has_half_of_voters(&moved) {
-            return Order::AllAtOnce(moved);
+        if !self.has_half_of_voters(&moved) {
+            return Order::NodeByNode(self.special_nodes(after, &moved));
         }
-
-        let down = self.down_nodes(after);
-        if down.all.is_empty() { Order::NodeByNode } else { Order::DownNodesFirst(down) }
+        if self.count_voters() > 1 { Order::Undecided(moved) } else { Order::AllAtOnce(moved) }
     }
 
     /// Whether half of the voters or more get another metadata directory.
@@ -70,25 +69,39 @@ impl<'m> Transition<'m> {
         controllers.into_iter().map(listed_voters).fold(in_files, usize::max)
     }
 
-    fn down_nodes(self, after: &Revision) -> DownNodes {
-        // The files cannot show whether another id or directory undoes a mistake.
-        let with_other_id: HashSet<&str> = after.health.lost_ids(&self.before.health).collect();
+    fn special_nodes(self, after: &Revision, moved: &[MovedLog<'_>]) -> SpecialNodes {
+        let with_other_dir: HashSet<NodeRef> = moved.iter().map(|log| log.new.at).collect();
+        let has_other_voters = self.count_voters() > 1;
 
-        let mut down = DownNodes::default();
+        let mut special = SpecialNodes::default();
         for pair @ Pair { old, new } in self.pairs() {
             let regained = after.health.regained(new.at, &self.before.health, old.at);
-            if regained.contains(&Ability::Replicate) {
-                down.without_replication.insert(new.at);
+            if !regained.is_empty() {
+                special.repaired.insert(new.at);
             }
-            if !regained.is_empty() || with_other_id.contains(new.name.as_str()) || self.leaves_dir(pair) {
-                down.all.insert(new.at);
+            if regained.contains(&Ability::Replicate) {
+                special.without_replication.insert(new.at);
+            }
+            if has_other_voters && self.may_lose_vote(pair, with_other_dir.contains(&new.at)) {
+                special.losing_vote.insert(new.at);
             }
         }
-        down
+        special
     }
 
-    fn leaves_dir(self, pair: Pair<'m>) -> bool {
-        self.moved_log(pair).is_some() || self.changed_dirs(pair).lost.iter().any(DataDir::may_last)
+    /// Whether a voter may come back with a `directory.id` that a dynamic quorum does not know.
+    fn may_lose_vote(self, Pair { old, new }: Pair<'m>, gets_other_dir: bool) -> bool {
+        if !old.is_controller() || !new.is_controller() {
+            return false;
+        }
+        let is_dynamic = bootstrap_servers(old).is_some();
+        if gets_other_dir {
+            // From 4.1 on, finalizing an upgrade can make a quorum with a voter list dynamic.
+            return is_dynamic || !old.versions.within(VersionSet::before((4, 1, 0)));
+        }
+        // `--initial-controllers` gives an empty disk the same id at each start.
+        let keeps_id = new.formats.iter().any(|format| format.initial_controllers.is_some());
+        is_dynamic && !keeps_id && is_erased_by_restart(&self.before.model, old)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::broken_links::BrokenLinks;
 use super::copies;
 use super::peer::{Obstacle, Peer};
 use crate::base::changes::transition::{Step, Transition};
@@ -46,8 +47,9 @@ const NEVER: usize = usize::MAX;
 impl<'m> Transition<'m> {
     /// At most one for the calls to brokers, and one for those to controllers.
     pub(super) fn refusals(self, steps: &[Step<'m>]) -> Vec<Refusal<'m>> {
+        let broken = BrokenLinks::of(self);
         let sides = [Side::Brokers, Side::Controllers].into_iter();
-        sides.filter_map(|side| self.first_refusal(&self.members(side, steps))).collect()
+        sides.filter_map(|side| self.first_refusal(&self.members(side, steps), &broken)).collect()
     }
 
     /// Does it help to stop all nodes? Not if the cluster itself stores the old password or addresses.
@@ -93,17 +95,17 @@ impl<'m> Transition<'m> {
         Peer::of(&self.before.model, side, old)
     }
 
-    fn first_refusal(self, members: &[Member<'m>]) -> Option<Refusal<'m>> {
-        let last_ones = last_of_each_kind(members);
+    fn first_refusal(self, members: &[Member<'m>], broken: &BrokenLinks) -> Option<Refusal<'m>> {
+        let last_ones = last_of_each_kind(members, broken);
         let controllers = self.earlier().filter(|old| old.is_controller()).count();
 
         for starting in members.iter().take_while(|member| member.step != NEVER) {
             let mut waiting = last_ones.iter().filter(|other| other.step > starting.step);
-            if let Some(refusal) = waiting.find_map(|other| meet(starting, other)) {
+            if let Some(refusal) = waiting.find_map(|other| meet(starting, other, broken)) {
                 return Some(refusal);
             }
             if self.stands_for_several(starting, controllers)
-                && let Some(refusal) = meet(starting, starting)
+                && let Some(refusal) = meet(starting, starting, broken)
             {
                 return Some(Refusal { old: None, ..refusal });
             }
@@ -120,22 +122,30 @@ impl<'m> Transition<'m> {
 }
 
 /// Of the old nodes that are alike, the one that runs longest meets all that the others do.
-fn last_of_each_kind<'a, 'm>(members: &'a [Member<'m>]) -> Vec<&'a Member<'m>> {
-    let mut seen = HashSet::default();
-    let is_last =
-        |member: &&'a Member<'m>| member.old.as_ref().is_some_and(|old| seen.insert(old.likeness()));
-    members.iter().rev().filter(is_last).collect()
+fn last_of_each_kind<'a, 'm>(members: &'a [Member<'m>], broken: &BrokenLinks) -> Vec<&'a Member<'m>> {
+    let (mut kinds, mut last_ones) = (HashSet::default(), Vec::new());
+    for member in members.iter().rev() {
+        let Some(old) = &member.old else { continue };
+        // A node with a broken link cannot stand for the nodes whose links work.
+        let with_broken_link = broken.involves(old).then_some(old.call.node.at);
+        if kinds.insert((old.likeness(), with_broken_link)) {
+            last_ones.push(member);
+        }
+    }
+    last_ones
 }
 
 /// Tries both directions. What did not work before is not the fault of the change.
-fn meet<'m>(starting: &Member<'m>, waiting: &Member<'m>) -> Option<Refusal<'m>> {
+fn meet<'m>(starting: &Member<'m>, waiting: &Member<'m>, broken: &BrokenLinks) -> Option<Refusal<'m>> {
     let (new, old) = (starting.new.as_ref()?, waiting.old.as_ref()?);
     for is_caller_new in [true, false] {
-        let obstacle_of = |own: &Peer<'_>| if is_caller_new { own.obstacle(old) } else { old.obstacle(own) };
-        let Some(obstacle) = obstacle_of(new) else { continue };
-
         // A node that is added has no past, so the old node stands in for it.
-        if obstacle_of(starting.old.as_ref().unwrap_or(old)).is_none() {
+        let former = starting.old.as_ref().unwrap_or(old);
+        let ((caller, server), (old_caller, old_server)) =
+            if is_caller_new { ((new, old), (former, old)) } else { ((old, new), (old, former)) };
+        let Some(obstacle) = caller.obstacle(server) else { continue };
+
+        if old_caller.obstacle(old_server).is_none() && !broken.has(old_caller, old_server) {
             let (side, old) = (new.call.side, Some(old.call.node));
             return Some(Refusal { side, new: new.call.node, old, is_caller_new, obstacle });
         }

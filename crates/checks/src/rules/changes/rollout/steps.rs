@@ -24,7 +24,16 @@ enum First {
 
 impl<'m> Transition<'m> {
     /// Tries the orders in which the later nodes that `must_restart` can do so, and gives one that holds.
-    pub fn rolling(self, must_restart: impl Fn(&Node) -> bool) -> Rolling<'m> {
+    pub(crate) fn rolling(self, must_restart: impl Fn(&Node) -> bool) -> Rolling<'m> {
+        self.rolling_with_priority(must_restart, &|_| false)
+    }
+
+    /// Like `rolling`, but each node that `goes_first` restarts before the other nodes.
+    pub fn rolling_with_priority(
+        self,
+        must_restart: impl Fn(&Node) -> bool,
+        goes_first: &dyn Fn(&Node) -> bool,
+    ) -> Rolling<'m> {
         let mut restarts = self.nodes.to_vec();
         restarts.retain(|node| node.before.is_some() && node.after.is_some_and(&must_restart));
 
@@ -33,17 +42,18 @@ impl<'m> Transition<'m> {
             true => (First::Brokers, First::Controllers),
             false => (First::Controllers, First::Brokers),
         };
-        let preferred = self.try_order(&restarts, best);
+        let preferred = self.try_order(&restarts, best, goes_first);
 
         if let Some(waves) = rolling::waves(self.model, &restarts) {
             // Nobody chooses which workload is faster, so both orders must hold.
-            let worst = if preferred.holds() { self.try_order(&restarts, other) } else { preferred };
+            let worst =
+                if preferred.holds() { self.try_order(&restarts, other, goes_first) } else { preferred };
             return Rolling { steps: self.around(waves), refusals: worst.refusals };
         }
         if preferred.holds() {
             return preferred;
         }
-        let second = self.try_order(&restarts, other);
+        let second = self.try_order(&restarts, other, goes_first);
         if second.holds() { second } else { preferred }
     }
 
@@ -64,9 +74,17 @@ impl<'m> Transition<'m> {
         (!nodes.is_empty()).then_some(Step { action, nodes })
     }
 
-    fn try_order(self, restarts: &[NodeChange<'m>], first: First) -> Rolling<'m> {
+    fn try_order(
+        self,
+        restarts: &[NodeChange<'m>],
+        first: First,
+        goes_first: &dyn Fn(&Node) -> bool,
+    ) -> Rolling<'m> {
         let mut order = restarts.to_vec();
-        order.order_by_key(|node| (!becomes_voter(node), rank(node, first), node.after.and_then(Node::id)));
+        order.order_by_key(|node| {
+            let has_priority = node.after.is_some_and(goes_first);
+            (!becomes_voter(node), !has_priority, rank(node, first), node.after.and_then(Node::id))
+        });
 
         let steps = self.around(order.into_iter().map(|node| vec![node]).collect());
         Rolling { refusals: self.refusals(&steps), steps }

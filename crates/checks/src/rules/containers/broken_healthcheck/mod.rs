@@ -70,7 +70,7 @@ fn may_fail(cx: &Context<'_>, checked: &Checked<'_>, is_awaited: bool) -> Option
     let heap = trust.connection.and_then(|command| inherited::heap(cx, checked, words, command));
     let too_short = || {
         let finding = timing::too_short(cx, checked, words, trust.duration?)?;
-        Some(finding.idle_if(!is_awaited && only_informs(checked), "no service waits for this check"))
+        Some(finding.idle_if(!is_awaited && only_informs(cx, checked), "no service waits for this check"))
     };
     match heap.or_else(too_short) {
         None if is_awaited => timing::gives_up(checked),
@@ -79,9 +79,9 @@ fn may_fail(cx: &Context<'_>, checked: &Checked<'_>, is_awaited: bool) -> Option
 }
 
 /// Docker only shows the result of a check. Kubernetes and Swarm act on it.
-fn only_informs(checked: &Checked<'_>) -> bool {
+fn only_informs(cx: &Context<'_>, checked: &Checked<'_>) -> bool {
     matches!(checked.check.kind, CheckKind::Container | CheckKind::Dockerfile)
-        && checked.process.workload().swarm.is_none()
+        && !model::swarm::is_in_swarm(cx.model, checked.node)
 }
 
 fn connection(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) -> Option<Finding> {
