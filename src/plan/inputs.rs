@@ -35,6 +35,10 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
         if is_for_others(was, changed.name, changed.old) && is_for_others(is, changed.name, changed.new) {
             continue;
         }
+        // A stack has no such part, so it comes and goes with the evidence for Swarm, although the service stays as it is.
+        if changed.name == DEFINITION && (was.is_in_swarm() || is.is_in_swarm()) {
+            continue;
+        }
 
         if changed.name == ENCRYPTED {
             pair.doubts.insert(format!("it is not known which of the {ENCRYPTED} have changed"));

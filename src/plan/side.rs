@@ -119,6 +119,10 @@ impl<'s, 'r> Side<'s, 'r> {
         self.deployment().is_some_and(Deployment::is_kubernetes)
     }
 
+    pub(super) fn is_in_swarm(self) -> bool {
+        engine::cluster::swarm::is_in_swarm(self.model(), self.node)
+    }
+
     /// Does a line of the file begin with a statement that nothing has carried out?
     pub(super) fn is_template(self, id: FileId) -> bool {
         let file = self.sources().file(id);

@@ -17,6 +17,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("safety_nets::a script that creates and loads .env", created_file),
         trial("safety_nets::profiles in an env file that was not read", profiles),
         trial("safety_nets::an overlay for another machine", remote_overlay),
+        trial("safety_nets::an overlay for a job", overlay_of_job),
     ]
 }
 
@@ -24,6 +25,11 @@ fn variable_of_command(c: &mut Complaints) {
     let script = |commands: &str| format!("{LOAD}{commands}");
     for (file, text, name) in [
         ("Makefile", "include .env\nup:\n\tDC -p $(PROJECT) up -d".to_owned(), "PROJECT"),
+        ("Makefile", "include .env\nRUN = DC -p $(PROJECT)\nup:\n\t$(RUN) up -d".to_owned(), "PROJECT"),
+        ("Makefile", "include vars.mk\nup:\n\tDC -p $(PROJECT) up -d".to_owned(), "PROJECT"),
+        ("justfile", "set dotenv-load\nup:\n    DC -p $PROJECT up -d".to_owned(), "PROJECT"),
+        ("up.sh", ". \"${ENV_FILE:-.env}\"\nDC -p \"$PROJECT\" up -d".to_owned(), "PROJECT"),
+        ("up.sh", script("run=\"DC -p $PROJECT\"\n$run up -d"), "PROJECT"),
         ("up.sh", script("DC -p \"$PROJECT\" up -d"), "PROJECT"),
         ("up.sh", script("DC -p \"$NAME\" up -d"), "TEAM"),
         ("up.sh", script("docker stack deploy -c compose.yml \"$PROJECT\""), "PROJECT"),
@@ -32,7 +38,9 @@ fn variable_of_command(c: &mut Complaints) {
         ("up.sh", script("python3 prepare.py\nDC up -d"), "DISK"),
     ] {
         let [old, new] = ["old", "new"].map(|value| format!("{name}={value}\nNAME=${{TEAM}}-shop"));
-        let same = [("compose.yml", &*cluster()), (file, &text), ("prepare.py", "wipe(os.environ['DISK'])")];
+        let helpers = [("prepare.py", "wipe(os.environ['DISK'])"), ("vars.mk", "include .env")];
+        let compose = cluster();
+        let same = [&[("compose.yml", &*compose), (file, &text)], &helpers[..]].concat();
         let ran = plan(&same, &[(".env", &old)], &[(".env", &new)]);
         c.check(ran.out.contains(REVIEW), || format!("{name} in {text:?}: {}", ran.out));
     }
@@ -90,6 +98,7 @@ fn created_file(c: &mut Complaints) {
         ("get-secrets > .env", "", "info"),
         ("cp .env.example .env", "ID3=2", "error"),
         ("cp .env.example .env", "THEME=dark", "error"),
+        ("echo COMMIT=$1 >> .env", "", "error"),
         ("cp logo.png public/", "ID3=3", "error"),
     ] {
         let script = format!("{first_command}\n{LOAD}DC up -d");
@@ -132,11 +141,25 @@ fn remote_overlay(c: &mut Complaints) {
         (format!("docker --context prod {up}"), true),
         (format!("DOCKER_HOST=ssh://prod.example.com docker {up}"), true),
         (format!("docker context use prod\n\tdocker {up}"), true),
+        (format!("DOCKER_HOST=unix:///run/podman.sock docker {up}"), false),
         (format!("docker {up}"), false),
     ] {
         let makefile = format!("dev:\n\tDC -f compose.yml -f compose.dev.yml up -d\nprod:\n\t{command}");
         let same: Files<'_> = &[("compose.yml", &base), ("compose.dev.yml", &dev), ("Makefile", &makefile)];
         let ran = plan(same, &[("compose.prod.yml", &prod)], &[]);
         c.check(ran.out.contains("[KL970]") == is_remote, || format!("{command}: {}", ran.out));
+    }
+}
+
+fn overlay_of_job(c: &mut Complaints) {
+    let base = format!("name: shop\n{}", cluster());
+    let overlay = "services:\n  kafka1:\n    environment: {KAFKA_LOG_RETENTION_HOURS: 1}";
+    for (runner, keeps_data) in [("self-hosted", true), ("ubuntu-latest", false)] {
+        let workflow = format!(
+            "on: push\njobs:\n  start:\n    runs-on: {runner}\n    steps:\n    - run: DC -f compose.yml -f compose.job.yml up -d"
+        );
+        let same: Files<'_> = &[("compose.yml", &base), ("Makefile", "up:\n\tDC up -d")];
+        let ran = plan(same, &[("compose.job.yml", overlay), (".github/workflows/main.yml", &workflow)], &[]);
+        c.check(ran.out.contains("[KL970]") == keeps_data, || format!("{runner}: {}", ran.out));
     }
 }

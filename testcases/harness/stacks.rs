@@ -12,6 +12,8 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("stacks::when .env counts", dotenv),
         trial("stacks::a finding says that .env was not read", skipped_variable),
         trial("stacks::the commands of a plan", commands),
+        trial("stacks::the command is in a justfile or a makefile", other_callers),
+        trial("stacks::a new command restarts no service", added_command),
         trial("stacks::a project that Compose starts too", also_with_compose),
         trial("stacks::a new task loses an unnamed volume", unnamed_volume),
     ]
@@ -21,7 +23,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn dotenv(c: &mut Complaints) {
     let compose = cluster().replace("${ID3:-3}", "${ID3:-2}");
     let script = |lead: &str| format!("{lead}{DEPLOY}");
-    let rows: [(&str, String, Files<'_>, &str); 11] = [
+    let rows: [(&str, String, Files<'_>, &str); 17] = [
         ("deploy.sh", script(""), &[], "error"),
         ("deploy.sh", script(". ./.env\n"), &[], "error"),
         (
@@ -38,6 +40,17 @@ fn dotenv(c: &mut Complaints) {
         ("deploy.sh", script(""), &[("Makefile", "include .env\nexport\ndeploy:\n\t./deploy.sh")], "none"),
         ("deploy.sh", script(""), &[(".envrc", "dotenv")], "none"),
         ("deploy.sh", "DC config | docker stack deploy -c - shop".to_owned(), &[], "none"),
+        ("deploy.sh", script("#!/bin/bash -a\n. ./.env\n"), &[], "none"),
+        ("deploy.sh", script(""), &[("mise.toml", "[env]\n_.file = '.env'")], "none"),
+        ("Makefile", script("include env.mk\ndeploy:\n\t"), &[("env.mk", "include .env\nexport")], "none"),
+        ("Makefile", script("LOAD = set -a && . ./.env\ndeploy:\n\t$(LOAD) && "), &[], "none"),
+        (
+            ".gitlab-ci.yml",
+            script("before_script: [set -a, . ./.env]\ndeploy:\n  script:\n  - "),
+            &[],
+            "none",
+        ),
+        ("deploy.sh", script(""), &[("dev.sh", "set -a\n. ./.env\nnpm start")], "error"),
     ];
     for (file, text, others, expected) in rows {
         let folder =
@@ -74,6 +87,8 @@ fn commands(c: &mut Complaints) {
         (format!("set -a\n. ./.env\n{DEPLOY}"), "after you export the variables of ./.env".to_owned()),
         (DEPLOY.replace("shop", "\"$1\""), "Replace STACK".to_owned()),
         ("DC config | docker stack deploy -c - shop".to_owned(), "deploy.sh:1 does".to_owned()),
+        (DEPLOY.replace("compose.yml", "<(DC config)"), "deploy.sh:1 does".to_owned()),
+        (format!("dotenv {DEPLOY}"), "after you export the variables of .env".to_owned()),
         ("envsubst < compose.yml | docker stack deploy -c - shop".to_owned(), "deploy.sh:1 does".to_owned()),
     ] {
         let printed = plan_for_upgrade(&[("deploy.sh", &script), (".env", "THREADS=6")]);
@@ -82,9 +97,32 @@ fn commands(c: &mut Complaints) {
     }
 }
 
+fn other_callers(c: &mut Complaints) {
+    let with_target =
+        "out.yml:\n\tDC config > out.yml\ndeploy: out.yml\n\tdocker stack deploy -c out.yml shop";
+    for (file, text, step) in [
+        ("justfile", &*format!("deploy:\n    {DEPLOY}"), "justfile:2 does"),
+        ("Makefile", with_target, "Makefile:4 does"),
+        ("Makefile", &format!("test:\n\tDC up -d\ndeploy:\n\t{DEPLOY}"), DEPLOY),
+    ] {
+        let printed = plan_for_upgrade(&[(file, text)]);
+        c.has(&printed, &[step]);
+        c.lacks(&printed, &["docker compose"]);
+    }
+}
+
+fn added_command(c: &mut Complaints) {
+    let (compose, up) = (cluster(), ("Makefile", "up:\n\tDC up -d"));
+    let ran = plan(&[("compose.yml", &compose), ("deploy.sh", DEPLOY)], &[], &[up]);
+    c.lacks(&ran.out, &["restart"]);
+}
+
 fn also_with_compose(c: &mut Complaints) {
     let scripts = [("deploy.sh", DEPLOY), ("Makefile", "up:\n\tDC up -d"), (".env", "ID3=3")];
-    c.has(&plan_for_upgrade(&scripts), &["docker compose up -d --no-deps kafka1"]);
+    c.has(
+        &plan_for_upgrade(&scripts),
+        &["docker compose up -d --no-deps kafka1", "deploy.sh:1 also deploys these files to Swarm"],
+    );
 
     let compose = cluster().replace("${ID3:-3}", "${ID3:-2}");
     let folder = written(&[&scripts[..], &[("compose.yml", &*compose)]].concat());

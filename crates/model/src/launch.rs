@@ -82,9 +82,10 @@ pub struct StackDeploy {
     pub span: Span,
     /// The name of the stack, if all commands for the project agree on it. It may have holes.
     pub name: Option<String>,
-    /// The command gets the output of another program, such as `docker compose config`, in place of the files.
-    pub is_rendered: bool,
-    /// Another command starts the same project with Compose.
+    /// The command cannot be repeated by itself: it gets the output of another program, such as `docker compose config`,
+    /// or its file is not parsed.
+    pub needs_script: bool,
+    /// Another command starts the same project with Compose, and not only for a test.
     pub is_also_for_compose: bool,
     /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
     pub skipped_variables: Vec<(String, Span)>,

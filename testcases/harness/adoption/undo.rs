@@ -13,6 +13,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("undo: pods that are down are deleted", pods),
     ("undo: a healthy cluster keeps its order", healthy),
     ("undo: half of several voters on other disks get no order", other_disks),
+    ("undo: a plan without an order names what else changes", more_than_disks),
     ("undo: the only voter on another disk stops all nodes", only_voter),
     ("undo: fewer voters on other disks go node by node", one_other_disk),
     ("undo: a dynamic voter on another disk must vote again", dynamic_voter),
@@ -53,7 +54,10 @@ fn corrected_id(c: &mut Complaints) {
     let after = tuned(&with_cluster_id("Mx4tG0nVQ7e2rWb9ZyHcuA")).replace("      CLUSTER_ID", accepted);
     let plan = cluster("undo-together", &with_cluster_id("b7KpQ1sXTuOe5cJd3LzfNg"), &after);
     c.has(&outline(&plan), &["rolling-restart: restart b12, restart b13, restart c1"]);
-    c.has(&plan["instructions"][1].to_string(), &["b12 and b13", UNREACHABLE, "one at a time"]);
+    c.has(
+        &plan["instructions"][1].to_string(),
+        &["b12 and b13", UNREACHABLE, "those that pass it", "one at a time"],
+    );
 }
 
 fn refused_node(c: &mut Complaints) {
@@ -161,6 +165,27 @@ fn other_disks(c: &mut Complaints) {
     }
 }
 
+fn more_than_disks(c: &mut Complaints) {
+    let with_dirs = |setting: &str| project(3).replace("KAFKA_LOG_DIRS: /var/lib/kafka/data", setting);
+    let accepted =
+        |setting: &str| with_dirs(&format!("# kraftlint: ignore[KL952,KL953] moved\n      {setting}"));
+    let (one, two) = ("KAFKA_LOG_DIRS: /var/lib/kafka/data/a", "/var/lib/kafka/data/b");
+    let moved_log = format!("KAFKA_METADATA_LOG_DIR: {two}\n      {one}");
+    let upgraded = with_other_volumes(project(3), &[1, 2, 3]).replace("kafka:4.1.0", "kafka:4.2.0");
+    for (before, after, expected) in [
+        (
+            with_dirs(&format!("{one},{two}")),
+            accepted(&format!("{one}2,{two}2")),
+            "for each directory that changes",
+        ),
+        (with_dirs(one), accepted(&moved_log), "explain KL953"),
+        (project(3), upgraded, "finalize the upgrade"),
+    ] {
+        let plan = cluster("more-than-disks", &before, &after);
+        c.has(&plan["instructions"].to_string(), &["Stop nothing yet", expected]);
+    }
+}
+
 fn only_voter(c: &mut Complaints) {
     let plan = cluster("only-voter", &project(1), &with_other_volumes(project(1), &[1]));
     c.has(&outline(&plan), &["stop-all: stop b11 b12 b13"]);
@@ -185,7 +210,9 @@ fn dynamic_voter(c: &mut Complaints) {
         c.has(&outline(&plan), &["rolling-restart: restart c3, restart c1"]);
         let steps = plan["instructions"].to_string();
         has_in_order(c, &steps, &["Update c3", "Observer", "One node starts empty", "Update c1"]);
-        c.check(steps.contains("--no-initial-controllers") == needs_format, || steps.clone());
+        for part in ["--no-initial-controllers", "do not start c3 before the format step"] {
+            c.check(steps.contains(part) == needs_format, || steps.clone());
+        }
     }
 }
 

@@ -333,11 +333,21 @@ impl Search<'_, '_> {
 
     /// Whether a call of Compose may act on another machine than the one of a developer.
     fn may_be_remote(&self, shell: &Shell, resolved: &ResolvedCommand<'_>, variables: &Variables) -> bool {
+        let is_socket = |host: &str| host.starts_with("unix:");
         shell.is_remote
-            || matches!(shell.origin, Origin::Job | Origin::Task | Origin::Unit)
-            || !resolved.hosts().is_empty()
-            || ["DOCKER_CONTEXT", "DOCKER_HOST"].iter().any(|name| variables.by_name.contains_key(*name))
+            || self.runs_on_server(shell)
+            || !resolved.hosts().iter().all(|host| is_socket(host))
+            || variables.by_name.contains_key("DOCKER_CONTEXT")
+            || variables.by_name.get("DOCKER_HOST").is_some_and(|host| !host.known().is_some_and(is_socket))
             || self.switches_context
+    }
+
+    /// Whether a unit, a playbook or a pipeline leaves containers behind on the machine that runs it.
+    fn runs_on_server(&self, shell: &Shell) -> bool {
+        let file = path::file_name(self.sources.name(self.routine.file));
+        matches!(shell.origin, Origin::Job | Origin::Task | Origin::Unit)
+            && self.routine.purpose != Purpose::Test
+            && !file.to_ascii_lowercase().starts_with("taskfile")
     }
 
     fn basis(&self, line: &CommandLine<'_>, is_in_variable: bool) -> Basis {

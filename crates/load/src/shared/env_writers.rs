@@ -29,11 +29,17 @@ fn writes_dotenv(line: &str) -> bool {
     is_redirected || is_copied || line.starts_with(".env:")
 }
 
+/// Whether a line is like `echo TAG=1 >> .env`.
+fn prints_assignment(line: &str) -> bool {
+    let mut words = words(line.trim_start_matches(['\t', '@']));
+    matches!(words.next(), Some("echo" | "printf")) && words.next().is_some_and(|word| word.contains('='))
+}
+
 /// The variables that a script may write into an env file: those in its own text, and those of the env files that it names.
 pub(crate) struct WrittenVariables {
     values: HashMap<String, Vec<String>>,
-    /// The script names an env file of the repository, such as an example to copy.
-    has_example: bool,
+    /// The script only prints lines into `.env`, or it names an env file of the repository, such as an example to copy.
+    has_known_source: bool,
     /// One of its commands writes `.env`.
     writes_dotenv: bool,
 }
@@ -45,8 +51,12 @@ impl WrittenVariables {
             return None;
         }
         let code = reader.code(file);
-        let writes_dotenv = code.as_str().lines().any(writes_dotenv);
-        let mut written = WrittenVariables { values: HashMap::default(), has_example: false, writes_dotenv };
+        let writing = Vec::from_iter(code.as_str().lines().filter(|line| writes_dotenv(line)));
+        let mut written = WrittenVariables {
+            values: HashMap::default(),
+            has_known_source: writing.iter().all(|line| prints_assignment(line)),
+            writes_dotenv: !writing.is_empty(),
+        };
         written.add_assignments(code.as_str());
 
         for word in distinct(words(code.as_str()).filter(|word| by_name::is_env_file(word))) {
@@ -54,7 +64,7 @@ impl WrittenVariables {
                 path::folders_above(reader.sources.name(file)).map(|folder| path::join(folder, word));
             let Some(content) = paths.find_map(|path| reader.content(&path).ok()) else { continue };
             written.add_assignments(&comments::blank(".env", &String::from_utf8_lossy(content.bytes())));
-            written.has_example = true;
+            written.has_known_source = true;
         }
         Some(written)
     }
@@ -70,12 +80,12 @@ impl WrittenVariables {
         self.values.contains_key(name)
     }
 
-    /// Whether the script may give this variable a value in `.env` that is not `is_usual`. Without an example, any value may come from elsewhere.
+    /// Whether the script may give this variable a value in `.env` that is not `is_usual`. An unknown source may have any value.
     pub(crate) fn may_change(&self, name: &str, is_usual: impl Fn(&str) -> bool) -> bool {
         match self.values.get(name) {
             _ if !self.writes_dotenv => false,
             Some(values) => !values.iter().all(|value| is_usual(value)),
-            None => !self.has_example,
+            None => !self.has_known_source,
         }
     }
 }

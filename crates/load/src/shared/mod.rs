@@ -14,6 +14,7 @@ mod copied_folders;
 pub(crate) mod delivery;
 pub(crate) mod directives;
 pub(crate) mod dockerfiles;
+pub(crate) mod dotenv_loaders;
 pub(crate) mod edited;
 pub(crate) mod env_writers;
 pub(crate) mod examples;

@@ -278,7 +278,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
 fn names_other_machine(text: &str) -> bool {
     const WAYS: [&str; 7] =
         ["ssh ", "ssh:", "--context", "context use", " -H ", "DOCKER_CONTEXT", "DOCKER_HOST="];
-    WAYS.iter().any(|way| text.contains(way))
+    WAYS.iter().any(|way| text.contains(way)) && !text.contains("unix://")
 }
 
 /// The command that begins at this word, and the position after its options.

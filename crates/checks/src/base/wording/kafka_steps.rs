@@ -90,6 +90,14 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         ))
     }
 
+    /// For a user who starts the nodes that are down ahead of their turn. A voter whose disk has failed is one of them.
+    pub(super) fn format_before_start(&self) -> Option<String> {
+        let mut voters = Vec::from_iter(self.steps.iter().flat_map(|step| self.losing_vote(step)));
+        voters.retain(|new| self.format_other_disk(new).is_some());
+        (!voters.is_empty())
+            .then(|| format!("Even then, do not start {} before the format step below.", join_nodes(voters)))
+    }
+
     /// Before the platform's lines for `step`.
     pub(super) fn before(&self, step: &Step<'m>) -> Vec<String> {
         let empty = step.nodes.iter().filter(|node| node.before.is_none());
@@ -354,7 +362,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         copies.is_some_and(|(was, is)| is > was)
     }
 
-    fn finalize(&self) -> Option<String> {
+    pub(super) fn finalize(&self) -> Option<String> {
         let release = common_release(self.cluster.later())?;
         if release <= common_release(self.cluster.earlier())? || release < MinorRelease::new(3, 4) {
             return None;

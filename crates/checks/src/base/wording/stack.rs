@@ -13,24 +13,37 @@ pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
 /// How to deploy the stack of `node`, as the part of a sentence that begins with a verb.
 pub(super) fn deploy_stack(model: &Model, sources: &Sources, node: &Node) -> String {
     let known = node.process.and_then(|at| deploy_command(model, at.deployment));
-    // The files alone would lack what the other program fills in.
-    if let Some(command) = known.filter(|command| command.is_rendered) {
-        let (file, line) = sources.line(command.span);
-        return format!(
-            "deploy the stack as {}:{} does",
-            argument(sources.name(file), "your script"),
-            line + 1
-        );
+    if let Some(command) = known.filter(|command| command.needs_script) {
+        return format!("deploy the stack as {} does", place_of(sources, command));
     }
 
     let StartVariables { assignments, to_export, .. } =
         NodeStarts::new(model, sources, &[node]).variables(|_| false);
-    let arguments = match known.zip(model.deployment_of(node.process)) {
+    let project = model.deployment_of(node.process);
+    let arguments = match known.zip(project) {
         Some((command, project)) => arguments(sources, command, project),
         None => "-c COMPOSE_FILE STACK".to_owned(),
     };
-    let reminder = to_export.map(|what| format!(", after you export {what}")).unwrap_or_default();
+    let to_export =
+        Vec::from_iter(dotenv_to_export(project, to_export.as_deref()).into_iter().chain(to_export));
+    let reminder = if to_export.is_empty() {
+        String::new()
+    } else {
+        format!(", after you export {}", to_export.join(", and "))
+    };
     format!("run `{assignments}docker stack deploy {arguments}`{reminder}")
+}
+
+/// `deploy.sh:3`
+pub(super) fn place_of(sources: &Sources, command: &StackDeploy) -> String {
+    let (file, line) = sources.line(command.span);
+    format!("{}:{}", argument(sources.name(file), "your script"), line + 1)
+}
+
+/// The plan relies on the values in the project's `.env`, but the printed command does not read that file.
+fn dotenv_to_export(project: Option<&Deployment>, named: Option<&str>) -> Option<String> {
+    let is_named = named.is_some_and(|named| named.contains(".env "));
+    (!project?.env_files.is_empty() && !is_named).then(|| "the variables of .env".to_owned())
 }
 
 /// `-c stack.yml shop`, for the folder of the first file.

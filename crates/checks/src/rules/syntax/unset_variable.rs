@@ -74,7 +74,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
 
 /// `docker stack deploy` does not read `.env`, so the usual advice would not work.
 fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
-    if command.is_rendered || command.is_also_for_compose {
+    if command.needs_script || command.is_also_for_compose {
         return finding;
     }
     if command.skipped_variables.iter().all(|(skipped, _)| skipped != name) {
@@ -84,8 +84,8 @@ fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
         ));
     }
     finding.severity(Severity::Warning).related(command.span, "does not read .env").help(format!(
-        ".env sets {name}, but only Compose reads that file by itself. Load it before `docker stack deploy`, with \
-         `set -a; . ./.env; set +a`."
+        ".env sets {name}, but only Compose reads that file by itself. Load it before `docker stack deploy`, on the same \
+         line, with `set -a; . ./.env; set +a;`."
     ))
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::objects::is_operator_chart;
-use super::variables::UsedNames;
+use super::variables::{self, UsedNames};
 use super::words;
 use crate::inputs::files::Opener;
 use crate::inputs::harmless::Harmless;
@@ -94,7 +94,7 @@ pub(super) fn add(
     }
     let chosen = search.choose(&all);
 
-    let (mut env_files, mut used) = (Vec::new(), UsedNames::new());
+    let (mut env_files, mut used, mut deploying) = (Vec::new(), UsedNames::new(), Vec::new());
     for routines in all.chunk_by(|one, other| one.file == other.file) {
         let Some(Routine { file, .. }) = routines.first() else { continue };
         let (own, others): (Vec<_>, Vec<_>) = routines.iter().partition(|one| chosen.contains(&one.place));
@@ -111,7 +111,9 @@ pub(super) fn add(
         env_files.extend(search.read_by_shell(*file, &words));
         search.add_used_names(*file, &words, &mut used);
         add(*file, words);
+        deploying.push(*file);
     }
+    env_files.extend(variables::loaded_indirectly(reader, model, &deploying, &mut used));
     add_env_files(opener, model, env_files, &used, found);
 }
 
@@ -252,6 +254,11 @@ impl<'s> Search<'s> {
         }
         if is_watching(command) {
             return Effect::Harmless;
+        }
+        // `$(DC) up -d`, where the variable has a part that is not known.
+        let is_variable = command.words.first().is_some_and(|first| first.text.slice().is_all_hole());
+        if self.has_compose && is_variable && command.has_word("up") {
+            return Effect::DeploysKafka;
         }
         let Some(program) = deploying_program(command) else { return Effect::Unknown };
 

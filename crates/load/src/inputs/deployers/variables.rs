@@ -3,9 +3,12 @@
 //! The plan compares what Compose makes of that file. It cannot tell what a variable does in a command such as
 //! `docker compose -p "$PROJECT" up`, so a change to that variable needs a review.
 
+use crate::shared::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use reading::dotenv;
+use reading::source::role_of;
+use reading::words::contains_any;
 
 /// Deployment tools read these variables, although no command names them.
 const READ_BY_TOOLS: [&str; 12] = [
@@ -58,6 +61,43 @@ impl UsedNames {
         });
         lines
     }
+}
+
+/// Each project's `.env` that may reach a deploying command which does not name it, for example through an included
+/// makefile or direnv. Also adds the names that the commands of unparsed files use, such as a justfile.
+pub(super) fn loaded_indirectly(
+    reader: &Reader<'_>,
+    model: &Model,
+    deploying: &[FileId],
+    used: &mut UsedNames,
+) -> Vec<(String, Span)> {
+    let sources = &reader.sources;
+    let mut dotenvs = distinct(model.deployments.iter().flat_map(|project| &project.env_files).copied());
+    dotenvs.retain(|file| path::file_name(sources.name(*file)) == ".env");
+    if dotenvs.is_empty() {
+        return Vec::new();
+    }
+
+    let loaders = DotenvLoaders::find(reader);
+    let mut folders = HashSet::default();
+    for &file in deploying {
+        if loaders.at(sources.name(file)).is_some() || loaders.may_load_for(reader, file) {
+            folders.extend(path::folders_above(sources.name(file)));
+        }
+    }
+    for loader in loaders.iter().filter(|loader| is_unparsed_script(&loader.path)) {
+        for line in loader.text.lines().filter(|line| contains_any(line, &["compose ", "stack deploy"])) {
+            used.add_words_of(line);
+            folders.extend(path::folders_above(&loader.path));
+        }
+    }
+
+    dotenvs.retain(|file| folders.contains(path::parent(sources.name(*file))));
+    dotenvs.into_iter().map(|file| (sources.name(file).to_owned(), Span::new(file, 0..0))).collect()
+}
+
+fn is_unparsed_script(path: &str) -> bool {
+    role_of(path).is_none() && by_name::has_commands(path)
 }
 
 fn name_of(line: &Text) -> Option<&str> {

@@ -1,8 +1,8 @@
 //! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
 
 use super::deploys::NOT_FOLLOWED;
-use super::dotenv_loaders::DotenvLoaders;
-use crate::shared::compose_calls::RoutineCalls;
+use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
+use crate::shared::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
 use crate::shared::resolved::inherited::Surroundings;
 use crate::shared::resolved::make::MakeExports;
@@ -60,11 +60,18 @@ fn note_dotenv_loaders(reader: &Reader<'_>, commands: &mut [compose::Command]) {
     }
 
     let loaders = DotenvLoaders::find(reader);
-    let reached = deploys.into_iter().filter(|deploy| loaders.may_reach(deploy));
+    let reached = deploys.into_iter().filter(|deploy| may_get_dotenv(reader, &loaders, deploy));
     let places: HashSet<Span> = reached.map(|deploy| deploy.handover.place).collect();
     for command in commands {
         command.may_load_dotenv = command.place.is_some_and(|place| places.contains(&place));
     }
+}
+
+fn may_get_dotenv(reader: &Reader<'_>, loaders: &DotenvLoaders, deploy: &ComposeCall) -> bool {
+    // `HOURS=$HOURS docker stack deploy` passes on a variable that was loaded, but not exported.
+    let passes_on = deploy.variables.by_name.values().any(|value| value.known().is_none());
+    loaders.at(&deploy.command.file).is_some_and(|own| !own.is_followed || passes_on)
+        || loaders.may_load_for(reader, deploy.span.file)
 }
 
 fn calls_in(

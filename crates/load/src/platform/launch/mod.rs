@@ -2,7 +2,6 @@
 
 mod calls;
 mod deploys;
-mod dotenv_loaders;
 mod list;
 mod reread;
 

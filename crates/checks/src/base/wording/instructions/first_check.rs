@@ -9,7 +9,7 @@ use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
-use crate::base::wording::kafka_steps::{lacks_quorum_tool, list_lags, tools_among};
+use crate::base::wording::kafka_steps::{KafkaSteps, lacks_quorum_tool, list_lags, tools_among};
 
 const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those together: run the playbook with `--limit HOSTS \
     -e kafka_controller_deployment_strategy=parallel -e kafka_broker_deployment_strategy=parallel`, with their hosts as \
@@ -18,7 +18,12 @@ const UNLESS_REPAIRED: &str = "If some nodes are down, only go on if this change
 
 impl Instructions<'_> {
     /// The lines before the first restart. There are none for a single node, which restarts whatever a check shows.
-    pub(super) fn first_check<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> Vec<String> {
+    pub(super) fn first_check<'m>(
+        &self,
+        cluster: Transition<'m>,
+        steps: &[Step<'m>],
+        kafka: &KafkaSteps<'_, 'm>,
+    ) -> Vec<String> {
         let restarts = nodes_for(Action::Restart, steps);
         let (Order::NodeByNode(special), Some(first)) = (self.order, restarts.first()) else {
             return Vec::new();
@@ -33,6 +38,7 @@ impl Instructions<'_> {
             check.push("Leave out the nodes that this change removes.".to_owned());
         }
         check.push(self.if_some_are_down(first, steps));
+        check.extend(kafka.format_before_start());
 
         let mut lines = vec![check.join(" ")];
         lines.extend(self.about_unreachable(special, steps));
@@ -116,7 +122,7 @@ impl Instructions<'_> {
 
         let is_by_hand = self.are_by_hand(steps);
         let (them, all_have) =
-            if repaired.len() == 1 { ("it", "it has") } else { ("them", "all of them have") };
+            if repaired.len() == 1 { ("it", "it has") } else { ("those that pass it", "all of them have") };
         let mut advice = Vec::new();
         if !healthy.is_empty() {
             let way = if is_by_hand { "" } else { " in the same way" };

@@ -10,14 +10,14 @@ use crate::base::wording::apply::{uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::KafkaSteps;
-use crate::base::wording::stack::{STOP_SERVICE, deploy_stack};
+use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use model::change::NodeChange;
 use model::inferred::Inferred;
 use model::project_name::ProjectName;
 use model::stage::Stage;
-use model::swarm::is_in_swarm;
+use model::swarm::{deploy_command, is_in_swarm};
 use reading::compose::Basis;
 
 impl Instructions<'_> {
@@ -83,12 +83,17 @@ impl Instructions<'_> {
 
     /// What to know before the commands for a stack.
     pub(super) fn about_stack(&self, steps: &[Step<'_>]) -> Option<String> {
-        let mut nodes = steps.iter().flat_map(|step| &step.nodes).filter_map(|node| node.after);
-        if !nodes.any(|new| is_in_swarm(&self.after.model, new)) {
-            return None;
-        }
-        let mut line =
-            "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned();
+        let (model, sources) = (&self.after.model, &self.after.report.sources);
+        let new = steps.iter().flat_map(Step::latest).next()?;
+        let mut line = if steps.iter().flat_map(Step::latest).any(|new| is_in_swarm(model, new)) {
+            "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned()
+        } else {
+            format!(
+                "{} also deploys these files to Swarm. To update that stack, in place of each Compose command below, {}.",
+                place_of(sources, deploy_command(model, new.process?.deployment)?),
+                deploy_stack(model, sources, new)
+            )
+        };
         if nodes_for(Action::Restart, steps).len() > 1 {
             line += " Swarm updates all changed services at once, so in each step, deploy files that only have the change \
                      for that node and for those before it.";

@@ -45,7 +45,7 @@ impl Instructions<'_> {
         let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
 
         let mut lines = kafka.at_start();
-        lines.extend(self.first_check(cluster, steps));
+        lines.extend(self.first_check(cluster, steps, &kafka));
         lines.extend(self.about_images(steps));
         lines.extend(self.about_stack(steps));
         match first_pod {

@@ -8,9 +8,9 @@ use crate::base::changes::transition::Transition;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::command::explained;
-use crate::base::wording::kafka_steps::{tool_sentence, tools_among};
+use crate::base::wording::kafka_steps::{KafkaSteps, tool_sentence, tools_among};
 use crate::base::wording::on_disk::MOST_COMMANDS;
-use model::storage::disks::{Disk, has_guessed_name};
+use model::storage::disks::{DataDir, Disk, has_guessed_name};
 
 /// The metadata log has the same topic id in every quorum. BusyBox's grep has no `--exclude-dir`.
 const IN_PARTITIONS: &str = "find -H DIR -name partition.metadata ! -path '*/__cluster_metadata-0/*' ! -path '*-stray/*' \
@@ -33,7 +33,11 @@ impl Instructions<'_> {
                 format!("Stop nothing yet. {first}{}", if has_volumes { how_to_reach(moved) } else { "" });
         }
         lines.extend(ask_cluster(cluster));
-        lines.push(choose_procedure(cluster));
+        let mut choice = vec![choose_procedure(cluster)];
+        choice.extend(about_other_directories(cluster, moved));
+        choice.extend(about_kept_directories(moved));
+        lines.push(choice.join(" "));
+        lines.extend(KafkaSteps::new(cluster, &[], self.order, true).finalize().map(explained));
         lines
     }
 
@@ -98,4 +102,34 @@ fn choose_procedure(cluster: Transition<'_>) -> String {
          stop anything.",
         join_nodes(&erased)
     )
+}
+
+/// A node may have partitions in further directories, which must move together with its metadata log.
+fn about_other_directories(cluster: Transition<'_>, moved: &[MovedLog<'_>]) -> Option<String> {
+    let logs: HashMap<NodeRef, &DataDir<'_>> = moved.iter().map(|log| (log.old.at, &log.from)).collect();
+    let (mut nodes, mut paths) = (Vec::new(), Vec::new());
+    for pair in cluster.pairs() {
+        let mut lost = cluster.changed_dirs(pair).lost;
+        lost.retain(|dir| dir.may_last() && logs.get(&pair.old.at).is_none_or(|log| log.path != dir.path));
+        nodes.extend(lost.first().map(|_| pair.new));
+        paths.extend(lost.iter().map(ToString::to_string));
+    }
+    (!nodes.is_empty()).then(|| {
+        format!(
+            "On {}, the data in {} stays behind too, so follow it for each directory that changes.",
+            join_nodes(nodes),
+            join_names(&distinct(paths))
+        )
+    })
+}
+
+fn about_kept_directories(moved: &[MovedLog<'_>]) -> Option<String> {
+    let nodes = Vec::from_iter(moved.iter().filter(|log| log.keeps_old_dir).map(|log| log.new));
+    (!nodes.is_empty()).then(|| {
+        format!(
+            "On {}, the old directory stays in use, and Kafka does not start if it finds a metadata log there. So copy \
+             nothing, and first read `kraftlint explain KL953`.",
+            join_nodes(nodes)
+        )
+    })
 }

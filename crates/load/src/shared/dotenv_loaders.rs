@@ -1,0 +1,94 @@
+//! Whether the commands in a file may get the variables of a `.env`, although the parsed commands do not show it.
+//!
+//! This is a search in text, and errs towards "may".
+
+use super::prelude::*;
+use super::reader::has_any;
+use reading::comments;
+use reading::source::is_makefile;
+use reading::words::contains_any;
+
+/// The ways to load an env file that the parsers for shell and make follow.
+const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];
+
+/// The other ways, on a line that names the file. A variable may hold its path, or the command that loads it.
+const OTHER_LOADS: [&str; 7] = ["$(", "`cat", "<", "=", "xargs", "GITHUB_ENV", "env-cmd"];
+
+/// direnv and mise set variables for every command in a folder.
+const FOR_FOLDER: [&str; 3] = [".envrc", ".mise.toml", "mise.toml"];
+
+/// The scripts, pipelines and guides that load a `.env`.
+pub(crate) struct DotenvLoaders(Vec<Loader>);
+
+pub(crate) struct Loader {
+    pub(crate) path: String,
+    /// Its text without comments.
+    pub(crate) text: String,
+    /// The parsed commands show which of them get the variables.
+    pub(crate) is_followed: bool,
+}
+
+impl DotenvLoaders {
+    pub(crate) fn find(reader: &Reader<'_>) -> DotenvLoaders {
+        let may_load =
+            |name: &str| by_name::has_commands(name) || FOR_FOLDER.contains(&name) || name.ends_with(".md");
+        let mut paths = reader.files.listed(&may_load);
+        paths.extend(reader.calls.iter().map(|one| reader.sources.name(one.routine.file).to_owned()));
+
+        let mut loaders = Vec::new();
+        for path in distinct(paths) {
+            let Ok(content) = reader.content(&path) else { continue };
+            if has_any(content.bytes(), &[".env", "dotenv"]) {
+                loaders.extend(Loader::of(path, &String::from_utf8_lossy(content.bytes())));
+            }
+        }
+        DotenvLoaders(loaders)
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Loader> {
+        self.0.iter()
+    }
+
+    /// The loader for the file at `path`, if that loads a `.env` itself.
+    pub(crate) fn at(&self, path: &str) -> Option<&Loader> {
+        self.iter().find(|loader| loader.path == path)
+    }
+
+    /// Whether another file may load a `.env` for the commands in `file`: one that calls it, or that it includes.
+    pub(crate) fn may_load_for(&self, reader: &Reader<'_>, file: FileId) -> bool {
+        let own = reader.sources.name(file);
+        let mut others = self.iter().filter(|loader| loader.path != own);
+        others.any(|loader| loader.may_call(own) || reader.says(file, &[path::file_name(&loader.path)]))
+    }
+}
+
+impl Loader {
+    fn of(path: String, content: &str) -> Option<Loader> {
+        let text = comments::blank(&path, content).into_owned();
+        let has_other_load = text.contains("dotenv") || has_load(&text, &OTHER_LOADS);
+        if !has_other_load && !has_load(&text, &PLAIN_LOADS) {
+            return None;
+        }
+
+        let exports_all =
+            content.lines().next().is_some_and(|line| line.starts_with("#!") && line.contains(" -"));
+        // The jobs of other pipelines inherit commands, for example from `before_script`.
+        let has_shared_steps =
+            matches!(by_name::extension(&path), "yml" | "yaml") && !path.contains(".github/workflows/");
+        Some(Loader { is_followed: !has_other_load && !exports_all && !has_shared_steps, path, text })
+    }
+
+    fn may_call(&self, file: &str) -> bool {
+        if FOR_FOLDER.contains(&path::file_name(&self.path)) {
+            return true;
+        }
+        if is_makefile(file) {
+            return is_makefile(&self.path) || self.text.contains("make ");
+        }
+        self.text.contains(path::file_name(file))
+    }
+}
+
+fn has_load(text: &str, ways: &[&str]) -> bool {
+    text.lines().any(|line| line.contains(".env") && contains_any(line, ways))
+}
