@@ -32,6 +32,10 @@ const NEED_NAMES: &[Exception] = &[
     ("KL101-duplicate-node-id/earlier-env-file-is-missing", DEFAULT_NAME),
     ("KL101-duplicate-node-id/later-env-file-is-missing", DEFAULT_NAME),
     (
+        "KL101-duplicate-node-id/single-voter-copied-unedited",
+        "only their numbers say that equal files are two nodes",
+    ),
+    (
         "KL130-cluster-id-mismatch/only-cluster-ids",
         "many programs have a cluster.id, so only the name says Kafka",
     ),

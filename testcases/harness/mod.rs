@@ -61,6 +61,7 @@ mod order;
 mod ordinary_commands;
 mod outcome;
 mod own_images;
+mod own_output;
 mod page;
 mod pages;
 mod pasted_commands;
@@ -203,6 +204,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
     trials.extend(reversed::trials(&subjects));
+    trials.extend(own_output::trials(&cases, &subjects));
     trials.extend(waits::trials(&subjects));
     trials.extend(repeated_edits::trials(&subjects));
     trials.extend(sample::of(called_scripts::trials()));

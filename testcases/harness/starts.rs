@@ -12,7 +12,7 @@ use super::view::{View, text};
 use super::{Complaints, run, sample, scratch, trial};
 
 /// The options whose value is a path.
-const WITH_PATH: [&str; 4] = ["--before", "--config", "--env-file", "--state"];
+const WITH_PATH: [&str; 5] = ["-f", "--before", "--config", "--env-file", "--state"];
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let one = |case: &Case| {

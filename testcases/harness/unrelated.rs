@@ -96,7 +96,7 @@ pub(super) fn changed(subject: &Subject, mut change: impl FnMut(&str, &[u8]) -> 
 }
 
 /// What was found, and with `places` where.
-fn findings(report: &Report, places: bool) -> Vec<String> {
+pub(super) fn findings(report: &Report, places: bool) -> Vec<String> {
     let found = report.diagnostics.iter().map(|d| {
         let (file, start) = (report.sources.name(d.primary.span.file), d.primary.span.start);
         let place = if places {

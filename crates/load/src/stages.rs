@@ -17,6 +17,7 @@ use reading::source::{Files, Filtered};
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
+    let files = &discover::reports::WithoutReports(files);
     let mut loaded = load_view(View::Both, files, roots, options);
 
     // Where saved and other files say different things, one model can only have one of them.
@@ -129,6 +130,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     Inferred::of_mut(&mut model).overlooked =
         account::find_overlooked(&mut reader, &model, &manifests, &containers);
+    account::note_windows_scripts(&reader.sources, &model, &mut notes);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);

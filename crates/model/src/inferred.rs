@@ -38,6 +38,9 @@ pub struct Inferred {
     pub doubts: Doubts,
     /// The nodes whose files are named like a copy and repeat a node, but seem to be meant for another one.
     pub copies: HashSet<NodeRef>,
+    /// The nodes that are only in their cluster by a guess, each with the first node of those that joined together with it.
+    /// See [`crate::guessed_joins`].
+    pub joined_by_guess: HashMap<NodeRef, NodeRef>,
     /// The nodes outside containers that have a JAAS file for a server in their setup.
     pub beside_jaas_file: HashSet<NodeRef>,
     /// For a file that several containers mount and start in an unknown way: the voters that have their names.
@@ -104,7 +107,7 @@ pub struct SetAside {
 /// What may be a node, but was not checked as one.
 #[derive(Debug)]
 pub struct Overlooked {
-    /// Its line with the roles or the voters, or the name of its container.
+    /// Its line with the roles, the voters or the format command, or the name of its container.
     pub place: Span,
     /// Why it gave no node.
     pub obstacle: Obstacle,
@@ -127,6 +130,10 @@ pub enum Obstacle {
     SetAside(String),
     /// No reader has followed them to a server.
     UnknownUse,
+    /// They are in a compose file that changes a service of another one, and no command shows which.
+    UnknownBase,
+    /// They are a format command in a script for Windows, which no reader follows.
+    WindowsScript,
 }
 
 /// How a template counts the hosts of a group, for their node ids and for the voters.

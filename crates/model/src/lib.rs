@@ -26,6 +26,7 @@ pub mod finished;
 pub mod firewall;
 pub mod folders;
 pub mod former;
+pub mod guessed_joins;
 pub mod handlers;
 pub mod handling;
 pub mod health;

@@ -26,7 +26,8 @@ use paste::Paste;
 /// What a help asks for besides its edit, and the rule that may fire until that is done too.
 type MoreToDo = (&'static str, Code);
 
-const MORE_TO_DO: [MoreToDo; 7] = [
+const MORE_TO_DO: [MoreToDo; 8] = [
+    ("Give each node its own node.id", Code::KL101),
     ("Its own voter list lacks that id", Code::KL114),
     ("make the same change there", Code::KL313),
     ("make the same change there", Code::KL314),

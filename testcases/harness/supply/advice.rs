@@ -258,6 +258,14 @@ fn of_other_files() -> Vec<Way> {
                 |_| &["-f", "compose.yml", "-f", "compose.site1.yml"],
             )
         },
+        Way {
+            prepare: add_distant_overlay,
+            ..way(
+                "Name its base and this file with -f",
+                || form("compose"),
+                |_| &["-f", "bus/compose.yml", "-f", "tuning/compose.big.yml"],
+            )
+        },
         way("Add the missing file", with_missing_file, |at| {
             fs::rename(at.join("more/b7.properties"), at.join("b7.properties")).unwrap();
             &[]
@@ -308,6 +316,18 @@ fn add_many_overlays(folder: &Path) -> &'static [&'static str] {
         let overlay = format!("services: {{b7: {{environment: {{KAFKA_NUM_PARTITIONS: {number}}}}}}}\n");
         run::write(folder, format!("compose.site{number}.yml"), overlay);
     }
+    &[]
+}
+
+/// Nothing says that the overlay is for the project in the folder beside it.
+fn add_distant_overlay(folder: &Path) -> &'static [&'static str] {
+    fs::create_dir(folder.join("bus")).unwrap();
+    fs::rename(folder.join("compose.yml"), folder.join("bus/compose.yml")).unwrap();
+    run::write(
+        folder,
+        "tuning/compose.big.yml",
+        "services: {b7: {environment: {KAFKA_NUM_IO_THREADS: 16}}}\n",
+    );
     &[]
 }
 

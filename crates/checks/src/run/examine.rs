@@ -11,7 +11,9 @@ use super::search::{self, Searched};
 use super::table::CHECKS;
 use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
-use super::{assumed_images, deletions, files_in_doubt, skipped_dotenv, stakes, unfilled, views, weigh};
+use super::{
+    assumed_images, deletions, files_in_doubt, guessed_joins, skipped_dotenv, stakes, unfilled, views, weigh,
+};
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -53,6 +55,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     }
 
     files_in_doubt::mark_faults_among_containers(&mut run.found, &mut run.loaded, settings);
+    guessed_joins::mark_faults_of_parts(&mut run.found, &mut run.loaded, settings);
     let cx = Context::new(&run.loaded, settings);
     let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
     files_in_doubt::separate_findings(&mut run.found, &mut run.loaded, settings, before);
@@ -70,6 +73,7 @@ pub fn survey(mut loaded: Loaded, settings: &Settings) -> Survey {
     let Searched { mut found, .. } = search::search(&CHECKS, &loaded, settings);
     let _marking = marking();
     files_in_doubt::mark_faults_among_containers(&mut found, &mut loaded, settings);
+    guessed_joins::mark_faults_of_parts(&mut found, &mut loaded, settings);
     let cx = Context::new(&loaded, settings);
     assess(&mut found, &cx, &loaded.clusters, None);
     let needs = needs_of_all(&cx, &Vec::from_iter(&found));

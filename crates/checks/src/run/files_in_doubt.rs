@@ -3,8 +3,8 @@
 //! So the checks also see their cluster without it. The containers get those findings, and the file only keeps what is about itself.
 
 use super::assess::assess;
-use super::search;
 use super::table::CHECKS;
+use super::{guessed_joins, search};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Label;
 use crate::base::prelude::*;
@@ -221,6 +221,7 @@ fn findings_without(
     without_nodes(nodes, loaded, |loaded| {
         let mut found = search::search(&CHECKS, loaded, settings).found;
         mark_faults_among_containers(&mut found, loaded, settings);
+        guessed_joins::mark_faults_of_parts(&mut found, loaded, settings);
         assess(&mut found, &Context::new(loaded, settings), &loaded.clusters, before);
         found
     })

@@ -14,6 +14,7 @@ pub(crate) mod examine;
 mod files_in_doubt;
 pub(crate) mod filled_in;
 pub(crate) mod founding;
+mod guessed_joins;
 mod ignored;
 pub mod log;
 pub(crate) mod passed_secrets;

@@ -7,6 +7,7 @@ mod checked;
 mod files;
 mod formatters;
 pub(crate) mod gitignored;
+mod unfollowed;
 mod written;
 
 use std::cell::OnceCell;
@@ -20,6 +21,7 @@ use formatters::Formatters;
 use knowledge::image;
 use model::Phase;
 use model::inferred::{Inferred, Obstacle, Overlooked};
+pub(crate) use unfollowed::note_windows_scripts;
 use written::{Entry, SIGNS, Written};
 
 /// The places with roles or voters that are neither part of a node nor reported.
@@ -30,6 +32,7 @@ pub(crate) fn find_overlooked(
     containers: &Containers,
 ) -> Vec<Overlooked> {
     files::open_rest(reader);
+    let windows_formats = unfollowed::formats_for_windows(reader, model);
     let reported = files::reported(model, &reader.sources);
     let formatters = Formatters::new(model, &containers.formatted);
     let account =
@@ -38,6 +41,9 @@ pub(crate) fn find_overlooked(
     let mut judged = HashSet::default();
     let mut found = account.in_containers(&containers.without_server, &mut judged);
     found.extend(account.in_files(manifests, &judged));
+    let named: HashSet<FileId> = found.iter().map(|one| one.place.file).collect();
+    found.extend(unfollowed::overlays(model).into_iter().filter(|one| !named.contains(&one.place.file)));
+    found.extend(windows_formats);
     found
 }
 

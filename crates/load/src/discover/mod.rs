@@ -3,6 +3,7 @@
 //! An editor's copies are left out here, so that no later stage sees them.
 
 pub(crate) mod deletions;
+pub(crate) mod reports;
 pub(crate) mod unusual_names;
 
 use crate::shared::dockerfiles::is_dockerfile;

@@ -23,7 +23,16 @@ use reading::sort::Union;
 
 const ALONE: &str = "no other node shares its quorum";
 
-/// Groups the nodes of `model` into clusters, and says which of them are only in theirs because they are side by side.
+/// The nodes that are only in their clusters by a guess.
+#[derive(Default)]
+pub(crate) struct Guesses {
+    /// They name no quorum, or only containers, and are side by side with the others.
+    pub(crate) side_by_side: Vec<NodeRef>,
+    /// They list the same voter as the others. Each group would otherwise be a cluster of its own.
+    pub(crate) by_voter: Vec<Vec<NodeRef>>,
+}
+
+/// Groups the nodes of `model` into clusters.
 pub(crate) fn group(
     model: &Model,
     sources: &Sources,
@@ -31,7 +40,7 @@ pub(crate) fn group(
     scripts: &[ScriptFile],
     selected: &Selected,
     root_name: &str,
-) -> (Clusters, Vec<NodeRef>) {
+) -> (Clusters, Guesses) {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
     let is_among = |at: &NodeRef, is_wanted: &dyn Fn(&FileId) -> bool| {
@@ -74,14 +83,14 @@ pub(crate) fn group(
     free.order();
     let views = view::views(model, &founding_formats::find(model, sources, scripts));
     let mut grouper = Grouper::new(&model.nodes, &views, sources);
-    let mut joined = Vec::new();
+    let mut guesses = Guesses::default();
     for stage in setups(model, free, sources, options).flat_map(|nodes| stages(model, nodes, selected)) {
         grouper.run(&stage);
         let mut found = grouper.finish(&stage);
         copied_list::separate(&mut found, model);
-        strays::bring_home(&mut found, model, sources);
-        joined.extend(side_by_side::join(&mut found, model, sources));
-        joined.extend(beside_containers::join_brokers(&mut found, model));
+        guesses.by_voter.extend(strays::bring_home(&mut found, model, sources));
+        guesses.side_by_side.extend(side_by_side::join(&mut found, model, sources));
+        guesses.side_by_side.extend(beside_containers::join_brokers(&mut found, model));
         clusters.extend(found);
     }
     for cluster in &mut clusters {
@@ -116,7 +125,7 @@ pub(crate) fn group(
             cluster.name = format!("{}#{count}", cluster.name);
         }
     }
-    (clusters.into(), joined)
+    (clusters.into(), guesses)
 }
 
 /// Nodes that the user has put together, by the stages that they have several of.

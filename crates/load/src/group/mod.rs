@@ -28,6 +28,9 @@ use model::{Cluster, Clusters};
 const SIDE_BY_SIDE: &str = "This assumes that the nodes are one cluster, because they are side by side. If they are not, \
     give each cluster a [[cluster]] in kraftlint.toml.";
 
+const SAME_VOTER: &str = "This assumes that the nodes are one cluster, because their files list the same voter. If they \
+    are not, give each cluster a [[cluster]] in kraftlint.toml.";
+
 /// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
 pub(crate) fn clusters(
     reader: &Reader<'_>,
@@ -35,11 +38,12 @@ pub(crate) fn clusters(
     scripts: &[ScriptFile],
     selected: &Selected,
 ) -> Clusters {
-    let (clusters, side_by_side) =
+    let (clusters, guesses) =
         grouping::group(model, &reader.sources, &reader.options, scripts, selected, reader.names.of_root());
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
-    Inferred::of_mut(model).doubts.add(guess, side_by_side.into_iter().map(Target::Node));
+    Inferred::of_mut(model).doubts.add(guess, guesses.side_by_side.into_iter().map(Target::Node));
+    assume_one_cluster(model, &clusters, guesses.by_voter, selected);
 
     // Clients and commands could not tell a second cluster from the containers that it repeats.
     let is_second = |cluster: &Cluster| {
@@ -54,6 +58,29 @@ pub(crate) fn clusters(
         clusters.push(cluster);
     }
     clusters
+}
+
+/// Records the `parts` that have joined a cluster by a guess, and the files that are only assumed to be no variants.
+fn assume_one_cluster(model: &mut Model, clusters: &Clusters, parts: Vec<Vec<NodeRef>>, selected: &Selected) {
+    let mut joined = HashMap::default();
+    for part in &parts {
+        for (node, first) in part.iter().zip(part.first().into_iter().cycle()) {
+            joined.entry(*node).or_insert(*first);
+        }
+    }
+    let mut in_doubt = Vec::new();
+    for cluster in clusters.iter().filter(|cluster| !cluster.declared && cluster.nodes.len() > 1) {
+        let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
+        let twins = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
+        joined.extend(twins.map(|node| (node.at, node.at)));
+        if cluster.nodes.iter().any(|node| joined.contains_key(node)) {
+            in_doubt.extend(cluster.nodes.iter().copied().map(Target::Node));
+        }
+    }
+
+    let inferred = Inferred::of_mut(model);
+    inferred.doubts.add(Doubt::assumed(About::Joined, SAME_VOTER), in_doubt);
+    inferred.joined_by_guess = joined;
 }
 
 fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &Selected) {

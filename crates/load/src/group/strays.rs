@@ -1,11 +1,13 @@
 //! Finds the cluster of nodes that a fault has cut off from it.
 //!
 //! Voters and ids are what joins nodes, so a wrong voter or a repeated id would put its node in a cluster of its own, where no rule
-//! could compare it with the others. Such a *stray* joins the nodes beside it that name nearly the same quorum.
+//! could compare it with the others. Such a *stray* joins the nodes beside it that name nearly the same quorum. If its property file only
+//! shares the address of a voter with them, the join is a guess.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::shared::likeness::{have_own_data, have_own_ports, have_same_tuning};
+use crate::shared::likeness::{self, have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
 use model::quorum::{self, Address};
 use model::{Cluster, Naming, Stack};
@@ -13,39 +15,131 @@ use model::{Cluster, Naming, Stack};
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
 const MAX_COMPARED: usize = 16;
 
-/// Moves the nodes of incomplete clusters to the cluster that they were meant for.
-pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) {
-    if clusters.len() < 2 || !clusters.iter().any(|cluster| may_be_stray(model, cluster)) {
-        return;
+/// For each place, the clusters there, each with its first node there.
+type Places<'m, K> = BTreeMap<K, BTreeMap<usize, &'m Node>>;
+
+/// Moves strays to the cluster that they were meant for. Returns the nodes of each stray for which that is a guess.
+pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<Vec<NodeRef>> {
+    if clusters.len() < 2 {
+        return Vec::new();
     }
-    let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
-    let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
-    for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder, &series] {
-        // For each place, the clusters there, each with its first node there.
-        let mut places: BTreeMap<String, BTreeMap<usize, &Node>> = BTreeMap::new();
-        for (at, cluster) in clusters.iter().enumerate() {
-            for node in
-                nodes(model, cluster).filter(|node| quorum::needs_controllers(node) && node.id().is_some())
-            {
-                if let Some(place) = place(node) {
-                    places.entry(place).or_default().entry(at).or_insert(node);
-                }
+    if clusters.iter().any(|cluster| may_be_stray(model, cluster)) {
+        let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
+        let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
+        for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder, &series] {
+            move_to_like_quorum(clusters, model, place);
+        }
+    }
+    move_to_same_voter(clusters, model, sources)
+}
+
+fn move_to_like_quorum(clusters: &mut Vec<Cluster>, model: &Model, place: &dyn Fn(&Node) -> Option<String>) {
+    let places = places(clusters, model, place);
+    for near in places.values().filter(|near| (2..=MAX_COMPARED).contains(&near.len())) {
+        for stray in near.keys() {
+            if let Some(home) = home(clusters, *stray, near, model) {
+                move_nodes(
+                    clusters,
+                    [*stray, home],
+                    model,
+                    "is beside them, and names the same or nearly the same quorum",
+                );
             }
         }
-        for near in places.values().filter(|near| (2..=MAX_COMPARED).contains(&near.len())) {
-            for stray in near.keys() {
-                let Some(home) = home(clusters, *stray, near, model) else { continue };
-                let Ok([stray, home]) = clusters.get_disjoint_mut([*stray, home]) else { continue };
-                let moved = nodes(model, stray).map(|n| {
-                    format!("{} is beside them, and names the same or nearly the same quorum", n.name)
-                });
-                home.evidence.extend(moved);
-                home.nodes.append(&mut stray.nodes);
-                home.nodes.order();
+    }
+    clusters.retain(|cluster| !cluster.nodes.is_empty());
+}
+
+/// Joins the property files of one folder and stage that list a voter at the same address, unless they are variants.
+fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<Vec<NodeRef>> {
+    let places = places(clusters, model, |node| {
+        let is_file = node.process.is_none() && node.host.is_none();
+        let voters = if is_file { likeness::named_voters(node) } else { Vec::new() };
+        let variant = || by_name::variant(path::file_name(sources.name(node.anchor.file)));
+        voters.into_iter().map(move |voter| (&node.folder, variant(), voter))
+    });
+
+    let mut guessed = Vec::new();
+    for near in places.values() {
+        let size = |at: usize| clusters.get(at).map_or(0, |cluster| cluster.nodes.len());
+        let Some((&home, peer)) = near.iter().min_by_key(|(at, _)| Reverse(size(**at))) else { continue };
+        for (&stray, node) in near.iter().filter(|(at, _)| **at != home) {
+            let Some((own, other)) = clusters.get(stray).zip(clusters.get(home)) else { continue };
+            if is_cut_off(model, own, other, [node, peer]) {
+                guessed.push(own.nodes.clone());
+                move_nodes(
+                    clusters,
+                    [stray, home],
+                    model,
+                    "is beside them and lists the same voter, so it is assumed to belong here",
+                );
             }
         }
-        clusters.retain(|cluster| !cluster.nodes.is_empty());
     }
+    clusters.retain(|cluster| !cluster.nodes.is_empty());
+    guessed
+}
+
+fn places<'m, K: Ord, I: IntoIterator<Item = K>>(
+    clusters: &[Cluster],
+    model: &'m Model,
+    of: impl Fn(&'m Node) -> I,
+) -> Places<'m, K> {
+    let mut places = Places::new();
+    for (at, cluster) in clusters.iter().enumerate() {
+        for node in
+            nodes(model, cluster).filter(|node| quorum::needs_controllers(node) && node.id().is_some())
+        {
+            for place in of(node) {
+                places.entry(place).or_default().entry(at).or_insert(node);
+            }
+        }
+    }
+    places
+}
+
+/// Empties the first of two clusters into the second. `why` follows the name of each node in the evidence.
+fn move_nodes(clusters: &mut [Cluster], positions: [usize; 2], model: &Model, why: &str) {
+    let Ok([stray, home]) = clusters.get_disjoint_mut(positions) else { return };
+    home.evidence.extend(nodes(model, stray).map(|node| format!("{} {why}", node.name)));
+    home.nodes.append(&mut stray.nodes);
+    home.nodes.order();
+}
+
+/// Whether `stray` is meant for `home`, given a node of each that lists the same voter.
+fn is_cut_off(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&Node; 2]) -> bool {
+    // Two whole clusters stay apart, even if one of their files has the list of the other.
+    let is_whole = |cluster: &Cluster| cluster.complete && cluster.nodes.len() > 1;
+    if stray.nodes.is_empty() || is_whole(stray) && is_whole(home) {
+        return false;
+    }
+
+    let peer = nodes(model, home).find(|other| other.id() == node.id()).unwrap_or(peer);
+    let (ours, theirs) = (path::file_name(&node.name), path::file_name(&peer.name));
+    if by_name::is_of_backup(ours) || by_name::is_of_backup(theirs) || by_name::are_alternatives(ours, theirs)
+    {
+        return false;
+    }
+
+    let lacks_voter = !stray.complete || !home.complete;
+    likeness::have_own_hosts(node, peer)
+        || have_own_numbers(node, peer)
+        || lacks_voter && (node.id() != peer.id() || likeness::may_be_two_voters(node, peer))
+}
+
+/// Whether the names of two nodes are numbered like `broker1` and `broker2`.
+fn have_own_numbers(a: &Node, b: &Node) -> bool {
+    let (ours, theirs) = (path::file_name(&a.name), path::file_name(&b.name));
+    if Naming::of(ours).is_numbered() && Naming::of(ours).is_sibling_of(&Naming::of(theirs)) {
+        return true;
+    }
+
+    // Other words may name hosts, as `hadoop102` does, or several tries at one node, as `run1` and `test2` do.
+    let numbers = by_name::host_number(ours).zip(by_name::host_number(theirs));
+    numbers.is_some_and(|(own, other)| own != other)
+        && by_name::differ_in_number(ours, theirs)
+        && by_name::variant(ours).is_empty()
+        && !likeness::have_same_host(a, b)
 }
 
 /// What `stream1/server` and `stream2/server` have in common, if their folders are named after their hosts.
@@ -54,8 +148,7 @@ fn series(node: &Node) -> Option<String> {
     let is_advertised =
         node.advertised().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
     let is_listed = node.voters().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
-    (is_advertised || is_listed)
-        .then(|| path::child(path::parent(&node.folder), &reading::by_name::series(name)))
+    (is_advertised || is_listed).then(|| path::child(path::parent(&node.folder), &by_name::series(name)))
 }
 
 /// A copy of the only controller is complete by itself, and may have taken some of the brokers in its folder.

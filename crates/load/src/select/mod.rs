@@ -41,6 +41,8 @@ pub(crate) struct Selected {
     pub(crate) variants: HashMap<FileId, String>,
     /// The copies that are only assumed to run.
     pub(crate) assumed: HashSet<FileId>,
+    /// The files that repeat an id, and are only assumed to be no variants.
+    pub(crate) for_missing_voters: HashSet<FileId>,
     /// The files that may be unused, each with the container whose cluster it is in.
     pub(crate) containers: HashMap<FileId, ProcessRef>,
     /// The files that may be unused, and describe a cluster of containers a second time.
@@ -153,6 +155,9 @@ impl Selected {
             Verdict::Needed { why, is_assumed } => {
                 self.reasons.insert(server.file, (*why).to_owned());
                 self.assumed.extend(is_assumed.then_some(server.file));
+            }
+            Verdict::ForMissingVoter => {
+                self.for_missing_voters.insert(server.file);
             }
             Verdict::Variant { of, group } => {
                 self.reasons

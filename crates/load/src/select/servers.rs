@@ -24,6 +24,8 @@ pub(super) enum Verdict {
         why: &'static str,
         is_assumed: bool,
     },
+    /// It has the id of another file, but is assumed to be meant for a voter that has none.
+    ForMissingVoter,
     /// It may run instead of the file `of`, together with the other files of its `group`.
     Variant {
         of: String,
@@ -82,7 +84,10 @@ impl Server {
     }
 
     pub(super) fn runs(&self) -> bool {
-        matches!(self.verdict, Verdict::Runs | Verdict::Needed { .. } | Verdict::Excerpt)
+        matches!(
+            self.verdict,
+            Verdict::Runs | Verdict::Needed { .. } | Verdict::ForMissingVoter | Verdict::Excerpt
+        )
     }
 
     pub(super) fn is_named_like_copy(&self) -> bool {

@@ -96,6 +96,9 @@ fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict>
     if !is_variant(servers, server, main) || is_for_missing_voter(servers, server, main) {
         return None;
     }
+    if may_be_for_missing_voter(servers, server, main) {
+        return Some(Verdict::ForMissingVoter);
+    }
 
     let words = words(server);
     let group = if words.is_empty() { path::file_name(&server.path).to_owned() } else { words.join("-") };
@@ -118,6 +121,22 @@ fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bo
 
     let is_plain_copy = words(server) == words(main) || likeness::have_same_keys(&server.node, &main.node);
     !missing.is_empty() && is_plain_copy && beside.iter().any(|other| !other.has_id_of(server))
+}
+
+/// Whether nothing but their id makes variants of two property files, while a voter that they list has no file.
+fn may_be_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bool {
+    let is_unused_beside_used = server.users.is_empty() && !main.users.is_empty();
+    if server.is_compose || is_unused_beside_used || words(server) != words(main) {
+        return false;
+    }
+    let voters = likeness::named_voters(&main.node);
+    if !likeness::named_voters(&server.node).iter().any(|voter| voters.contains(voter)) {
+        return false;
+    }
+
+    let beside = Vec::from_iter(servers.below(server.folder()).filter(|other| other.runs()));
+    likeness::may_be_two_voters(&server.node, &main.node)
+        && [server, main].iter().any(|one| !missing_voters(&one.node, &beside).is_empty())
 }
 
 fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use super::prelude::*;
+use knowledge::kafka::placeholder;
 use model::quorum;
+use reading::text::HOLE;
 
 /// What leads a node to the others: its controllers, or ZooKeeper.
 pub(crate) fn coordinator(node: &Node) -> Option<&str> {
@@ -73,6 +75,46 @@ pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
 /// Could both run at the same time, apart from their ids?
 pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
     have_own_hosts(a, b) || have_own_ports(a, b) && have_own_data(a, b)
+}
+
+/// The voters or bootstrap servers of a node that mean the same machine in every file, by host and port.
+pub(crate) fn named_voters(node: &Node) -> Vec<Address<'_>> {
+    let mut named = Vec::new();
+    for voter in quorum::addresses(node).unwrap_or_default() {
+        if names_one_machine(&voter.host) {
+            named.push((voter.host, voter.port));
+        }
+    }
+    named
+}
+
+fn names_one_machine(host: &str) -> bool {
+    let is_placeholder = host.contains(HOLE) || placeholder::is_in(host) || placeholder::is_blanked(host);
+    !address::stays_on_machine(host)
+        && !address::is_wildcard(host)
+        && !address::is_docker_host(host)
+        && !is_placeholder
+}
+
+pub(crate) fn have_same_host(a: &Node, b: &Node) -> bool {
+    hosts(a).any(|host| hosts(b).any(|other| other == host))
+}
+
+/// Whether two files with one id may be meant for two voters, as `a.properties` and `b.properties` may. Variants of one node
+/// have the same host, other listeners, or names like `server` and `server-tuned`.
+pub(crate) fn may_be_two_voters(a: &Node, b: &Node) -> bool {
+    let [ours, theirs] = [a, b].map(|node| path::file_name(&node.name).trim_end_matches(".properties"));
+    let extends = |long: &str, short: &str| {
+        long.split(['-', '_', '.']).any(|word| word == short) || long.starts_with(&format!("{short}-"))
+    };
+    quorum::is_meant_as_controller(a)
+        && a.roles() == b.roles()
+        && !have_same_host(a, b)
+        && !extends(ours, theirs)
+        && !extends(theirs, ours)
+        && !by_name::are_alternatives(ours, theirs)
+        && a.lookup("listeners").known() == b.lookup("listeners").known()
+        && have_like_keys(a, b)
 }
 
 /// A copy for another host gets other values. A variant, as for TLS, also needs other keys.

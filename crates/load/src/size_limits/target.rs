@@ -86,7 +86,10 @@ impl<'m> Targets<'m> {
             return Some(Vec::from_iter(cluster.map(|cluster| Target { cluster, reach, is_named: true })));
         }
 
-        let candidates = self.candidates(program, &brokers)?;
+        let mut candidates = self.candidates(program, &brokers)?;
+        if is_profile_for_own_brokers(program, &brokers) {
+            candidates.retain(|(at, lead)| *lead != Lead::Against || !self.has_known_addresses(*at));
+        }
         let ties =
             Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
         Some(choose(&ties))
@@ -186,6 +189,11 @@ impl<'m> Targets<'m> {
     fn project(&self, cluster: ClusterRef) -> Option<&'m Deployment> {
         let deployment = self.model.deployment_of(self.nodes(cluster).next()?.process?)?;
         matches!(deployment.platform, Platform::Compose).then_some(deployment)
+    }
+
+    fn has_known_addresses(&self, cluster: ClusterRef) -> bool {
+        let mut brokers = self.nodes(cluster).filter(|node| node.is_broker());
+        brokers.all(|node| node.advertised().is_some_and(|(setting, _)| setting.value.known().is_some()))
     }
 
     fn is_of_compose(&self, cluster: ClusterRef) -> bool {
@@ -330,6 +338,14 @@ fn addresses(program: &Program, skipped: Range<usize>) -> Vec<Address> {
     let mut all = program.clues.iter().take(skipped.start).chain(program.clues.iter().skip(skipped.end));
     let nearest = all.find(|clues| !clues.brokers.is_empty() || (has_profile && clues.names_brokers));
     distinct(nearest.into_iter().flat_map(|clues| &clues.brokers).cloned())
+}
+
+/// Whether the limit is in a profile that names its `brokers` itself. On `localhost`, only the port may be wrong.
+fn is_profile_for_own_brokers(program: &Program, brokers: &[Address]) -> bool {
+    let names_brokers = program.clues.first().is_some_and(|own| !own.brokers.is_empty());
+    program.profile.is_some()
+        && names_brokers
+        && !brokers.iter().any(|(host, _)| address::stays_on_machine(host))
 }
 
 /// Does the address mean the same with this profile? In `staging`, `localhost` is another machine.

@@ -8,6 +8,7 @@ mod names;
 mod networks;
 pub mod port_variables;
 mod ports;
+mod variants;
 
 pub use lookup::project_of;
 pub use names::Resolved;

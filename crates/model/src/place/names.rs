@@ -7,6 +7,7 @@
 use std::borrow::Cow;
 
 use super::index::Called;
+use super::variants::MOST_VARIANTS;
 use crate::deployment::Process;
 use crate::node::Node;
 use crate::stack::Stack;
@@ -179,13 +180,19 @@ impl Model {
     }
 
     /// Is `host` (lower case) a name that is not defined in this project and not claimed by a node of another
-    /// one?
+    /// one? Other variants of the same stack do not count.
     pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
         let Some(names) = self.places.deployments.get(deployment) else { return false };
-        let claimed = self.claimed(host).iter().filter_map(|n| self.node(*n));
-        let mut elsewhere = claimed.filter(|n| n.process.map(|at| at.deployment) != Some(deployment));
-        elsewhere.next().is_none()
-            && names.called(host).is_empty()
+        let is_elsewhere = |node: &Node| match node.process.map(|at| at.deployment) {
+            Some(other) if other == deployment => false,
+            Some(other) => {
+                self.process_at(other, host).is_none() || !self.is_variant(deployment, other, host)
+            }
+            None => true,
+        };
+        let mut owners = self.claimed(host).iter().take(MOST_VARIANTS).filter_map(|n| self.node(*n));
+        names.called(host).is_empty()
+            && !owners.any(is_elsewhere)
             && !self.may_be_generated(deployment, host)
             && !names.hosts.iter().any(|h| h == host || h.has_hole())
     }

@@ -2,6 +2,7 @@
 
 use super::Resolved;
 use super::index::folder_of;
+use super::variants::MOST_VARIANTS;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
 use reading::source::path;
@@ -27,7 +28,9 @@ impl Model {
                     .filter(|(other, _)| {
                         self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own))
                             && self.inferred.stages.meet(at.deployment, *other)
-                    });
+                    })
+                    .take(MOST_VARIANTS)
+                    .filter(|(other, _)| !self.is_variant(at.deployment, *other, name));
                 Some(match (below.next()?, below.next()) {
                     ((deployment, process), None) => self.behind(*deployment, *process),
                     _ => Resolved::Unknown,

@@ -160,6 +160,23 @@ pub fn variant(file: &str) -> Vec<String> {
     found
 }
 
+/// Whether two file names suggest one node for different networks or releases, as `server` and `server-external` or
+/// `kafka-3.9` and `kafka-4.0` do. Such files advertise different hosts, although only one of them runs.
+pub fn are_alternatives(a: &str, b: &str) -> bool {
+    const NETWORKS: [&str; 11] =
+        ["internal", "external", "public", "private", "lan", "wan", "nat", "vpn", "remote", "ip", "dns"];
+    let differs_in_network =
+        words(a).find(|word| is_among(word, &NETWORKS)) != words(b).find(|word| is_among(word, &NETWORKS));
+    differs_in_network || release(a).zip(release(b)).is_some_and(|(own, other)| own != other)
+}
+
+/// The `3.9` in `kafka-3.9.properties`. An IP address has four numbers.
+fn release(name: &str) -> Option<&str> {
+    let mut numbers =
+        name.split(|c: char| !c.is_ascii_digit() && c != '.').map(|part| part.trim_matches('.'));
+    numbers.find(|part| part.find('.') == Some(1) && part.matches('.').count() <= 2)
+}
+
 /// Do two paths only differ in numbers, like `hadoop102` and `hadoop103`, or `server` and `server (1)`?
 pub fn differ_in_number(a: &str, b: &str) -> bool {
     let is_letter = |c: &char| c.is_alphabetic() || *c == '/';

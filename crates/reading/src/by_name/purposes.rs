@@ -136,6 +136,16 @@ fn is_of_editor(name: &str) -> bool {
         || hidden.starts_with("Trash")
 }
 
+/// Whether a folder of this name has the compose file that the stages share.
+pub fn is_for_base(name: &str) -> bool {
+    matches!(name, "base" | "common" | "shared")
+}
+
+/// Whether a folder of this name has the overlays of one stage or of several.
+pub fn is_for_overlays(name: &str) -> bool {
+    is_stage(name) || matches!(name, "overlays" | "overrides" | "stages" | "env" | "envs" | "environments")
+}
+
 /// Does this folder hold the scripts of those beside it?
 pub fn is_for_scripts(folder: &str) -> bool {
     matches!(path::file_name(folder), "scripts" | "bin")

@@ -1,6 +1,6 @@
 //! Files that Compose rejects on their own but that work together with others: an override without images, or a
 //! service on the network of a base file. They are read together with the files that complete them: those of
-//! their folder, or those of a folder above or below. `starts` then decides which of them are used together.
+//! their folder, or those of a folder above, below or beside it. `starts` then decides which of them are used together.
 //!
 //! Projects whose files the user named are left as they are.
 
@@ -14,6 +14,7 @@ use super::load::Loaded;
 use super::options::Spec;
 use super::problem::Problem;
 use super::recognise::{MAIN, OVERRIDE};
+use crate::by_name;
 use crate::container::Gap;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{self, Order as _};
@@ -44,7 +45,7 @@ impl Finder<'_> {
         self.load_groups(loaded, groups)
     }
 
-    /// Reads the fragments that are left with files in a folder above or below that complete them.
+    /// Reads the fragments that are left with files in a folder above, below or beside theirs that complete them.
     pub(super) fn join_across_folders(&mut self, loaded: Vec<Loaded>) -> Vec<Loaded> {
         if !may_join(&loaded) {
             return loaded;
@@ -64,6 +65,11 @@ impl Finder<'_> {
                     .is_some_and(|l| !l.is_chosen() && are_in_line(&l.project.folder, &one.project.folder))
             };
             joined.complete(i, one, &given, is_near);
+            let has_near_giver =
+                one.lacks.iter().filter(|l| is_certain(l)).any(|l| given.givers(&l.need).any(is_near));
+            if !has_near_giver && let Some(base) = base_beside(&loaded, one, &given) {
+                joined.add(i, base);
+            }
         }
         let groups = joined.groups();
         self.load_groups(loaded, groups)
@@ -198,6 +204,21 @@ impl<'l> Givers<'l> {
             || above.any(|f| f != folder && folders.contains_key(f))
             || after.any(|(f, _)| f.starts_with(&below))
     }
+}
+
+/// The base of an `overlay` in a sibling folder, as `base/` is of `stages/`. It must be the only project that has its services.
+fn base_beside(loaded: &[Loaded], overlay: &Loaded, given: &Given) -> Option<usize> {
+    let changed = Vec::from_iter(overlay.lacks.iter().filter(|lack| matches!(lack.need, Need::Image(_))));
+    let mut givers = given.givers(&changed.first()?.need);
+    let (Some(position), None) = (givers.next(), givers.next()) else { return None };
+
+    let base = loaded.get(position).filter(|base| !base.is_chosen())?;
+    let has_all = changed.iter().all(|lack| given.givers(&lack.need).eq([position]));
+    let is_sibling = path::parent(&base.project.folder) == path::parent(&overlay.project.folder);
+    // In a monorepo, unrelated projects have services of the same name, such as `app`.
+    let is_layout = by_name::is_for_base(path::file_name(&base.project.folder))
+        || by_name::is_for_overlays(path::file_name(&overlay.project.folder));
+    (has_all && is_sibling && is_layout).then_some(position)
 }
 
 /// True if one folder is the other one or is inside it.

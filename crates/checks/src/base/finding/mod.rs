@@ -64,6 +64,8 @@ pub(crate) struct Finding {
     pub(crate) is_guessed: bool,
     /// The containers have this fault even without the property files that may be unused.
     pub(crate) is_among_containers: bool,
+    /// The fault is also there if the nodes that were joined by a guess are separate clusters.
+    pub(crate) holds_without_join: bool,
     /// What it assumes although it is an error, for the verdict: `the nodes share one file system`.
     pub(crate) condition: Option<&'static str>,
     /// What a fault in the size limits means, in a clause for the verdict.
@@ -172,6 +174,7 @@ impl Finding {
             is_tolerated: false,
             is_guessed: false,
             is_among_containers: false,
+            holds_without_join: false,
             condition: None,
             size_fault: None,
             why_only_warning: None,

@@ -57,6 +57,11 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         };
         let Some(removal) = removal else { continue };
 
+        if let Some(twin) = twin_that_stays(cx, old) {
+            out.push(removal.finding.help(help_for_twin(old, twin)));
+            continue;
+        }
+
         let brokers = removal.brokers.clone();
         let mut finding =
             what_is_left::weigh(with_help(cx, removal, old, survivor, &others), cx, &brokers, survivor);
@@ -65,6 +70,21 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         }
         out.push(finding);
     }
+}
+
+/// The broker that already had the id of `old`, and keeps it.
+fn twin_that_stays<'m>(cx: &OneChange<'m>, old: &Node) -> Option<&'m Node> {
+    let id = Some(old.id()?);
+    let is_twin = |pair: &Pair<'_>| pair.old != old && pair.old.id() == id && pair.new.id() == id;
+    cx.pairs().find(is_twin).map(|pair| pair.new).filter(|twin| twin.serves_clients())
+}
+
+/// The usual steps would empty and unregister the broker that stays.
+fn help_for_twin(old: &Node, twin: &Node) -> String {
+    format!(
+        "{twin} has the same id and stays, so do not unregister that id or reassign its partitions. If {old} has ever run, \
+         its disk may have messages that {twin} lacks: keep that disk, and copy what you need before you stop it."
+    )
 }
 
 fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {

@@ -23,6 +23,7 @@ pub(crate) struct SpringApplication {
 }
 
 /// What one file sets for one profile, or for all.
+#[derive(Clone)]
 pub(super) struct Part {
     /// The name of the file, without its folder.
     file: String,
@@ -105,21 +106,27 @@ fn parts_of(reader: &mut Reader<'_>, program: &'static Program, name: &str) -> V
     documents.into_iter().map(part).collect()
 }
 
-/// An imported file is no profile, whatever its name. It counts whenever the part that imports it does, and wins over that.
-fn with_imports(mut parts: Vec<Part>) -> Vec<Part> {
-    let mut importers = HashMap::default();
-    for part in &parts {
-        for file in part.imports() {
-            importers.entry(file.to_owned()).or_insert((part.of_file.clone(), part.of_documents.clone()));
+/// An imported file is no profile, whatever its name. It counts whenever a part that imports it does, and wins over that.
+/// So it is repeated for each such part.
+fn with_imports(parts: Vec<Part>) -> Vec<Part> {
+    const MOST_PARTS: usize = 1000;
+    let imported: HashSet<String> = parts.iter().flat_map(Part::imports).map(str::to_owned).collect();
+    let is_imported = |part: &Part| imported.contains(&part.file) && !part.file.starts_with("application.");
+    let (imports, mut all): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(is_imported);
+
+    let (mut seen, mut next) = (HashSet::default(), 0);
+    while let Some(importer) = all.get(next).filter(|_| all.len() < MOST_PARTS).cloned() {
+        next += 1;
+        for (position, part) in imports.iter().enumerate() {
+            let (of_file, of_documents) =
+                (importer.of_file.clone(), part.of_documents.clone().or(importer.of_documents.clone()));
+            let is_imported_here = importer.imports().any(|file| file == part.file);
+            if is_imported_here && seen.insert((position, of_file.clone(), of_documents.clone())) {
+                all.push(Part { of_file, of_documents, ..part.clone() });
+            }
         }
     }
-    for part in &mut parts {
-        if let Some((of_file, of_documents)) = importers.get(&part.file).cloned() {
-            (part.of_file, part.of_documents) = (of_file, part.of_documents.take().or(of_documents));
-        }
-    }
-    parts.order_by_key(|part| importers.contains_key(&part.file));
-    parts
+    all
 }
 
 impl Part {
@@ -157,9 +164,18 @@ impl SpringApplication {
 
     /// The entry in this line of its files, and the part that has it.
     pub(super) fn entry_at(&self, sources: &Sources, place: Span) -> Option<(&Part, &Entry)> {
+        self.entries_at(sources, place).next()
+    }
+
+    /// The same for each part that has the line. There are several if several profiles import its file.
+    fn entries_at<'a>(
+        &'a self,
+        sources: &Sources,
+        place: Span,
+    ) -> impl Iterator<Item = (&'a Part, &'a Entry)> {
         let line = sources.line(place);
-        let mut all = self.parts.iter().flat_map(|part| part.entries.iter().map(move |entry| (part, entry)));
-        all.find(|(_, entry)| {
+        let all = self.parts.iter().flat_map(|part| part.entries.iter().map(move |entry| (part, entry)));
+        all.filter(move |(_, entry)| {
             entry.value.span().contains(place)
                 || (sources.line(entry.key.span()) == line && has_limit(entry.key.as_str().as_bytes()))
         })
@@ -221,10 +237,10 @@ impl SpringApplication {
 
     /// Do the files show that the container of a run gets the limit at this place, unless something replaces it?
     pub(crate) fn is_in_container(&self, sources: &Sources, run: &Run, place: Span) -> bool {
-        let Some((part, _)) = self.entry_at(sources, place) else { return false };
         let profiles = run.profiles.as_ref().map(|all| Vec::from_iter(all.iter().map(String::as_str)));
-        !run.launch.has_other_files
-            && (part.is_common() || profiles.is_some_and(|on| part.rank(&on).is_some()))
+        let is_on =
+            |part: &Part| part.is_common() || profiles.as_ref().is_some_and(|on| part.rank(on).is_some());
+        !run.launch.has_other_files && self.entries_at(sources, place).any(|(part, _)| is_on(part))
     }
 
     /// What a run fills in for the limit at this place, if that is a placeholder such as `${LARGEST:1000000}`.

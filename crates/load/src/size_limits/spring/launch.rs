@@ -42,7 +42,7 @@ impl Launch {
         entries.extend(options);
 
         let has_script = words.iter().any(|word| word.as_str().contains(".sh"));
-        let chosen = last_value(&entries, ACTIVE);
+        let chosen = last_entry(&entries, ACTIVE);
         Launch {
             has_fixed_profiles: chosen.is_some_and(|list| is_fixed(&reader.sources, list, starts)),
             may_choose_profiles: built.is_none() || has_script || process.environment_incomplete.is_some(),
@@ -113,8 +113,13 @@ pub(crate) fn profiles_of_container(process: &Process) -> Vec<&str> {
 }
 
 /// Whether a value is written out, or is in an env file that all `starts` of its project use as it is.
-fn is_fixed(sources: &Sources, value: &Text, starts: Option<&Starts>) -> bool {
-    if !sources.text(value.place()).contains('$') {
+fn is_fixed(sources: &Sources, Entry { key, value }: &Entry, starts: Option<&Starts>) -> bool {
+    // In `NAME=${VARIABLE}`, the value is only a part of a text, and does not know the place of the reference.
+    let is_from_other_file = value.span().file != key.span().file;
+    let is_default = !is_from_other_file
+        && sources.line(key.span()) == sources.line(value.span())
+        && sources.text(key.span().cover(value.span())).contains('$');
+    if !is_from_other_file && !is_default && !sources.text(value.place()).contains('$') {
         return true;
     }
     let all = starts.map_or(&[][..], |starts| &starts.all);
@@ -122,7 +127,7 @@ fn is_fixed(sources: &Sources, value: &Text, starts: Option<&Starts>) -> bool {
         let is_same = |first: &Start| first.env_files == start.env_files && values(first).eq(values(start));
         !start.has_open_variables && all.first().is_some_and(is_same)
     };
-    !value.place().contains(value.span()) && all.iter().all(is_like_first)
+    is_from_other_file && all.iter().all(is_like_first)
 }
 
 fn values(start: &Start) -> impl Iterator<Item = (&str, &str)> {
@@ -131,8 +136,12 @@ fn values(start: &Start) -> impl Iterator<Item = (&str, &str)> {
 
 /// The value that wins for a key in any of its spellings.
 pub(super) fn last_value<'e>(entries: &'e [Entry], key: &str) -> Option<&'e Text> {
+    last_entry(entries, key).map(|entry| &entry.value)
+}
+
+fn last_entry<'e>(entries: &'e [Entry], key: &str) -> Option<&'e Entry> {
     let key = bare(key);
-    entries.iter().rfind(|entry| bare(entry.key.as_str()) == key).map(|entry| &entry.value)
+    entries.iter().rfind(|entry| bare(entry.key.as_str()) == key)
 }
 
 /// A variable without a value takes it from the shell, so it is unknown.

@@ -23,6 +23,8 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
                 format!("this file has a Kafka node that was not checked, because it looks like {what}");
             return unused_file(*place, message);
         }
+        Obstacle::UnknownBase => return overlay_without_base(*place, container),
+        Obstacle::WindowsScript => return windows_script(*place),
         Obstacle::Command => ("its command does not seem to start Kafka", supply::FINISHED_FILE),
         Obstacle::IgnoredByImage => ("its image does not read them", supply::FINISHED_FILE),
         Obstacle::UnknownImage => {
@@ -41,6 +43,31 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
         Some(_) => finding.key("image"),
         None => finding.key("settings").needs(ProgramOption::Exclude),
     }
+}
+
+fn overlay_without_base(place: Span, service: Option<&Process>) -> Finding {
+    let message = "this overlay was not checked, because kraftlint cannot tell which compose file it changes";
+    let finding = Finding::new(Code::KL903, place, message)
+        .label("a node has this name")
+        .help(
+            "Name its base and this file with -f, or list both in a [[project]] in kraftlint.toml. If nothing uses it, leave \
+             it out with --exclude.",
+        )
+        .needs(ProgramOption::Exclude);
+
+    // Another program may have a service of the same name, such as `broker`.
+    let mut variables = service.into_iter().flat_map(|own| &own.environment).map(|one| one.name.as_str());
+    let is_for_kafka = variables.any(|name| name.starts_with("KAFKA_") || name == "CLUSTER_ID");
+    if is_for_kafka { finding } else { finding.tolerated() }
+}
+
+/// It does not fail `--strict`, which never asks for the cluster id.
+fn windows_script(place: Span) -> Finding {
+    let message = "this format command was not read, because kraftlint does not read scripts for Windows";
+    Finding::new(Code::KL903, place, message)
+        .label("its cluster id was not compared")
+        .help("Make sure that all nodes of the cluster are formatted with the same cluster id.")
+        .tolerated()
 }
 
 fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {

@@ -22,6 +22,7 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use given::Given;
 use knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
+use model::inferred::{Inferred, Obstacle};
 
 /// Many keep the id as a secret, so `--strict` does not ask for it.
 const RELIES_ON: Reliance =
@@ -142,6 +143,10 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
         return in_unknown_image(cx, node);
     }
+    if let Some(place) = format_for_windows(cx, node) {
+        let what = format!("{node} may be formatted by a script for Windows, which kraftlint does not read");
+        return Missing::beyond_files(what, place, supply::META_FILE);
+    }
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
     if is_plain_file && let Some(count) = ignored::count_if_all_agree(cx) {
         let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
@@ -169,6 +174,15 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
         node.anchor,
         if is_plain_file { supply::FORMAT_SCRIPT } else { supply::META_FILE },
     )
+}
+
+/// The format command in such a script that is nearest to the node.
+fn format_for_windows(cx: &Subject<'_>, node: &Node) -> Option<Span> {
+    let overlooked = Inferred::of(cx.model).overlooked.iter();
+    let places =
+        overlooked.filter(|one| matches!(one.obstacle, Obstacle::WindowsScript)).map(|one| one.place);
+    let near = places.filter(|place| cx.model.concerns(cx.sources.name(place.file), node));
+    near.max_by_key(|place| path::common(path::parent(cx.sources.name(place.file)), &node.folder).len())
 }
 
 fn in_unknown_image(cx: &Subject<'_>, node: &Node) -> Missing {

@@ -4,7 +4,7 @@ use crate::base::advice::existing_data::already_formatted;
 use crate::base::advice::plain_broker;
 use crate::base::lookups::extra_controller::has_own_place;
 use crate::base::lookups::outliers::saved::id_on_disk;
-use crate::base::lookups::voter_lists::{free_id, is_own_address, lists_id_twice};
+use crate::base::lookups::voter_lists::{free_id, is_on_loopback, is_own_address, listed, lists_id_twice};
 use crate::base::prelude::*;
 use model::inferred::Inferred;
 use model::quorum::{is_meant_as_controller, may_be_controller};
@@ -141,7 +141,12 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
         return finding.advise(advice).knows_cause();
     }
     if is_meant_as_controller(node) && node.voters().is_some() && !lists_id_twice(node) {
-        return finding.advise("Give each controller the id that the voter list has for its address.");
+        return finding.advise(if lacks_entry_for(cx, node) {
+            "There are more controllers than voters. Keep one controller for each entry of the voter list, and make the others \
+             plain brokers: give each a free id, its own address and process.roles=broker, and remove its controller listener."
+        } else {
+            "Give each controller the id that the voter list has for its address."
+        });
     }
     // The lists of a dynamic quorum may expect a certain id.
     match free_id(cx.members(), id).filter(|_| !node.is_controller() || lists_id_twice(node)) {
@@ -150,4 +155,20 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
         }
         None => finding.advise("Give each node its own id."),
     }
+}
+
+/// Whether the voter lists are too short for all controllers, and none has another id at the address of `node`.
+/// A list on loopback has to be rewritten anyway.
+fn lacks_entry_for(cx: &OneCluster<'_>, node: &Node) -> bool {
+    let has_other_id = |voter: &Voter<'_>| voter.id != node.id() && is_own_address(cx.model, node, voter);
+    let controllers = cx.members().filter(|node| is_meant_as_controller(node)).count();
+    for list in listed(cx.members()) {
+        if list.voters.incomplete
+            || list.voters().count() >= controllers
+            || list.voters().any(|voter| is_on_loopback(&voter) || has_other_id(&voter))
+        {
+            return false;
+        }
+    }
+    true
 }

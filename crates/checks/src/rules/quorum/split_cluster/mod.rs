@@ -4,11 +4,13 @@
 pub(super) mod group;
 
 use crate::base::advice::assignments::Assignments;
+use crate::base::english::join_all;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
 use model::quorum::is_meant_as_controller;
-use model::{Naming, machine};
+use model::unknown_variable::UnknownVariable;
+use model::{Naming, guessed_joins, machine};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let start = out.len();
@@ -26,12 +28,22 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
     }
     let reported: HashSet<&NodeRef> = out.iter().skip(start).flat_map(|finding| &finding.nodes).collect();
-    let single = cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1);
-    let alone = single
-        .flat_map(|(_, cluster)| cx.nodes(cluster))
-        .filter(|n| is_own_quorum(n) && !reported.contains(&n.at))
-        .collect();
+    let mut alone = single_nodes(cx);
+    alone.retain(|node| is_own_quorum(node) && !reported.contains(&node.at));
     siblings(cx, alone, out);
+}
+
+/// The nodes that are a cluster by themselves, or that only a guess has joined to others.
+fn single_nodes<'m>(cx: &WholeRun<'m>) -> Vec<&'m Node> {
+    let mut found = Vec::new();
+    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared) {
+        for part in guessed_joins::parts(cx.model, cluster) {
+            if let [only] = part.as_slice() {
+                found.extend(cx.model.node(*only));
+            }
+        }
+    }
+    found
 }
 
 /// What the names of some nodes have in common, from the most to the least.
@@ -80,7 +92,7 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
             alike.add(key, node);
         }
         let mut reported = HashSet::default();
-        for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes)) {
+        for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes, kinship)) {
             let has_one_id = nodes.iter().all(|node| node.written_cluster_id().is_some());
             let need_peers = nodes.iter().all(|node| needs_peers(node));
             let is_mirrored =
@@ -110,17 +122,50 @@ fn are_hosts(nodes: &[&Node]) -> bool {
 }
 
 /// Would these nodes form a cluster if they listed each other? Lessons and variants repeat an id or an address.
-fn could_be_one(cx: &Context<'_>, nodes: &[&Node]) -> bool {
+fn could_be_one(cx: &Context<'_>, nodes: &[&Node], kinship: Kinship) -> bool {
     let [first, _, ..] = nodes else { return false };
     let cluster_ids: HashSet<&str> = nodes.iter().filter_map(|node| node.written_cluster_id()).collect();
-    let (mut ids, mut addresses) = (HashSet::default(), HashSet::default());
-    cluster_ids.len() < 2
+    if cluster_ids.len() > 1 || !nodes.iter().all(|node| cx.model.together(first, node)) {
+        return false;
+    }
+    if matches!(kinship, Kinship::Nodes) && are_copied_services(cx, nodes) {
+        return true;
+    }
+
+    let mut addresses = HashSet::default();
+    have_own_ids(nodes)
         && nodes.iter().all(|node| {
             let voter =
                 node.voters().and_then(|(_, voters)| voters.iter().next()).map(|v| (v.host(), v.port()));
-            let advertised = node.advertised().map(|(setting, _)| setting.value.as_str());
-            ids.insert(node.id()) && addresses.insert((voter, advertised)) && cx.model.together(first, node)
+            addresses.insert((voter, node.advertised().map(|(setting, _)| setting.value.as_str())))
         })
+}
+
+/// Whether the nodes are three or more copies of one service, which run side by side whatever their ids and addresses are.
+/// Two copies are common in demos of two clusters.
+fn are_copied_services(cx: &Context<'_>, nodes: &[&Node]) -> bool {
+    let [first, _, _, ..] = nodes else { return false };
+    let Some(project) = first.process.map(|at| at.deployment) else { return false };
+    let mut processes = cx.model.deployments.get(project).into_iter().flat_map(|own| &own.processes);
+
+    nodes.iter().all(|node| is_copy_of(cx, node, first))
+        && !processes.any(|process| process.actions().mentions("mirror-maker"))
+}
+
+/// Services that are separate on purpose differ in their release, their networks or the variable for their cluster id.
+fn is_copy_of(cx: &Context<'_>, node: &Node, first: &Node) -> bool {
+    let Some((own, other)) = cx.process_of(node).zip(cx.process_of(first)) else { return false };
+    let id_variable = |node: &Node| UnknownVariable::used_at(cx.model, node.cluster_ids.first()?.span);
+
+    node.process.map(|at| at.deployment) == first.process.map(|at| at.deployment)
+        && own.name.as_str().contains(|c: char| c.is_ascii_digit())
+        && own.image.as_ref().map(Text::as_str) == other.image.as_ref().map(Text::as_str)
+        && own.instance.networks == other.instance.networks
+        && id_variable(node) == id_variable(first)
+}
+
+fn have_own_ids(nodes: &[&Node]) -> bool {
+    distinct(nodes.iter().map(|node| node.id())).len() == nodes.len()
 }
 
 /// Is the node of no use alone, because it is not a broker or asks for several replicas?
@@ -157,10 +202,26 @@ fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Findin
         "Each node leads itself and looks healthy, but knows neither the topics nor the brokers of the others. To make them one \
          cluster, format all nodes with the same cluster id, in empty directories.",
     );
-    match nodes.first().zip(common_list(cx, nodes)) {
+    let (ids, renumbering) = ids_in_one_cluster(nodes);
+    let finding = renumbering.into_iter().fold(finding, Finding::advise);
+    let finding = match nodes.first().zip(common_list(cx, nodes, &ids)) {
         Some((first, list)) => finding.advise(as_one_cluster(first, list, nodes)),
         None => finding.advise("On every node, list all controllers in controller.quorum.voters."),
+    };
+    if have_own_ids(nodes) {
+        return finding;
     }
+    finding.advise("If they are meant to be separate, give each a [[cluster]] in kraftlint.toml.")
+}
+
+/// The id that each node would have in one cluster, and the advice to set it, if they do not have their own yet.
+fn ids_in_one_cluster(nodes: &[&Node]) -> (Vec<i32>, Option<String>) {
+    if have_own_ids(nodes) {
+        return (nodes.iter().filter_map(|node| node.id()).collect(), None);
+    }
+    let ids = Vec::from_iter((1..).take(nodes.len()));
+    let each = Vec::from_iter(nodes.iter().zip(&ids).map(|(node, id)| format!("{id} on {node}")));
+    (ids, Some(format!("Give each node its own node.id: {}.", join_all(&each))))
 }
 
 /// The internal topics are made anew, and should not keep the one replica that a single node needs.
@@ -177,19 +238,19 @@ fn as_one_cluster(first: &Node, voters: String, nodes: &[&Node]) -> Advice {
     assignments.advice_after("On every node,")
 }
 
-/// The voter list with all of these nodes, if each has an id and an address of its own.
-fn common_list(cx: &Context<'_>, nodes: &[&Node]) -> Option<String> {
+/// The voter list with all of these nodes and their `ids`, if each has an address of its own.
+fn common_list(cx: &Context<'_>, nodes: &[&Node], ids: &[i32]) -> Option<String> {
     let first = nodes.first()?;
-    let (mut ids, mut addresses, mut entries) = (HashSet::default(), HashSet::default(), Vec::new());
-    for node in nodes {
+    let (mut addresses, mut entries) = (HashSet::default(), Vec::new());
+    for (node, id) in nodes.iter().zip(ids) {
         let voter = node.voters()?.1.iter().next()?;
-        let (id, port) = (voter.id?, voter.port()?);
+        let port = voter.port()?;
         let host = match voter.host()? {
             host if address::stays_on_machine(host) => name_for_peers(cx, node, first)?,
             host => host,
         };
 
-        if !ids.insert(id) || !addresses.insert((host, port)) {
+        if !addresses.insert((host, port)) {
             return None;
         }
         entries.push(format!("{id}@{host}:{port}"));

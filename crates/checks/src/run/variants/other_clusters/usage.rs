@@ -35,7 +35,7 @@ impl<'m> Usages<'m> {
             by_line: OnceCell::new(),
             with_places: OnceCell::new(),
         };
-        for (at, cluster) in cx.clusters_with_nodes() {
+        for (at, cluster) in running_clusters(cx) {
             for file in usages.files(at, cluster) {
                 usages.by_file.entry(file).or_default().push(at);
             }
@@ -93,7 +93,7 @@ impl<'m> Usages<'m> {
 
     fn index(&self) -> HashMap<(FileId, usize), Vec<Usage<'m>>> {
         let mut by_line: HashMap<_, Vec<Usage<'m>>> = HashMap::default();
-        for (at, cluster) in self.cx.clusters_with_nodes() {
+        for (at, cluster) in running_clusters(self.cx) {
             for usage in self.of_cluster(at, cluster) {
                 for line in self.lines(usage.place) {
                     by_line.entry((usage.place.file, line)).or_default().push(usage);
@@ -126,6 +126,15 @@ impl<'m> Usages<'m> {
         let file = self.cx.sources.file(place.file);
         file.line_of(place.start)..=file.line_of(place.end)
     }
+}
+
+/// The clusters with nodes, apart from overlays that were read without their base. Nobody starts those by themselves.
+fn running_clusters<'m>(cx: &Context<'m>) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> {
+    let lacks_base = |node: &Node| {
+        let is_in_fragment = cx.model.deployment_of(node.process).is_some_and(|project| project.fragment);
+        is_in_fragment && cx.process_of(node).is_some_and(|own| own.image.is_none() && own.build.is_none())
+    };
+    cx.clusters_with_nodes().filter(move |(_, cluster)| !cx.nodes(cluster).all(lacks_base))
 }
 
 /// An empty place also counts at the edge of the other one.

@@ -1,0 +1,4 @@
+services:
+  log3:
+    environment:
+      KAFKA_NODE_ID: 2

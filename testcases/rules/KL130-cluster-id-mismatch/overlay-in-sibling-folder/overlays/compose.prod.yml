@@ -1,0 +1,5 @@
+services:
+  log3:
+    environment:
+      CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+      KAFKA_NUM_IO_THREADS: 16

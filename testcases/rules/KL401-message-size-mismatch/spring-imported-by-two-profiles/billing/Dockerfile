@@ -1,0 +1,3 @@
+FROM eclipse-temurin:21
+COPY target/billing.jar /billing.jar
+CMD ["java", "-jar", "/billing.jar"]
