@@ -18,13 +18,13 @@ inputs:
     description: "Lowest severity that makes the step fail: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
     default: ""
   since:
-    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before; HEAD~1 and short hashes need enough fetch-depth. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page. With strict, an uncertain plan fails the step"
+    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before; HEAD~1 and short hashes need enough fetch-depth. The base branch of a pull request means the commit that GitHub merged it onto. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page. With strict, an uncertain plan fails the step"
     default: ""
   render:
     description: "true: run the helm and kustomize of the runner on the charts and overlays that deploy Kafka"
     default: "false"
   upload-sarif:
-    description: "true: show the findings under code scanning too; the job needs the permission security-events: write, and in a private repository actions: read"
+    description: "true: show all current findings under code scanning too, even with since; the job needs the permission security-events: write, and in a private repository actions: read"
     default: "false"
   working-directory:
     description: Where to run. Annotations work only from the top of the repository
@@ -63,7 +63,14 @@ runs:
       with:
         path: ${{ runner.temp }}/${{ steps.build.outputs.key }}
         key: ${{ steps.build.outputs.key }}
+    - name: Name the SARIF report
+      id: sarif
+      if: inputs.upload-sarif == 'true'
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      run: '"$GITHUB_ACTION_PATH/dist/action/category" >>"$GITHUB_OUTPUT"'
     - name: Run kraftlint
+      id: run
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
@@ -74,12 +81,12 @@ runs:
         KRAFTLINT_SINCE: ${{ inputs.since }}
         KRAFTLINT_OVERWRITTEN: ${{ github.event.forced && github.event.before || '' }}
         KRAFTLINT_WITH_RENDER: ${{ inputs.render }}
-        KRAFTLINT_SARIF: ${{ inputs.upload-sarif == 'true' && format('{0}/kraftlint.sarif', runner.temp) || '' }}
+        KRAFTLINT_SARIF: ${{ steps.sarif.outputs.file }}
       run: '"$GITHUB_ACTION_PATH/dist/action/run"'
     - name: Upload the findings
       # Also if the step before failed, which it does if there are findings.
-      if: ${{ !cancelled() && inputs.upload-sarif == 'true' }}
+      if: ${{ !cancelled() && steps.run.outputs.has-sarif == 'true' }}
       uses: github/codeql-action/upload-sarif@5595ccaf912efad79be6eef63a5619ff05969be3 # v4.37.6
       with:
-        sarif_file: ${{ runner.temp }}/kraftlint.sarif
-        category: kraftlint
+        sarif_file: ${{ steps.sarif.outputs.file }}
+        category: ${{ steps.sarif.outputs.category }}

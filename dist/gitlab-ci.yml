@@ -8,6 +8,10 @@
 #
 # The job builds each revision of kraftlint once and caches it, unless you give it an `image` that has kraftlint and git. Set that, and the
 # variables below, in your own `kraftlint:` job. The report: https://docs.gitlab.com/ci/testing/code_quality/
+#
+# These jobs have no `rules`, so they run in the same pipelines as any other job without rules. If the tests that decide your merges have
+# `rules` or `only` for one kind of pipeline, give these jobs the same. Once a merge request has a merge request pipeline, GitLab ignores
+# its branch pipeline. So never make these the only jobs of a merge request pipeline while your tests run in a branch pipeline.
 kraftlint:
   stage: test
   image: rust:1
@@ -40,20 +44,32 @@ kraftlint:
     reports:
       codequality: gl-code-quality-report.json
 
-# In a merge request: what the change does to the running clusters. The plan is in the log, and linked from the merge request.
+# What a merge request or a branch does to the running clusters. The plan is in the log, and linked from the merge request.
+# A branch pipeline does not know the target of the merge request, so it compares with the default branch.
 # KRAFTLINT_ARGS may only have options that `kraftlint changes` has. To turn it on:
 #
 #   kraftlint-changes:
 #     extends: .kraftlint-changes
 .kraftlint-changes:
   extends: kraftlint
-  rules:
-    - if: $CI_MERGE_REQUEST_DIFF_BASE_SHA
   script:
     # Only a merged results pipeline has the first variable. Its files include the newer commits of the target.
     - base="${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
-    # Fetching a commit that the clone has would cut its history off there.
-    - git cat-file -e "$base" || git fetch --quiet --depth=1 origin "$base"
+    - |
+      if [ -n "$base" ]; then
+        # Fetching a commit that the clone has would cut its history off there.
+        git cat-file -e "$base" || git fetch --quiet --depth=1 origin "$base"
+      elif [ -n "$CI_COMMIT_BRANCH" ] && [ "$CI_COMMIT_BRANCH" != "$CI_DEFAULT_BRANCH" ]; then
+        if [ "$(git rev-parse --is-shallow-repository)" = true ]; then
+          git fetch --quiet --unshallow origin "$(git rev-parse HEAD)"
+        fi
+        git fetch --quiet origin "refs/heads/$CI_DEFAULT_BRANCH"
+        base="$(git merge-base FETCH_HEAD HEAD || true)"
+      fi
+      if [ -z "$base" ]; then
+        echo "Nothing was compared: this is neither a merge request nor a branch off the default branch." | tee kraftlint-plan.md
+        exit 0
+      fi
     - kraftlint changes --since "$base" --format markdown $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS > kraftlint-plan.md || true
     - kraftlint changes --since "$base" $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS
   artifacts:

@@ -1,8 +1,8 @@
-//! What git tells its hooks about the commit that it is making.
+//! What git and pre-commit tell a hook about the commits that it is to check.
 
 use super::Failure;
 use crate::input::first_folder;
-use reading::source::{Untracked, untracked_around};
+use reading::source::{Untracked, newer_commit_of_main, start_of_range, untracked_around};
 
 /// The files that the commit will not have.
 pub(super) fn untracked(roots: &[String]) -> Result<Untracked, Failure> {
@@ -19,6 +19,30 @@ pub(super) fn merged_revisions() -> Vec<String> {
     let commits =
         Vec::from_iter(variables.filter_map(|name| Some(name.strip_prefix("GITHEAD_")?.to_owned())));
     if commits.is_empty() { vec!["MERGE_HEAD".to_owned()] } else { commits }
+}
+
+/// The commit to compare with, if pre-commit gives the hook a range, as it does before a push and with `--from-ref`.
+///
+/// # Errors
+/// A remark that says why the range cannot be compared.
+pub(super) fn base_of_range() -> Result<Option<String>, String> {
+    let (Some(from), Some(to)) = (variable("PRE_COMMIT_FROM_REF"), variable("PRE_COMMIT_TO_REF")) else {
+        return Ok(None);
+    };
+    // After a checkout, the two are the old and the new HEAD. Nobody has changed anything.
+    if variable("PRE_COMMIT_CHECKOUT_TYPE").is_some() {
+        return Ok(None);
+    }
+
+    let base = start_of_range(&from, &to)
+        .map_err(|why| format!("the commits from {from} to {to} were not compared, because {why}"))?;
+    // The push of a branch also has the commits that it has merged from main, and those were reviewed there.
+    let of_main = variable("PRE_COMMIT_REMOTE_NAME").and_then(|remote| newer_commit_of_main(&remote, &base));
+    Ok(Some(of_main.unwrap_or(base)))
+}
+
+fn variable(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| !value.is_empty())
 }
 
 /// How to commit without the hook for changes. pre-commit can keep the other hooks running.

@@ -128,16 +128,28 @@ pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&st
             input.invocation.add(Purpose::Comparison, "--before", before);
             input.before(folder).map_err(|why| Failure(format!("--before: {why}")))
         }
-        (Some(revision), None) => {
-            input.invocation.add(Purpose::Comparison, "--since", since);
-            input.since(revision).map_err(Failure)?;
-            if revision == "HEAD" && input.untracked.is_some() {
-                input.merging(&hook::merged_revisions());
-            }
-            Ok(())
-        }
+        (Some(revision), None) => since_revision(input, revision),
         (None, None) => Ok(()),
     }
+}
+
+/// In a hook, `HEAD` stands for the state before the commits that are being checked.
+fn since_revision(input: &mut Input, revision: &str) -> Result<(), Failure> {
+    let mut base = None;
+    if revision == "HEAD" {
+        match hook::base_of_range() {
+            Ok(commit) => base = commit,
+            Err(remark) => input.known.skipped_range = Some(remark),
+        }
+    }
+
+    let revision = base.as_deref().unwrap_or(revision);
+    input.invocation.add(Purpose::Comparison, "--since", [revision]);
+    input.since(revision).map_err(Failure)?;
+    if revision == "HEAD" && input.untracked.is_some() {
+        input.merging(&hook::merged_revisions());
+    }
+    Ok(())
 }
 
 /// The rules that the command line selects.

@@ -1,10 +1,14 @@
-//! Lets SIGINT and SIGTERM wait until files are written, or until the tools of `--render` are ended and their folders are removed.
+//! Delays the signals that end kraftlint until files are written, or until the tools of `--render` are ended and their folders are removed.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
-use signal_hook::consts::{SIGINT, SIGTERM};
-use signal_hook::{flag, low_level};
+use signal_hook::{consts, flag, low_level};
+
+#[cfg(unix)]
+const SIGNALS: [i32; 4] = [consts::SIGHUP, consts::SIGINT, consts::SIGQUIT, consts::SIGTERM];
+#[cfg(not(unix))]
+const SIGNALS: [i32; 2] = [consts::SIGINT, consts::SIGTERM];
 
 struct Handlers {
     /// Nothing needs to be cleaned up, so a signal ends the program at once.
@@ -16,7 +20,12 @@ struct Handlers {
 /// They are only installed when there is work to protect.
 static HANDLERS: LazyLock<Handlers> = LazyLock::new(|| {
     let handlers = Handlers { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
-    for signal in [SIGINT, SIGTERM] {
+    let ignored = ignored_signals().unwrap_or(0);
+    for signal in SIGNALS {
+        // With a handler, SIGHUP would end a run that `nohup` protects.
+        if ignored & (1 << (signal - 1)) != 0 {
+            continue;
+        }
         // Without a handler, the signal still ends the program.
         if flag::register_conditional_default(signal, Arc::clone(&handlers.is_idle)).is_ok() {
             _ = flag::register_usize(signal, Arc::clone(&handlers.pending), signal.unsigned_abs() as usize);
@@ -24,6 +33,13 @@ static HANDLERS: LazyLock<Handlers> = LazyLock::new(|| {
     }
     handlers
 });
+
+/// The signals that this process ignores, as a mask with bit 0 for signal 1. Only Linux tells that without unsafe code.
+fn ignored_signals() -> Option<u128> {
+    let status = std::fs::read_to_string("/proc/self/status").ok()?;
+    let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"))?;
+    u128::from_str_radix(mask.trim(), 16).ok()
+}
 
 /// Does the `work`, which must return soon if a signal [`is_pending`]. That signal then ends the program.
 pub(super) fn postponed<T>(work: impl FnOnce() -> T) -> T {

@@ -87,6 +87,8 @@ pub(crate) struct Known {
     pub(crate) merged: Vec<Revision>,
     /// The roots that only exist in git.
     pub(crate) deleted_roots: Vec<String>,
+    /// Why the range of commits that pre-commit gave was not compared.
+    pub(crate) skipped_range: Option<String>,
     /// Where git has it from.
     since: Option<Since>,
     /// What could not be read of it, if it is a copy.
@@ -194,6 +196,7 @@ impl Input {
 
         let mut doubts = self.require_readable(files, model, sources)?;
         doubts.extend_from_slice(&self.known.hidden_releases);
+        doubts.extend(self.known.skipped_range.clone());
         remarks.has_news |= !doubts.is_empty();
         remarks.unknown.extend(doubts);
         Ok(remarks)

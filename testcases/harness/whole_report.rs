@@ -35,6 +35,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("whole_report::harmless starts", harmless_starts),
         trial("whole_report::a plan for a variable that is unset", plan_for_unset),
         trial("whole_report::logins in the defaults of variables", logins_in_defaults),
+        trial("whole_report::passwords in addresses", passwords_in_addresses),
         trial("whole_report::a task of another platform", other_platform),
         trial("whole_report::logins that Java can read", readable_logins),
         trial("whole_report::tools that do not reach the node", harmless_tools),
@@ -381,6 +382,26 @@ fn logins_in_defaults(c: &mut Complaints) {
         let out = check(&[("compose.yml", &compose)]);
         c.has(&out, &["@elm1:9099"]);
         c.lacks(&out, &["Wv7hushQ"]);
+    }
+}
+
+fn passwords_in_addresses(c: &mut Complaints) {
+    let addresses = [
+        "ann:tulip@shared-bus:9092",
+        "ann:tulip/x@elm9:9092",
+        "ann:tulip=@elm9:9092",
+        "ann@example.org:tulip@elm9:9092",
+        "ann:tulip${END:-}@elm9:9092",
+    ];
+    let mut compose = single();
+    for (number, address) in addresses.iter().enumerate() {
+        compose += &format!("  shop{number}:\n    image: shop\n    depends_on: [elm1]\n");
+        compose += &format!("    environment:\n      KAFKA_BOOTSTRAP_SERVERS: {address}\n");
+    }
+    for (format, _) in run::FORMATS {
+        let out = run_in(&[("compose.yml", &compose)], &["--format", format]);
+        c.has(&out, &["KL801"]);
+        c.lacks(&out, &["tulip"]);
     }
 }
 

@@ -21,6 +21,7 @@ mod outputs;
 mod own_commands;
 mod own_images;
 mod own_starts;
+mod pre_commit;
 mod releases;
 mod repositories;
 mod review;
@@ -55,6 +56,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         further_parties::TESTS,
         handlers::TESTS,
         hooks::TESTS,
+        pre_commit::TESTS,
         releases::TESTS,
         sparse::TESTS,
         tracked::TESTS,

@@ -8,7 +8,9 @@ use crate::harness::{Complaints, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("fixes for more files than may be open, some of them harmful", more_than_may_be_open),
-    ("fixes are written to the end after a signal", interrupted),
+    ("fixes are written to the end after a signal", |c| interrupted("TERM", c)),
+    ("fixes are written to the end after SIGHUP", |c| interrupted("HUP", c)),
+    ("fixes are written to the end after SIGQUIT", |c| interrupted("QUIT", c)),
     ("fixes leave out ./folder/", excluded),
     ("a diff of files with CRLF applies", crlf),
 ];
@@ -43,12 +45,17 @@ fn more_than_may_be_open(c: &mut Complaints) {
 }
 
 /// The signal comes as soon as the first file has changed.
-fn interrupted(c: &mut Complaints) {
+fn interrupted(signal: &str, c: &mut Complaints) {
     const COUNT: usize = 20;
-    let folder = clusters("interrupted-fixes", COUNT, "\n");
-    let script = r#"(while ! grep -qs num.partitions site1/server.properties; do kill -0 $$ || exit; done; kill -s TERM $$) >/dev/null 2>&1 &
+    let folder = clusters(&format!("interrupted-fixes-{signal}"), COUNT, "\n");
+    let script = r#"(while ! grep -qs num.partitions site1/server.properties; do kill -0 $$ || exit; done; kill -s "$1" $$) >/dev/null 2>&1 &
+        ulimit -c 0
         exec "$0" --fix --unsafe-fixes --select KL501"#;
-    run::sh().current_dir(&folder).args(["-c", script, env!("CARGO_BIN_EXE_kraftlint")]).output().unwrap();
+    run::sh()
+        .current_dir(&folder)
+        .args(["-c", script, env!("CARGO_BIN_EXE_kraftlint"), signal])
+        .output()
+        .unwrap();
 
     let unfixed = Vec::from_iter((1..=COUNT).filter(|at| at % 3 != 0 && !is_fixed(&folder, *at)));
     c.equal("sites that were left out", &Vec::new(), &unfixed);

@@ -14,6 +14,11 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("action since a branch, tag or commit", revisions),
     ("action since what only the clone can name", local_revisions),
     ("action since an unknown revision", unknown_revision),
+    ("action compares a pull request with the commit that it was merged onto", moved_base_branch),
+    ("action compares a checked-out branch with the base branch", checked_out_branch),
+    ("action uploads all findings, also with since", complete_sarif),
+    ("action uploads paths from the repository root", paths_in_sarif),
+    ("action uploads twice in one job", two_uploads),
     ("action on a first push", first_push),
     ("action on a force push", force_push),
     ("action does not compare a push with itself", same_commit),
@@ -100,6 +105,92 @@ fn unknown_revision(c: &mut Complaints) {
         c.has(&job.summary, &["could not check"]);
     }
     c.check(!runner.home.join("clone/hit").exists(), || "an input was executed".to_owned());
+}
+
+/// A pull request for the branch `change`, which GitHub has merged into `main` as the branch `merge`.
+const MERGED: Event<'static> = Event { reference: "merge", ..Event::PULL_REQUEST };
+
+fn merge_pull_request(runner: &Runner) {
+    runner.ask(
+        "origin",
+        "git checkout --quiet -b merge main; git merge --quiet --no-ff --message merge change",
+    );
+}
+
+fn moved_base_branch(c: &mut Complaints) {
+    for (change, code) in [("", 0), (NEW_VOLUME, 1)] {
+        let runner = Runner::new("moved base", CLUSTER, change);
+        merge_pull_request(&runner);
+        let later = "git checkout --quiet main
+            sed -i s/data:/other:/ host2/compose.yml
+            git commit --quiet --all --message later
+            git tag later";
+        runner.ask("origin", later);
+
+        for (since, depth) in [("main", 1), ("origin/main", 2), ("refs/heads/main", 0)] {
+            runner.check_out("merge", depth);
+            let job = action_on(&runner, &MERGED, &[("since", since)]);
+            c.equal(&format!("exit code since {since}"), &code, &job.code);
+            c.lacks(&job.log, &["file=host2/compose.yml"]);
+        }
+        // Any other name keeps its meaning.
+        c.has(&action_on(&runner, &MERGED, &[("since", "later")]).log, &["file=host2/compose.yml"]);
+    }
+}
+
+/// The last commit of the branch is a merge too, and its first parent already has the harmful change.
+fn checked_out_branch(c: &mut Complaints) {
+    let runner = Runner::new("checked-out branch", CLUSTER, NEW_VOLUME);
+    let script = "git checkout --quiet main
+        git commit --quiet --allow-empty --message later
+        git checkout --quiet change
+        git merge --quiet --no-ff --message update main";
+    runner.ask("origin", script);
+    merge_pull_request(&runner);
+
+    runner.check_out("change", 1);
+    action_on(&runner, &MERGED, &[("since", "main")]).is_stopped_by("KL952", c);
+}
+
+const UPLOAD: (&str, &str) = ("upload-sarif", "true");
+
+fn complete_sarif(c: &mut Complaints) {
+    let runner = Runner::new("complete sarif", CLUSTER, "");
+    let plain = action(&runner, &[UPLOAD]);
+    c.has(&plain.uploads[0].1, &["KL130"]);
+
+    for input in [("since", "main"), ("args", "--since HEAD")] {
+        runner.check_out("change", 1);
+        let job = action(&runner, &[UPLOAD, input]);
+        c.equal(&format!("exit code with {input:?}"), &0, &job.code);
+        c.equal(&format!("uploads with {input:?}"), &plain.uploads, &job.uploads);
+    }
+}
+
+fn paths_in_sarif(c: &mut Complaints) {
+    let runner = Runner::with_folder("sarif paths", "deploy/küche", CLUSTER, "");
+    let places = [(".", "."), ("deploy", "."), ("deploy/küche", "."), ("deploy/küche/host1", "../../küche")];
+    for (folder, path) in places {
+        let job = action(&runner, &[UPLOAD, ("working-directory", folder), ("paths", path)]);
+        let report = &job.uploads[0].1;
+        c.check(serde_json::from_str::<serde_json::Value>(report).is_ok(), || report.clone());
+        c.has(report, &[r#""uri": "deploy/k%C3%BCche/host3/compose.yml""#]);
+        for line in report.lines().filter(|line| line.contains(r#""uri":"#)) {
+            c.has(line, &[r#""uri": "deploy/k%C3%BCche/host"#]);
+        }
+    }
+}
+
+fn two_uploads(c: &mut Complaints) {
+    let runner = Runner::new("two uploads", CLUSTER, "");
+    let mut job = Job::start(&runner, &Event::PULL_REQUEST);
+    for input in [("paths", "."), ("paths", "host1"), ("working-directory", "host2")] {
+        job.run_action(&runner, &[UPLOAD, ("fail-on", "never"), input]);
+    }
+
+    let categories = Vec::from_iter(job.uploads.iter().map(|(category, _)| category.as_str()));
+    c.equal("categories", &vec!["kraftlint", "kraftlint-2", "kraftlint/host2"], &categories);
+    c.lacks(&job.uploads[1].1, &["host3/compose.yml"]);
 }
 
 fn first_push(c: &mut Complaints) {

@@ -48,11 +48,11 @@ fn evaluate(expression: &str, context: &Context) -> String {
         return expression.trim_matches('\'').to_owned();
     }
 
-    // A step that was skipped has no outputs.
+    // A step need not set its outputs, and one that was skipped has none.
     if let Some((step, _)) = expression.split_once(".outputs.")
-        && context.get(&format!("{step}.outcome")).is_some_and(|outcome| outcome == "skipped")
+        && context.contains_key(&format!("{step}.outcome"))
     {
-        return String::new();
+        return context.get(expression).cloned().unwrap_or_default();
     }
 
     // GitHub takes a misspelt name for an empty value.

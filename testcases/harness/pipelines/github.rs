@@ -1,5 +1,7 @@
 //! Runs steps as GitHub does. The checkout and the cache are imitated with folders.
 
+use std::fs;
+
 use serde_yaml::Value;
 
 use super::expression::{Context, fill, holds};
@@ -28,6 +30,8 @@ pub(super) struct Job {
     pub(super) code: i32,
     pub(super) log: String,
     pub(super) summary: String,
+    /// The category and the text of each SARIF report that was uploaded.
+    pub(super) uploads: Vec<(String, String)>,
     context: Context,
 }
 
@@ -44,13 +48,20 @@ impl Job {
             ("github.action_repository", "tools"),
             ("github.event_name", event.name),
             ("github.sha", &commit),
+            ("github.ref", if event.name == "pull_request" { "refs/pull/1/merge" } else { event.reference }),
             ("github.base_ref", event.base),
             ("github.event.before", event.before),
             ("github.event.forced", if event.is_forced { "true" } else { "" }),
             ("env.KRAFTLINT_RELEASES", ""),
         ]
         .map(|(name, value)| (name.to_owned(), value.to_owned()));
-        Job { code: 0, log: String::new(), summary: String::new(), context: Context::from(values) }
+        Job {
+            code: 0,
+            log: String::new(),
+            summary: String::new(),
+            uploads: Vec::new(),
+            context: Context::from(values),
+        }
     }
 
     /// The job fails because of `rule`, and its summary says so too.
@@ -122,6 +133,7 @@ impl Job {
         command.env("GITHUB_PATH", runner.home.join("path"));
         command.env("GITHUB_STEP_SUMMARY", runner.home.join("summary"));
         command.env("GITHUB_ACTION_PATH", case::root()).env("GITHUB_SHA", &context["github.sha"]);
+        command.env("GITHUB_REF", &context["github.ref"]).env("GITHUB_BASE_REF", &context["github.base_ref"]);
         command.env("RUNNER_TEMP", &context["runner.temp"]);
         command.env("RUNNER_OS", "Linux").env("RUNNER_ARCH", &context["runner.arch"]);
         command.envs(context.iter().filter_map(|(name, value)| Some((name.strip_prefix("env.")?, value))));
@@ -132,6 +144,7 @@ impl Job {
             self.code = ran.code;
         }
         self.log.extend([ran.out, ran.err]);
+        self.record(step, "outcome", "finished");
         for (name, value) in runner.read("output").lines().filter_map(|line| line.split_once('=')) {
             self.record(step, &format!("outputs.{name}"), value);
         }
@@ -153,8 +166,10 @@ impl Job {
             }
             "actions/cache/save" => runner.save(&input("key"), &input("path")),
             "OWNER/kraftlint" => self.run_action(runner, &Vec::from_iter(pairs(with))),
-            // This one needs GitHub.
-            "github/codeql-action/upload-sarif" => {}
+            "github/codeql-action/upload-sarif" => {
+                let upload = (input("category"), fs::read_to_string(input("sarif_file")).unwrap());
+                self.uploads.push(upload);
+            }
             other => panic!("{other} needs more of a runner"),
         }
     }

@@ -15,6 +15,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("GitLab builds each revision once", cache),
     ("GitLab uses the program of its image", own_image),
     ("GitLab compares merged results with the target", merged_results),
+    ("GitLab starts no pipeline that only has our jobs", no_rules),
+    ("GitLab compares a branch with its merge base", branch_pipeline),
+    ("GitLab compares nothing on the default branch or a tag", nothing_to_compare),
 ];
 
 const CHANGES: &str = ".kraftlint-changes";
@@ -138,4 +141,51 @@ fn history(c: &mut Complaints) {
 
     c.equal("exit code", &1, &start(&runner, CHANGES, &[]).code);
     c.equal("is shallow", &"false", &&*runner.ask("clone", "git rev-parse --is-shallow-repository"));
+}
+
+/// A job with `rules` can start a merge request pipeline by itself, which then decides the merge in place of the team's tests.
+fn no_rules(c: &mut Complaints) {
+    let template = definition("dist/gitlab-ci.yml");
+    c.check(template["workflow"].is_null(), || "the template has a `workflow`".to_owned());
+    for name in ["kraftlint", CHANGES] {
+        for key in ["rules", "only", "except"] {
+            c.check(job(name)[key].is_null(), || format!("{name} has `{key}`"));
+        }
+    }
+}
+
+/// Runs the job for changes outside a merge request, in a shallow clone of `reference`.
+fn start_on_push(runner: &Runner, variable: &str, reference: &str) -> Ran {
+    runner.check_out(reference, 1);
+    let given =
+        [("CI_MERGE_REQUEST_DIFF_BASE_SHA", ""), ("CI_DEFAULT_BRANCH", "main"), (variable, reference)];
+    start(runner, CHANGES, &given)
+}
+
+fn branch_pipeline(c: &mut Complaints) {
+    let runner = Runner::new("gitlab branch", CLUSTER, NEW_VOLUME);
+    let script = "git commit --quiet --allow-empty --message later
+        git checkout --quiet -b harmless main
+        git commit --quiet --allow-empty --message nothing
+        git checkout --quiet main
+        sed -i s/data:/other:/ host2/compose.yml
+        git commit --quiet --all --message 'main moves on'";
+    runner.ask("origin", script);
+
+    let ran = start_on_push(&runner, "CI_COMMIT_BRANCH", "change");
+    c.equal("exit code", &1, &ran.code);
+    c.has(&ran.out, &["KL952"]);
+
+    let ran = start_on_push(&runner, "CI_COMMIT_BRANCH", "harmless");
+    c.equal("exit code of a harmless branch", &0, &ran.code);
+    c.has(&ran.out, &["nothing to do"]);
+}
+
+fn nothing_to_compare(c: &mut Complaints) {
+    let runner = Runner::new("gitlab default branch", CLUSTER, NEW_VOLUME);
+    for (variable, reference) in [("CI_COMMIT_BRANCH", "main"), ("CI_COMMIT_TAG", "v1")] {
+        let ran = start_on_push(&runner, variable, reference);
+        c.equal(&format!("exit code for {reference}"), &0, &ran.code);
+        c.has(&ran.out, &["Nothing was compared"]);
+    }
 }

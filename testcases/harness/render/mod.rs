@@ -24,6 +24,8 @@ const WITHOUT_TOOLS: &[(&str, Test)] = &[
     ("dependencies have an end", endless_dependencies),
     ("SIGINT leaves nothing behind", signals::interrupt),
     ("SIGTERM leaves nothing behind", signals::terminate),
+    ("SIGHUP leaves nothing behind", signals::hang_up),
+    ("SIGHUP stays ignored under nohup", signals::ignored_hang_up),
 ];
 
 const WITH_TOOLS: &[(&str, Test)] = &[

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use std::thread;
 use std::time::Duration;
 
-use crate::harness::{Complaints, cli, needs, run};
+use crate::harness::{Complaints, child, cli, needs, run};
 
 pub(super) fn interrupt(c: &mut Complaints) {
     send("INT", 2, c);
@@ -14,6 +14,25 @@ pub(super) fn interrupt(c: &mut Complaints) {
 
 pub(super) fn terminate(c: &mut Complaints) {
     send("TERM", 15, c);
+}
+
+pub(super) fn hang_up(c: &mut Complaints) {
+    send("HUP", 1, c);
+}
+
+/// The tool sends the signal itself, so it arrives while kraftlint waits for the tool.
+pub(super) fn ignored_hang_up(c: &mut Complaints) {
+    needs::linux();
+    let tools = cli::empty("render-nohup-tool");
+    run::write_program(&tools, "helm", "#!/bin/sh\nkill -s HUP $PPID\n");
+    let chart = super::chart("nohup");
+    run::write(&chart, "kraftlint.toml", "[[release]]\nchart = '.'\n");
+
+    let script = r#"trap '' HUP; PATH="$1" exec "$0" --render"#;
+    let mut command = run::sh();
+    command.current_dir(&chart).args(["-c", script, env!("CARGO_BIN_EXE_kraftlint")]).arg(&tools);
+    let status = command.output().unwrap().status;
+    c.check(status.code().is_some(), || format!("kraftlint ended with {status}"));
 }
 
 fn send(signal: &str, number: i32, c: &mut Complaints) {
@@ -27,7 +46,10 @@ fn send(signal: &str, number: i32, c: &mut Complaints) {
 
     let chart = super::chart(signal);
     run::write(&chart, "kraftlint.toml", "[[release]]\nchart = '.'\n");
-    let mut command = run::kraftlint(&chart);
+    // The tests may run under `nohup` or in the background, and kraftlint would inherit the signals that are ignored there.
+    needs::gnu_tools();
+    let mut command = child::command(needs::program("env"));
+    command.current_dir(&chart).args(["--default-signal", env!("CARGO_BIN_EXE_kraftlint")]);
     command.arg("--render").env("PATH", &folder).env("TMPDIR", &temporary);
     let mut program = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
 

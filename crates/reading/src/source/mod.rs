@@ -51,7 +51,7 @@ pub use failures::Unreadable;
 pub use filtered::Filtered;
 pub use git::{
     GitFiles, Lacking, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in, main_branch_without_head,
-    sparse, untracked_around,
+    newer_commit_of_main, sparse, start_of_range, untracked_around,
 };
 pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;

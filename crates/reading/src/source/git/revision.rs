@@ -149,6 +149,6 @@ fn fork_point(top: &str, commit: &str) -> Option<String> {
     Some(line(&base.ok()?))
 }
 
-fn is_shallow(top: &str) -> bool {
+pub(super) fn is_shallow(top: &str) -> bool {
     git(top, &["rev-parse", "--is-shallow-repository"]).is_ok_and(|is| line(&is) == "true")
 }

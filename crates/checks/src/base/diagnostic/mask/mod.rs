@@ -4,6 +4,7 @@
 //! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`, `remarks`). Only keys and the form of the text decide, so this works
 //! for files that could not be parsed. For secrets that findings quote, see `secrets`; for what other programs write, `message`.
 
+mod addresses;
 mod dollar;
 mod harmless;
 mod lines;

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::addresses::password_before;
 use super::harmless::is_ordinary;
 use knowledge::secret::{LONGEST_KEY, is_reference, is_secret_key};
 
@@ -54,7 +55,9 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
             }
             b'[' => bracket = Some(i),
             b']' => bracket = None,
-            b'@' => out.extend(before_host(text, i).map(|password| at + password.start..at + password.end)),
+            b'@' => {
+                out.extend(password_before(text, i).map(|password| at + password.start..at + password.end))
+            }
             b':' if byte(i + 1) == b'/' && byte(i + 2) == b'/' => {
                 let end = credentials(text, i + 3, at, out);
                 i = end;
@@ -196,59 +199,6 @@ fn after_user(text: &str, from: usize) -> Option<Range<usize>> {
     let password = rest.strip_prefix(':')?;
     let start = text.len() - password.len();
     Some(start..start + password.find(' ').unwrap_or(password.len()))
-}
-
-/// The password in `ann:password@host:9092`, if the `@` is at `sign`. Voters and the digests of images look alike.
-fn before_host(text: &str, sign: usize) -> Option<Range<usize>> {
-    let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | ',' | ';' | '=' | '@' | '/');
-    let (before, after) = text.split_at_checked(sign)?;
-    let login = before
-        .rsplit(is_end)
-        .next()
-        .filter(|login| before.strip_suffix(*login).is_some_and(|rest| !rest.ends_with('@')))?;
-    let address = after.get(1..)?.split(is_end).next()?;
-    let (host, port) = address.rsplit_once(':')?;
-    // `voters:1@bus:${PORT}`
-    let ends_with_id = login.rsplit(':').next().is_some_and(|last| last.parse::<u16>().is_ok());
-    let has_port =
-        port.trim_end_matches('}').parse::<u16>().is_ok() || address.contains(":${") && !ends_with_id;
-    if host.starts_with("sha") || !has_port || is_default_voter(login) {
-        return None;
-    }
-
-    let password = behind_user(login).filter(|password| !is_reference(password))?;
-    // `ann:${PASSWORD:-hush}@host:9092`
-    if let Some(variable) = password.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) {
-        let default = behind_name(variable).trim_start_matches('-');
-        return (!default.is_empty()).then(|| sign - 1 - default.len()..sign - 1);
-    }
-    (!password.contains('}')).then(|| sign - password.len()..sign)
-}
-
-/// Whether the text before an `@` is like that in `${VOTERS:-1@bus:9093}` or `${kafka-voters:1@bus:9093}`.
-fn is_default_voter(login: &str) -> bool {
-    login.split_once(':').is_some_and(|(name, default)| {
-        name.contains("${") && !name.contains('}') && default.trim_start_matches('-').parse::<u16>().is_ok()
-    })
-}
-
-/// What follows the colon in `ann:password`. The one in `${USER:-ann}` only begins a default.
-fn behind_user(login: &str) -> Option<&str> {
-    let mut rest = login;
-    loop {
-        let (_, from_sign) = rest.split_at(rest.find([':', '$'])?);
-        rest = match (from_sign.strip_prefix(':'), from_sign.strip_prefix("${")) {
-            (Some(password), _) => return (from_sign.len() < login.len()).then_some(password),
-            (None, Some(variable)) => behind_name(variable),
-            (None, None) => from_sign.get(1..)?,
-        };
-    }
-}
-
-/// What follows the name of a variable, and the colon after it.
-fn behind_name(variable: &str) -> &str {
-    let rest = variable.trim_start_matches(|c: char| c.is_alphanumeric() || matches!(c, '_' | '.'));
-    rest.strip_prefix(':').unwrap_or(rest)
 }
 
 fn blanks(text: &str, from: usize) -> usize {
