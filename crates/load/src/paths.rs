@@ -9,7 +9,7 @@ use knowledge::script::Created;
 use model::{Absent, Paths};
 use reading::compose::{self, Problem};
 use reading::container::MountKind;
-use reading::source::{Files, Glob, Kind};
+use reading::source::{Files, Kind};
 
 /// Looks at these paths.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
@@ -27,7 +27,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
 fn referred_to(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Absent> {
     let (files, created) = (reader.files, &model.scripts.created);
     let (root, working_directory) = (reader.names.root, reader.options.compose.working_directory.as_str());
-    let mut looker = Looker { files, created, root, working_directory, folders: HashMap::default() };
+    let looker = Looker { files, created, root, working_directory };
     let mut absent = HashMap::default();
     for deployment in &model.deployments {
         for problem in &deployment.problems {
@@ -188,45 +188,35 @@ struct Looker<'f> {
     root: &'f str,
     /// Absolute, or empty if it is not known.
     working_directory: &'f str,
-    /// The patterns of a folder's `.gitignore` (false for a negation), and whether it is the top of a
-    /// repository.
-    folders: HashMap<String, (Vec<(bool, Glob)>, bool)>,
 }
 
 impl Looker<'_> {
-    fn look(&mut self, file: &str) -> Absent {
-        let (written, is_outside) = (self.created.has(file), self.is_outside(file));
-        let mut absent =
-            Absent { sample: example_of(self.files, file), written, is_outside, ..Absent::default() };
-
-        // The nearest pattern that matches decides.
-        let mut is_ignored = None;
-        let absolute = self.absolute(file);
-        for folder in self.up_to_top(path::parent(file)) {
-            let below =
-                absolute.strip_prefix(&self.absolute(&folder)).unwrap_or(file).trim_start_matches('/');
-            let (patterns, is_top) = self.folder(&folder);
-            absent.repository |= *is_top || !patterns.is_empty();
-            let last_match = patterns.iter().rev().find(|(_, glob)| glob.matches(below));
-            is_ignored = is_ignored.or(last_match.map(|(ignores, _)| *ignores));
+    fn look(&self, file: &str) -> Absent {
+        let has_gitignore = |folder: &str| self.files.kind(&path::join(folder, ".gitignore")) == Kind::File;
+        let above = self.up_to_top(path::parent(file));
+        Absent {
+            ignored: self.files.is_ignored(file),
+            sample: example_of(self.files, file),
+            repository: above.iter().any(|folder| self.is_top(folder) || has_gitignore(folder)),
+            written: self.created.has(file),
+            is_outside: self.is_outside(file),
+            ..Absent::default()
         }
-        absent.ignored = is_ignored == Some(true);
-        absent
     }
 
     /// Is there a repository around the root, and the file is not in it?
-    fn is_outside(&mut self, file: &str) -> bool {
+    fn is_outside(&self, file: &str) -> bool {
         let Some(top) = self.up_to_top(self.root).pop() else { return false };
-        self.folder(&top).1 && !path::is_below(&self.absolute(file), &self.absolute(&top))
+        self.is_top(&top) && !path::is_below(&self.absolute(file), &self.absolute(&top))
     }
 
     /// A folder and those above it, up to the top of its repository. That may be above the working directory, if this is known.
-    fn up_to_top(&mut self, folder: &str) -> Vec<String> {
+    fn up_to_top(&self, folder: &str) -> Vec<String> {
         let mut folders = Vec::new();
         let mut folder = folder.to_owned();
         loop {
             let absolute = self.absolute(&folder);
-            let is_last = self.folder(&folder).1 || matches!(path::file_name(&absolute), "" | "..");
+            let is_last = self.is_top(&folder) || matches!(path::file_name(&absolute), "" | "..");
             let above = path::join(&folder, "..");
             folders.push(folder);
             if is_last {
@@ -240,17 +230,7 @@ impl Looker<'_> {
         path::join(self.working_directory, name)
     }
 
-    fn folder(&mut self, folder: &str) -> &(Vec<(bool, Glob)>, bool) {
-        let files = self.files;
-        self.folders.entry(folder.to_owned()).or_insert_with(|| {
-            let bytes = files.read(&path::join(folder, ".gitignore")).unwrap_or_default();
-            let text = String::from_utf8_lossy(&bytes);
-            let patterns = text.lines().filter_map(|line| match line.strip_prefix('!') {
-                Some(line) => Some((false, Glob::new(line).ok()?)),
-                None => Some((true, Glob::new(line).ok()?)),
-            });
-            let top = matches!(files.kind(&path::join(folder, ".git")), Kind::Directory | Kind::File);
-            (patterns.collect(), top)
-        })
+    fn is_top(&self, folder: &str) -> bool {
+        matches!(self.files.kind(&path::join(folder, ".git")), Kind::Directory | Kind::File)
     }
 }
