@@ -24,7 +24,7 @@ mod kafka_tools;
 mod keytool;
 mod line_filter;
 mod lines;
-mod makefile;
+pub mod makefile;
 mod parse;
 mod paths;
 mod pattern;

@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use super::exports::{Export, Exports, Load, is_name};
+use knowledge::script::makefile::{self, Assignment, Line};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::{HOLE, Slice, Text};
@@ -16,23 +17,15 @@ pub(crate) struct MakeExports {
     of_targets: HashMap<String, Vec<Export>>,
 }
 
-/// A line outside of the recipes.
-#[derive(Clone, Copy)]
-struct Line<'c> {
-    text: Slice<'c>,
-    /// It is between `ifeq` and `endif`.
-    is_conditional: bool,
-}
-
 impl MakeExports {
     pub(crate) fn read(code: &Text) -> MakeExports {
-        let lines = lines_of(code);
+        let lines = makefile::lines(code.slice());
         let exports_all = lines.iter().any(|line| exports_everything(line.text.as_str()));
         let of_all = exported_to_all(&lines, exports_all);
 
         let mut of_targets: HashMap<String, Vec<Export>> = HashMap::default();
         for line in &lines {
-            let Some((targets, rest)) = for_targets(line.text) else { continue };
+            let Some((targets, rest)) = line.for_targets() else { continue };
             let Some(export) = assigned(rest, of_all.loads.len()) else { continue };
             let is_known_to_all = of_all.variables.contains_key(export.name.as_str());
             let is_passed_on = is_known_to_all || of_all.passed_on.contains(export.name.as_str());
@@ -59,19 +52,6 @@ impl MakeExports {
         }
         exports
     }
-}
-
-fn lines_of(code: &Text) -> Vec<Line<'_>> {
-    let (mut lines, mut conditions) = (Vec::new(), 0_usize);
-    for line in code.slice().split(b'\n').filter(|line| !line.as_str().starts_with('\t')) {
-        let text = line.trim();
-        match text.as_str().split([' ', '(']).next() {
-            Some("ifdef" | "ifeq" | "ifndef" | "ifneq") => conditions += 1,
-            Some("endif") => conditions = conditions.saturating_sub(1),
-            _ => lines.push(Line { text, is_conditional: conditions > 0 }),
-        }
-    }
-    lines
 }
 
 fn exported_to_all(lines: &[Line<'_>], exports_all: bool) -> Exports {
@@ -115,28 +95,18 @@ fn unknown(name: &str, place: Span, exports: &Exports) -> Export {
 }
 
 fn included(line: Line<'_>, exports_all: bool) -> Vec<Load> {
-    let Some((word @ ("include" | "-include" | "sinclude"), files)) = line.text.as_str().split_once(' ')
-    else {
-        return Vec::new();
-    };
     // The usual condition is `ifneq (,$(wildcard FILE))`.
-    let is_optional = word != "include" || line.is_conditional;
-    let load = Load { is_optional, exports_all, ..Load::of_lines(line.text.span(), &Rc::default()) };
-    let paths = files.split_whitespace().map(|file| file.replace('$', &HOLE.to_string()));
-    paths.map(|path| Load { path: Some(path), ..load.clone() }).collect()
+    let is_optional = !line.text.as_str().starts_with("include") || line.is_conditional;
+    let load = || Load { is_optional, exports_all, ..Load::of_lines(line.text.span(), &Rc::default()) };
+    let paths = line.included().map(|file| file.replace('$', &HOLE.to_string()));
+    paths.map(|path| Load { path: Some(path), ..load() }).collect()
 }
 
 /// The variable in `export A ?= b`, behind this many loads. Its value is a hole if make works it out.
 fn assigned(line: Slice<'_>, earlier_loads: usize) -> Option<Export> {
-    let (lead, value) = line.split_once(b'=')?;
-    let start = lead.as_str().len() - lead.as_str().trim_start_matches("export ").trim_start().len();
-    let end = lead.as_str().trim_end_matches([':', '?', '+', '!']).trim_end().len();
-    let name = Some(lead.range(start.min(end)..end)).filter(|name| is_name(name.as_str()))?;
-    let is_plain = !lead.as_str().ends_with(['+', '!']) && !value.as_str().contains(['$', '\\', '#']);
-    let value = if is_plain { value.trim().to_text() } else { Text::hole(value.span()) };
-
+    let Assignment { name, value, is_default } =
+        makefile::assignment(line).filter(|one| is_name(one.name.as_str()))?;
     // An included file wins over `?=`, wherever it stands.
-    let is_default = lead.as_str().ends_with('?');
     let earlier_loads = if is_default { 0 } else { earlier_loads };
     Some(Export { place: line.span(), is_default, earlier_loads, ..Export::new(name.to_text(), value) })
 }
@@ -144,13 +114,6 @@ fn assigned(line: Slice<'_>, earlier_loads: usize) -> Option<Export> {
 /// `export` alone, or with a list that make works out.
 fn exports_everything(line: &str) -> bool {
     line.trim() == "export" || line.starts_with("export $(") || line.starts_with(".EXPORT_ALL_VARIABLES")
-}
-
-/// `prod` and `export DIR = prod` in `prod: export DIR = prod`.
-fn for_targets(line: Slice<'_>) -> Option<(&str, Slice<'_>)> {
-    let (targets, rest) = line.split_once(b':')?;
-    let is_rule = !targets.as_str().contains('=') && !rest.as_str().starts_with(['=', ':']);
-    is_rule.then(|| (targets.as_str(), rest.trim()))
 }
 
 /// The names in `export A B` and `export A ?= b`, and in `A = b` if everything is exported.
