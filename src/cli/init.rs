@@ -2,6 +2,7 @@
 //!
 //! Prose starts with `# `, a setting with `#` alone.
 
+use reading::by_name;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -173,8 +174,8 @@ fn can_be_declared(cluster: &Cluster, report: &Report, folder: &str) -> bool {
 
 /// With `--render`, each overlay makes a cluster of such a file.
 fn may_be_base(file: &str) -> bool {
-    let names = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-    path::folders_above(file).any(|folder| names.iter().any(|name| Path::new(folder).join(name).exists()))
+    path::folders_above(file)
+        .any(|folder| by_name::KUSTOMIZATIONS.iter().any(|name| Path::new(folder).join(name).exists()))
 }
 
 /// `3.9.1 (host1/kafka, host2/kafka)`, the most frequent first.

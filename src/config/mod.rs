@@ -10,6 +10,7 @@ pub(crate) mod releases;
 #[cfg(test)]
 mod schema;
 
+use reading::by_name;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -20,8 +21,8 @@ use toml::Spanned;
 use crate::failure::Failure;
 use engine::diagnostic::Severity;
 use engine::diagnostic::code::nearest;
+use engine::image::Family;
 use engine::image::reference::Reference;
-use engine::image::{Family, dockerfile};
 use engine::kafka::version::VersionSet;
 use engine::policy::Policy;
 use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
@@ -279,7 +280,7 @@ fn parse_extending(
     }
     for (repository, origin) in &written.images {
         if is_path(origin.get_ref()) {
-            let file = [path::child(&path_of(origin), "Dockerfile"), path_of(origin)]
+            let file = [path::child(&path_of(origin), reading::by_name::DOCKERFILE), path_of(origin)]
                 .into_iter()
                 .find(|file| exists(file));
             let file = file.ok_or_else(|| {
@@ -317,7 +318,7 @@ fn parse_extending(
 
 /// For a value of `[images]`. The name of a known image has neither a slash nor a dot.
 fn is_path(value: &str) -> bool {
-    value.contains(['/', '\\', '.']) || dockerfile::variant(value).is_some()
+    value.contains(['/', '\\', '.']) || by_name::dockerfile_variant(value).is_some()
 }
 
 /// The name of a node starts at the PATH, so a pattern may have been written for any folder, unless it begins with `/`.

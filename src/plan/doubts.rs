@@ -1,5 +1,6 @@
 //! Why a plan may be incomplete. What is unknown is only a doubt about a change if its source has changed.
 
+use reading::by_name;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::Place;
@@ -55,7 +56,7 @@ fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
     pair.differences.iter().any(|difference| match &difference.subject {
         Subject::Command => runs_other_code,
         Subject::File(..) if is_followed(difference) => runs_other_code,
-        Subject::File(_, path) => path.ends_with(".sh"),
+        Subject::File(_, path) => by_name::is_sh(path),
         Subject::Field(path) => path.contains(".envFrom["),
         _ => false,
     })
@@ -141,7 +142,7 @@ pub(super) fn about_tools(before: &Snapshot<'_>, after: &Snapshot<'_>) -> Vec<St
 }
 
 fn deleting(model: &Model) -> impl Iterator<Item = &Tool> {
-    let deletes = |tool: &&Tool| match tool.call.tool.trim_end_matches(".sh") {
+    let deletes = |tool: &&Tool| match by_name::without_sh(&tool.call.tool) {
         "kafka-topics" => tool.call.task.contains("--delete") && !tool.call.task.contains("--delete-config"),
         name => name == "kafka-delete-records",
     };

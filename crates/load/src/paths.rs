@@ -103,7 +103,7 @@ fn of_programs<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str> {
         let known = model.neighbour_of(at).map(|n| n.program);
         for mount in &process.mounts {
             let (Some(source), target) = (mount.beside(), mount.target.as_str()) else { continue };
-            let is_run = target.ends_with(".sh") && process.actions().mentions(target);
+            let is_run = by_name::is_sh(target) && process.actions().mentions(target);
             let is_its_own = is_run || known.is_some_and(|program| program.files.contains(&target));
             if is_its_own && files.kind(source) == Kind::Missing {
                 found.push(source);
@@ -178,8 +178,7 @@ fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
 
 /// True for the path of a file that someone writes by hand; keys and similar files are generated on the host.
 fn is_configuration(target: &str) -> bool {
-    const ENDS: [&str; 8] = [".properties", ".conf", ".cfg", ".xml", ".yml", ".yaml", ".sh", ".config"];
-    ENDS.iter().any(|e| target.ends_with(e))
+    by_name::HANDWRITTEN.iter().any(|e| target.ends_with(e))
 }
 
 struct Looker<'f> {

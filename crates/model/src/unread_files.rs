@@ -4,6 +4,7 @@ use crate::container_files::{copied, stock_image};
 use crate::deployment::Process;
 use crate::node::{Node, image_facts};
 use crate::tables::Model;
+use reading::by_name;
 use reading::container::{Mount, MountSource};
 use reading::source::path;
 
@@ -36,7 +37,7 @@ fn is_config(mount: &Mount) -> bool {
         && (name
             .strip_suffix("server.properties")
             .is_some_and(|start| VARIANTS.contains(&start.trim_end_matches(['-', '_', '.'])))
-            || matches!(name, "kafka.properties" | "broker.properties" | "controller.properties"))
+            || by_name::NODE_FILES.contains(&name))
 }
 
 /// Does a command or variable of the service name the file?

@@ -13,6 +13,7 @@ use super::storage::{Data, DataKind, Formatting, LogDirs};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::VersionSet;
+use reading::by_name;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
@@ -46,7 +47,7 @@ pub(super) const KAFKA: Facts = Facts {
     formatting: Formatting::Plain,
     tools: ToolPaths {
         is_wrong: |program| {
-            !program.contains('/') || program.starts_with("/opt/kafka/") && !program.ends_with(".sh")
+            !program.contains('/') || program.starts_with("/opt/kafka/") && !by_name::is_sh(program)
         },
         ..ToolPaths::in_folder("/opt/kafka/bin/")
     },

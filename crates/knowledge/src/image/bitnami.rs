@@ -17,6 +17,7 @@ use crate::kafka::jaas::Entry;
 use crate::kafka::version::VersionSet;
 use crate::script::Shell;
 use crate::secret::is_secret_key;
+use reading::by_name;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -65,7 +66,7 @@ pub(super) const KAFKA: Facts = Facts {
     }),
     data: Some(Data { folder: "/bitnami/kafka/data", user: CONTENTS.user, kind: DataKind::Folder }),
     formatting: Formatting::SkipsFormatted,
-    tools: ToolPaths { is_wrong: |program| !program.ends_with(".sh"), ..ToolPaths::UNKNOWN },
+    tools: ToolPaths { is_wrong: |program| !by_name::is_sh(program), ..ToolPaths::UNKNOWN },
     java: Java { oldest_since_kafka_3: 11, has_usual_heap: true, ..Java::UNKNOWN },
     has_only_kafkas_classes: true,
     user_name: Some("1001"),

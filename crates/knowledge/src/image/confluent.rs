@@ -14,6 +14,7 @@ use super::storage::{Data, DataKind, Formatting};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::{Named, VersionSet};
+use reading::by_name;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
@@ -49,7 +50,7 @@ pub(super) const KAFKA: Facts = Facts {
     tools: ToolPaths {
         folder: None,
         suffix: "",
-        is_wrong: |program| program.ends_with(".sh"),
+        is_wrong: |program| by_name::is_sh(program),
         shared_title: Some("Confluent's images"),
     },
     java: Java {

@@ -2,6 +2,7 @@
 
 use super::{Facts, Family, IMAGES, variable};
 use crate::script::{self, Command, Script};
+use reading::by_name;
 use reading::container::Mount;
 use reading::hash::HashSet;
 use reading::source::path;
@@ -123,7 +124,7 @@ pub fn keeps_start(command: &Command) -> bool {
 /// Is this path one of the scripts of an entrypoint, or their folder?
 pub fn has_start_scripts(target: &str) -> bool {
     let is_script =
-        |name: &str| !name.contains('.') || name.ends_with(".sh") || name.starts_with("kafka.properties");
+        |name: &str| !name.contains('.') || by_name::is_sh(name) || name.starts_with("kafka.properties");
     let mut folders = IMAGES.iter().flat_map(|image| image.entrypoint).map(|script| path::parent(script));
     folders.any(|folder| folder.len() > 1 && path::is_below(target, folder))
         && is_script(path::file_name(target))
@@ -174,17 +175,17 @@ pub fn replaces_scripts(target: &str) -> bool {
     // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
     const STARTED: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
     let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
-    if path::file_name(target).contains("log4j") && !target.ends_with(".sh") {
+    if path::file_name(target).contains("log4j") && !by_name::is_sh(target) {
         return false;
     }
-    if target.ends_with(".sh") && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
+    if by_name::is_sh(target) && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
         return STARTED.iter().any(|part| path::file_name(target).contains(part));
     }
 
     let mut folders = IMAGES.iter().flat_map(|image| image.script_folders).chain(&FOLDERS);
     folders.any(|f| path::is_below(target, f)) && !is_data()
         || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
-        || target.ends_with(".sh") && STARTED.iter().any(|part| target.contains(part))
+        || by_name::is_sh(target) && STARTED.iter().any(|part| target.contains(part))
 }
 
 /// May the image's own start find settings or scripts in a mount at `target`?
@@ -203,7 +204,7 @@ pub fn may_read_from(image: &Facts, target: &str) -> bool {
 pub fn never_runs(image: &Facts, file: &str) -> bool {
     let mut own = image.script_folders.iter().chain(image.entrypoint).chain(&["/opt/kafka/bin"]);
     let are_all_known = image.whole_entrypoint.is_some() && image.family != Family::Bitnami;
-    are_all_known && file.ends_with(".sh") && !own.any(|path| file.starts_with(path))
+    are_all_known && by_name::is_sh(file) && !own.any(|path| file.starts_with(path))
 }
 
 /// Where the host folder `source` needs the start scripts of Apache's images, if it is mounted over them.

@@ -1,6 +1,7 @@
 //! Client libraries that applications use, by the files that name them.
 
 use super::Scheme;
+use reading::by_name;
 
 /// A library.
 #[derive(Debug, PartialEq, Eq)]
@@ -72,9 +73,9 @@ pub static LIBRARIES: [Library; 21] = [
     // Spark 2.4 has the client of Kafka 2.0.
     known("PySpark", ("requirements.txt", "pyspark", &["=="]), &[3]),
     kafka_python("requirements.txt"),
-    kafka_python("Dockerfile"),
+    kafka_python(by_name::DOCKERFILE),
     aiokafka("requirements.txt"),
-    aiokafka("Dockerfile"),
+    aiokafka(by_name::DOCKERFILE),
     on_librdkafka("confluent-kafka", ("requirements.txt", "confluent-kafka", &["=="])),
     // Up to 1.40 it commits with a request that Kafka 4 no longer answers. Its old name ended before.
     Library {
@@ -116,6 +117,7 @@ pub fn find<'t>(
     file: &'t str,
     text: &'t str,
 ) -> impl Iterator<Item = (&'static Library, std::ops::Range<usize>, bool)> + 't {
+    let file = if by_name::DOCKERFILES.contains(&file) { by_name::DOCKERFILE } else { file };
     LIBRARIES.iter().filter(move |row| row.file == file).filter_map(move |library| {
         let start = text.find(library.mark)?;
         let end = start + library.mark.len();

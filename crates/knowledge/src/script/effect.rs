@@ -4,6 +4,7 @@ use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
 use super::sed::Sed;
 use super::wrapper::{is_name, program};
 use super::{Command, Output, programs, starts_server};
+use reading::by_name;
 use reading::source::path;
 use reading::text::{HOLE, Text};
 
@@ -220,7 +221,7 @@ fn is_file(target: &Text) -> bool {
 fn only_has_variables(file: &str) -> bool {
     ["env", "profile", "bashrc", "os-release", "bash-config"]
         .iter()
-        .any(|end| file.trim_end_matches(".sh").ends_with(end))
+        .any(|end| by_name::without_sh(file).ends_with(end))
         || ["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"]
             .iter()
             .any(|folder| file.starts_with(folder))

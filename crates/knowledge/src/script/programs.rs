@@ -2,6 +2,7 @@
 
 use super::Command;
 use super::wrapper::{called_script, program};
+use reading::by_name;
 use reading::hash::HashSet;
 use reading::source::Span;
 use std::sync::LazyLock;
@@ -133,12 +134,12 @@ pub fn installs(name: &str) -> bool {
 
 /// Is it in Kafka's `bin`?
 pub fn is_kafka_tool(name: &str) -> bool {
-    KAFKA_TOOLS.contains(name.trim_end_matches(".sh").trim_end_matches(".bat"))
+    KAFKA_TOOLS.contains(by_name::without_sh(name).trim_end_matches(".bat"))
 }
 
 /// Is it the shell's `wait`, or a well-known tool that waits for a port?
 pub fn only_waits(name: &str) -> bool {
-    name == "wait" || matches!(name.trim_end_matches(".sh"), "wait-for" | "wait-for-it")
+    name == "wait" || matches!(by_name::without_sh(name), "wait-for" | "wait-for-it")
 }
 
 /// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.

@@ -9,7 +9,6 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{signs, standalone};
 use crate::unread;
-use knowledge::image::dockerfile;
 use knowledge::image::samples::is_sample;
 use model::finished::Finished;
 use model::inferred::Inferred;
@@ -48,7 +47,7 @@ fn may_have_settings(name: &str) -> bool {
     FORMATS.contains(&by_name::extension(name))
         || by_name::is_env_file(name)
         || by_name::split_at_suffix(name).is_some()
-        || dockerfile::variant(name).is_some()
+        || by_name::dockerfile_variant(name).is_some()
         || is_plain
             && !is_prose_or_code(name)
             && (signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))

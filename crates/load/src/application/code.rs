@@ -15,7 +15,6 @@ use knowledge::kafka::listener::Listener;
 use knowledge::neighbour::SPRING;
 use model::{Form, Unread};
 use reading::compose::Build;
-use reading::source::Kind;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const SMALL_PROGRAM: usize = 64;
@@ -156,7 +155,7 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 /// A Dockerfile in the folder of a program shows that it runs in a container, even if no compose file here builds it.
 fn has_own_image(reader: &Reader<'_>, file: &str, top: &str) -> bool {
     let mut folders = path::upwards(path::parent(file)).take_while(|folder| folder.len() > top.len());
-    folders.any(|folder| reader.files.kind(&path::child(folder, "Dockerfile")) == Kind::File)
+    folders.any(|folder| by_name::find_in(reader.files, folder, &by_name::DOCKERFILES).is_some())
 }
 
 fn advertises(node: &Node, port: u16) -> bool {

@@ -39,7 +39,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     let is_other = |name: &str| {
         name.starts_with("package") || name.starts_with("tsconfig") || name.starts_with("appsettings")
     };
-    let may_have = |name: &str| (name.ends_with(".json") || name.ends_with(".sh")) && !is_other(name);
+    let may_have = |name: &str| (name.ends_with(".json") || by_name::is_sh(name)) && !is_other(name);
     let files = reader.files.listed(&may_have);
     let files = files
         .iter()

@@ -8,22 +8,9 @@ use knowledge::kafka::list;
 use knowledge::neighbour::{Scheme, library};
 use model::{Application, UsedLibrary};
 use reading::compose::Build;
-use reading::source::Kind;
 use regex::Regex;
 
-/// Files that name libraries, in the folder from which an image is built.
-const FILES: [&str; 8] = [
-    "pyproject.toml",
-    "requirements.txt",
-    "Dockerfile",
-    "go.mod",
-    "package.json",
-    "pom.xml",
-    "build.gradle",
-    "build.gradle.kts",
-];
-
-/// What these files, and the code with the brokers' address, say about each client.
+/// What the files with dependencies, and the code with the brokers' address, say about each client.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
     let builds = builds_by_folder(model);
     let application = |client: &Client| {
@@ -43,7 +30,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
 
 fn in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -> Vec<UsedLibrary> {
     let mut found = Vec::new();
-    for name in FILES {
+    for name in by_name::DEPENDENCY_FILES {
         let Some(code) = reader.code_at(&path::child(folder, name)) else { continue };
         for (facts, range, is_exact) in library::find(name, code.as_str()) {
             found.push(UsedLibrary {
@@ -100,10 +87,8 @@ fn old_protocol(reader: &Reader<'_>, client: &Client) -> Option<Span> {
 /// The folder with the build files of an image. With one context for several programs, the Dockerfile is in the folder of each.
 fn folder_of(reader: &Reader<'_>, build: &Build) -> Option<String> {
     let beside = build.file().map(|file| path::parent(&file).to_owned());
-    let has_any = |folder: &String| {
-        !reader.files.lacks(folder, &FILES)
-            && FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
-    };
+    let has_any =
+        |folder: &String| by_name::find_in(reader.files, folder, &by_name::DEPENDENCY_FILES).is_some();
     beside.into_iter().chain(build.folder.clone()).find(has_any)
 }
 
@@ -153,7 +138,7 @@ fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
         "backoff",
         "wait-for",
     ];
-    let mut files = reader.files.listed(&|name| name.ends_with(".py") || name.ends_with(".sh"));
+    let mut files = reader.files.listed(&|name| name.ends_with(".py") || by_name::is_sh(name));
     files.retain(|file| path::is_below(file, folder));
     let texts: Option<Vec<Text>> = files.iter().map(|name| reader.code_at(name)).collect();
     let Some(texts) = texts else { return true };

@@ -264,19 +264,15 @@ impl Look<'_, '_> {
 
     /// The folder of the whole program that has settings in `folder`.
     fn top(&self, folder: &str) -> String {
-        let signs = || by_name::BUILD_FILES.iter().chain(&["requirements.txt", "Dockerfile"]);
         let is_top =
-            |top: &&str| signs().any(|name| self.reader.files.kind(&path::child(top, name)) == Kind::File);
+            |top: &&str| by_name::find_in(self.reader.files, top, &by_name::DEPENDENCY_FILES).is_some();
         let above = || path::upwards(folder).take_while(|above| above.len() >= self.reader.names.root.len());
         above().find(is_top).or_else(|| above().last()).unwrap_or(folder).to_owned()
     }
 
     fn whole_build<'f>(&self, module: &'f str) -> &'f str {
-        let lists_modules = |folder: &&str| {
-            ["pom.xml", "settings.gradle", "settings.gradle.kts"]
-                .iter()
-                .any(|name| self.reader.files.kind(&path::child(folder, name)) == Kind::File)
-        };
+        let lists_modules =
+            |folder: &&str| by_name::find_in(self.reader.files, folder, &by_name::JVM_MODULE_LISTS).is_some();
         path::upwards(module)
             .take(3)
             .filter(|above| above.len() >= self.reader.names.root.len())
@@ -324,8 +320,8 @@ impl Look<'_, '_> {
         let counts = |name: &str| {
             by_name::is_code(name)
                 || is_settings(name)
-                || name.ends_with(".sh")
-                || name.starts_with("Dockerfile")
+                || by_name::is_sh(name)
+                || by_name::dockerfile_variant(name).is_some()
         };
         let files = self.files.get_or_insert_with(|| self.reader.files.listed(&counts));
         path::all_below(files, folder).filter(|file| by_name::is_own(file, folder)).cloned().collect()

@@ -183,8 +183,7 @@ fn only_prepares(process: &Process) -> bool {
     let mut programs =
         script.commands.iter().filter(|c| !c.delegates).filter_map(|c| c.words.first()).peekable();
     (programs.peek().is_some() || !script.messages.is_empty())
-        && programs
-            .all(|word| PREPARING.contains(&path::file_name(word.text.as_str()).trim_end_matches(".sh")))
+        && programs.all(|word| PREPARING.contains(&by_name::without_sh(path::file_name(word.text.as_str()))))
 }
 
 /// Without a broker to recognise an address by, only the settings of known programs count.
@@ -342,7 +341,7 @@ fn in_command(script: &Script) -> Named {
             probes = match text {
                 // `wait-for-it kafka:9092 -- program …`
                 "--" => false,
-                _ => probes || PORT_PROBES.contains(&program.strip_suffix(".sh").unwrap_or(program)),
+                _ => probes || PORT_PROBES.contains(&by_name::without_sh(program)),
             };
             if !probes {
                 let key = key.unwrap_or(word);

@@ -75,16 +75,6 @@ pub(super) fn in_files(
 
 /// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
 pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
-    const NAMES: [&str; 8] = [
-        "config.yaml",
-        "config.yml",
-        "config.json",
-        "config.toml",
-        "settings.yaml",
-        "settings.yml",
-        "settings.json",
-        "settings.toml",
-    ];
     let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
     let chooses = |variable: &str| ["ENV", "PROFILE", "STAGE"].iter().any(|word| variable.contains(word));
     let Some(build) = &process.build else { return Vec::new() };
@@ -100,7 +90,8 @@ pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text,
         .folder
         .iter()
         .flat_map(|top| [top.clone(), path::child(top, "config"), path::child(top, "configs")]);
-    let mut files = folders.flat_map(|folder| NAMES.map(|name| path::child(&folder, name)));
+    let mut files =
+        folders.flat_map(|folder| by_name::GENERAL_SETTINGS.map(|name| path::child(&folder, name)));
     let Some(file) = files.find(|file| reader.files.kind(file) == Kind::File) else { return Vec::new() };
     let Some((built, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
     let copy =

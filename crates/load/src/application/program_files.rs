@@ -13,7 +13,7 @@ use reading::source::Content;
 /// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
 pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {
     let is_it = |name: &str| {
-        [".conf", ".config", ".cfg", ".jaas"].iter().any(|end| name.ends_with(end))
+        by_name::PROXY_OR_JAAS_SETTINGS.iter().any(|end| name.ends_with(end))
             && ["jaas", "nginx", "haproxy"].iter().any(|part| name.contains(part))
     };
     for name in reader.files.listed(&is_it) {

@@ -201,8 +201,10 @@ fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
 
 /// Does the Dockerfile beside the script name it? No compose file here has to build that one.
 fn is_copied(reader: &mut Reader<'_>, script: &str) -> bool {
-    let dockerfile = reader.code_at(&path::child(path::parent(script), "Dockerfile"));
-    dockerfile.is_some_and(|text| text.as_str().contains(path::file_name(script)))
+    let dockerfile = by_name::find_in(reader.files, path::parent(script), &by_name::DOCKERFILES);
+    dockerfile
+        .and_then(|file| reader.code_at(&file))
+        .is_some_and(|text| text.as_str().contains(path::file_name(script)))
 }
 
 /// The files and folders that containers may have, from a mount or from a build.

@@ -9,7 +9,6 @@ use knowledge::neighbour::SPRING;
 use knowledge::neighbour::variables::bare;
 use model::{OwnCode, SpringListener};
 use reading::comments;
-use reading::source::Kind;
 
 /// Settings that bring in others.
 const ELSEWHERE: [&str; 7] = [
@@ -88,8 +87,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<OwnCode> {
     }
     // It exists to get settings from a server.
     let has_bootstrap = |spring: &Neighbour| {
-        let names = ["bootstrap.yml", "bootstrap.yaml", "bootstrap.properties"];
-        names.iter().any(|name| reader.files.kind(&path::child(&spring.folder, name)) == Kind::File)
+        by_name::find_in(reader.files, &spring.folder, &by_name::SPRING_BOOTSTRAP_FILES).is_some()
     };
     applications.retain(|_, (spring, sets)| !for_all.or(*sets).more && !has_bootstrap(spring));
     if applications.is_empty() {

@@ -147,7 +147,7 @@ fn of_command(container: &Container<'_>, command: &Command) -> Program {
         return Program::Server;
     }
     let file = path::file_name(first.text.as_str());
-    let name = file.strip_suffix(".sh").unwrap_or(file);
+    let name = by_name::without_sh(file);
     match name {
         // A shell without a script waits for a user.
         _ if script::is_shell(name) && script::called_script(command).is_none() => Program::Idle,

@@ -32,8 +32,7 @@ impl Files for WithoutReports<'_> {
     fn read(&self, path: &str) -> Result<Vec<u8>, ReadError> {
         let bytes = self.0.read(path)?;
         // A comment at the top of a configuration file may look like the heading of a report.
-        let is_configuration =
-            matches!(by_name::extension(path), "yml" | "yaml" | "properties" | "env" | "sh");
+        let is_configuration = by_name::FORMATS_WITH_READER.contains(&by_name::extension(path));
         Ok(if !is_configuration && is_report(&bytes) { Vec::new() } else { bytes })
     }
 

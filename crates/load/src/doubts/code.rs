@@ -122,8 +122,10 @@ fn topics(notes: &mut Notes<'_>) {
 /// The ports of its own machine to which nginx or HAProxy passes connections on.
 fn proxies(notes: &mut Notes<'_>) {
     let reader = notes.reader;
-    for file in
-        reader.sources.ids().filter(|file| ends_with_any(reader.sources.name(*file), &[".conf", ".cfg"]))
+    for file in reader
+        .sources
+        .ids()
+        .filter(|file| ends_with_any(reader.sources.name(*file), &by_name::PROXY_SETTINGS))
     {
         for directive in reader.code(file).slice().split(b'\n').flat_map(|line| line.split(b';')) {
             let mut words = directive

@@ -19,7 +19,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         let folder = node.folder.clone();
         let near = [folder.as_str(), path::parent(&folder)];
         let found = near.into_iter().find_map(|folder| {
-            if reader.files.lacks(folder, &["Dockerfile", "dockerfile"]) {
+            if reader.files.lacks(folder, &by_name::DOCKERFILES) {
                 return None;
             }
             let build = Build { folder: Some(folder.to_owned()), ..Build::default() };

@@ -104,7 +104,7 @@ pub(crate) fn find(
             found += 1;
             let name = reader.sources.name(*file);
             let shown = reader.names.of_file(name);
-            let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
+            let shown = by_name::without_sh(&shown);
             let shown = if found == 1 { shown.to_owned() } else { format!("{shown}-{found}") };
             let versions = reader.options_in(*file).versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
@@ -183,7 +183,7 @@ pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &Ob
 
 fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str, text: &Text) {
     let parsed = properties::parse_text(text.slice());
-    let is_script = text.as_str().starts_with("#!") || name.ends_with(".sh");
+    let is_script = text.as_str().starts_with("#!") || by_name::is_sh(name);
     if is_script || !owner::is_server(&parsed) {
         return;
     }

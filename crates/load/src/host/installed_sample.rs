@@ -19,7 +19,9 @@ pub(super) fn release(
     let folder = path::parent(reader.sources.name(file));
     let is_near =
         |node: &Node| !node.is_written_by_script && path::is_below(&node.folder, path::parent(folder));
-    if model.nodes.iter().any(is_near) || reader.files.read(&path::child(folder, "Dockerfile")).is_ok() {
+    if model.nodes.iter().any(is_near)
+        || by_name::find_in(reader.files, folder, &by_name::DOCKERFILES).is_some()
+    {
         return None;
     }
 

@@ -80,7 +80,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
 
     let mut taken = HashSet::default();
     for (i, (config, parsed)) in configs.into_iter().zip(parsed).enumerate() {
-        let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
+        let shown = by_name::without_sh(&shown);
         let shown = if i == 0 { shown.to_owned() } else { format!("{shown}-{}", i + 1) };
         let all = reader.options_in(file).versions();
         let mut node = standalone::node(file, &shown, folder, &parsed, all, false);

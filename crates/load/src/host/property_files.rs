@@ -291,23 +291,13 @@ fn add_applications(reader: &mut Reader<'_>, model: &mut Model, applications: &[
 /// The login of a client may be in a JAAS file next to its own, which is passed to the JVM: it then exists, but
 /// is unknown. On a host, any file may be next to it.
 fn find_login(files: &dyn Files, client: &mut Client, is_on_host: bool) {
-    const NAMES: [&str; 8] = [
-        "kafka_client_jaas.conf",
-        "client_jaas.conf",
-        "kafka_jaas.conf",
-        "jaas.conf",
-        "producer_jaas.conf",
-        "consumer_jaas.conf",
-        "kafka_cli_jaas.conf",
-        "client-jaas.conf",
-    ];
     let protocol = client.settings.get("security.protocol").map_or("", |s| s.value.as_str().trim());
     let key = "sasl.jaas.config";
     if !protocol.to_ascii_uppercase().starts_with("SASL") || client.settings.get(key).is_some() {
         return;
     }
     let is_there = |name: &&str| files.kind(&path::join(&client.folder, name)) == source::Kind::File;
-    if is_on_host || NAMES.iter().any(is_there) {
+    if is_on_host || by_name::CLIENT_JAAS_FILES.iter().any(is_there) {
         client.settings.set(Setting::new(given(key, client.anchor), Text::hole(client.anchor), Origin::File));
     }
 }

@@ -16,11 +16,11 @@ const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [
     ((4, 0), (4, 1)),
 ];
 
-const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle", "build.gradle.kts"];
-
 /// The releases of Kafka's client that Spring Boot chooses for the application with settings in `folder`.
 pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<VersionSet> {
-    for (above, name) in path::upwards(folder).flat_map(|above| BUILD_FILES.map(|name| (above, name))) {
+    for (above, name) in
+        path::upwards(folder).flat_map(|above| by_name::JVM_BUILD_FILES.map(|name| (above, name)))
+    {
         let Some(text) = reader.code_at(&path::child(above, name)) else { continue };
         if ["kafka-clients", "kafka.version"].iter().any(|own| text.as_str().contains(own)) {
             return None;

@@ -3,6 +3,7 @@
 use super::fields::{self, Exceptions, is_among};
 use super::files::Opener;
 use super::service_hash;
+use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use model::Platform;
@@ -164,7 +165,8 @@ fn add_mounts(opener: &Opener<'_>, process: &Process, parts: &mut Parts) {
 /// Adds the Dockerfile, and what any of its stages copies.
 fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts) {
     let Some(context) = &build.folder else { return };
-    let name = path::join(context, build.dockerfile.as_ref().map_or("Dockerfile", Text::as_str));
+    let name = path::join(context, build.dockerfile.as_ref().map_or(by_name::DOCKERFILE, Text::as_str));
+    let name = dockerfiles::existing_name(opener.reader.files, name);
     let text = match (&build.inline, opener.file(&name)) {
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {

@@ -135,5 +135,5 @@ fn only_adds_topic(command: &[&str]) -> bool {
 }
 
 fn is_topics_tool(word: &str) -> bool {
-    path::file_name(word).trim_end_matches(".sh") == "kafka-topics"
+    by_name::without_sh(path::file_name(word)) == "kafka-topics"
 }

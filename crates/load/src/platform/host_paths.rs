@@ -26,7 +26,7 @@ pub(super) fn follow(reader: &mut Reader<'_>, model: &mut Model) {
     for found in matches(reader, model) {
         match server_file(reader, &found.source) {
             Some(file) => by_settings.add(file, found),
-            None if found.source.ends_with(".sh") => scripts.push(found),
+            None if by_name::is_sh(&found.source) => scripts.push(found),
             None => {}
         }
     }

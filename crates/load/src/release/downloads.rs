@@ -1,7 +1,6 @@
 //! Downloads of Kafka in scripts and Dockerfiles.
 
 use crate::shared::prelude::*;
-use knowledge::image::dockerfile;
 use knowledge::kafka::mention::{self, Mention};
 use model::Download;
 
@@ -13,8 +12,9 @@ pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<Download> {
     let sources = &reader.sources;
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let built = processes.filter_map(|process| sources.find(&process.build.as_ref()?.file()?));
-    let others =
-        sources.ids().filter(|file| dockerfile::variant(path::file_name(sources.name(*file))).is_some());
+    let others = sources
+        .ids()
+        .filter(|file| by_name::dockerfile_variant(path::file_name(sources.name(*file))).is_some());
     let files = distinct(built.chain(others).chain(model.scripts.files()));
     files
         .into_iter()

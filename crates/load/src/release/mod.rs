@@ -107,7 +107,9 @@ fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
 fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
     let script = reader.sources.name(node.starts.first()?.span.file);
     let mut folders = path::folders_above(script).take(2);
-    let file = folders.find_map(|folder| reader.sources.find(&path::child(folder, "Dockerfile")))?;
+    let file = folders.find_map(|folder| {
+        reader.sources.find(&by_name::find_in(reader.files, folder, &by_name::DOCKERFILES)?)
+    })?;
     if !reader.says(file, &[path::file_name(script)]) {
         return None;
     }

@@ -22,7 +22,6 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use model::unused_files::is_needed_by;
 use model::{doubts, project_of, quorum};
-use reading::source::Kind;
 
 /// The group in which the files of a cluster that also runs in containers stay among themselves.
 pub(super) const WITHOUT_CONTAINERS: &str = "without containers";
@@ -242,7 +241,7 @@ fn is_foreign(reader: &Reader<'_>, projects: &Projects<'_>, file: &Server, conta
 }
 
 fn has_build_file(reader: &Reader<'_>, folder: &str) -> bool {
-    by_name::BUILD_FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
+    by_name::find_in(reader.files, folder, &by_name::BUILD_FILES).is_some()
 }
 
 /// Whether a `[[cluster]]` lists the container, but not the file.

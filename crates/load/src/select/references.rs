@@ -3,7 +3,6 @@
 use super::servers::Server;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use knowledge::image::dockerfile;
 use model::Platform;
 use reading::comments;
 use reading::source::role_of;
@@ -68,7 +67,7 @@ fn may_use_files(name: &str) -> bool {
         || by_name::has_commands(name)
         || by_name::may_be_shell(name)
         || by_name::is_for_other_tool(name)
-        || dockerfile::variant(name).is_some()
+        || by_name::dockerfile_variant(name).is_some()
         || only_counts_with_start(name)
 }
 

@@ -9,8 +9,6 @@ use model::quorum;
 
 pub(super) const UNUSED: &str = "one of Kafka's samples, which nothing uses";
 
-const NAMES: [&str; 3] = ["broker.properties", "controller.properties", "server.properties"];
-
 /// The port of a broker without `listeners`.
 const DEFAULT_PORT: u16 = 9092;
 
@@ -119,7 +117,7 @@ fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
 
     // With the same controller, it may be one more broker, and a repeated id would be a fault.
     let has_same_quorum = likeness::coordinator(&sample.node) == likeness::coordinator(&controller.node);
-    let has_original_name = NAMES.contains(&path::file_name(&sample.path));
+    let has_original_name = by_name::KAFKA_SAMPLES.contains(&path::file_name(&sample.path));
     let is_replaced = has_original_name && clash(&sample.node, &controller.node);
     if has_same_quorum && !is_replaced || !edited.iter().any(|file| file.node.is_broker()) {
         return None;

@@ -7,7 +7,6 @@ use crate::shared::likeness::shared_end;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use model::Stack;
-use reading::source::Kind;
 use reading::text::HOLE;
 
 /// The steps for comparing a script with one node.
@@ -49,9 +48,8 @@ impl<'m> Reach<'m> {
         }
 
         // It may be for a container.
-        let dockerfile = path::child(path::parent(name), "Dockerfile");
-        let is_for_image = !folder.is_empty() && reader.files.kind(&dockerfile) == Kind::File;
-        if is_for_image || self.has_containers(name) {
+        let dockerfile = by_name::find_in(reader.files, path::parent(name), &by_name::DOCKERFILES);
+        if !folder.is_empty() && dockerfile.is_some() || self.has_containers(name) {
             return Vec::new();
         }
 

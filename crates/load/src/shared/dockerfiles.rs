@@ -4,7 +4,7 @@ use super::reader::Reader;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
 use reading::compose::Build;
-use reading::source::Kind;
+use reading::source::{Files, Kind};
 
 /// The image that `build` describes, and the Dockerfile if it is a separate file.
 pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Option<FileId>)> {
@@ -13,10 +13,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
     if let Some(text) = &build.inline {
         return Some((dockerfile::read(text.slice(), build, &is_folder)?, None));
     }
-    let name = build.file()?;
-    // Docker also takes this spelling.
-    let in_lower_case = name.strip_suffix("Dockerfile").map(|folder| format!("{folder}dockerfile"));
-    let file = reader.open(&name).ok().or_else(|| reader.open(&in_lower_case?).ok())?;
+    let file = reader.open(&existing_name(files, build.file()?)).ok()?;
     let source = reader.sources.file(file);
     if source.may_have_directive() {
         reader.log.comments.extend(script::comment_lines(file, source.bytes()));
@@ -24,9 +21,17 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
     Some((dockerfile::read_file(file, source.bytes(), build, &is_folder)?, Some(file)))
 }
 
+/// The path `name` of a Dockerfile, or its other spelling if only that exists: Docker also takes `dockerfile`, and Podman `Containerfile`.
+pub(crate) fn existing_name(files: &dyn Files, name: String) -> String {
+    if path::file_name(&name) != by_name::DOCKERFILE {
+        return name;
+    }
+    by_name::find_in(files, path::parent(&name), &by_name::DOCKERFILES).unwrap_or(name)
+}
+
 /// `Dockerfile.dev` and the like are variants of another one.
 pub(crate) fn is_dockerfile(name: &str) -> bool {
-    dockerfile::variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
+    by_name::dockerfile_variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
 }
 
 /// Does a Dockerfile install or start Kafka? Many others copy a whole repository, and with it files that only a Kafka server reads.

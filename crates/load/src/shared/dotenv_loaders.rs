@@ -14,9 +14,6 @@ const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];
 /// The other ways, on a line that names the file. A variable may hold its path, or the command that loads it.
 const OTHER_LOADS: [&str; 7] = ["$(", "`cat", "<", "=", "xargs", "GITHUB_ENV", "env-cmd"];
 
-/// direnv and mise set variables for every command in a folder.
-const FOR_FOLDER: [&str; 3] = [".envrc", ".mise.toml", "mise.toml"];
-
 /// The scripts, pipelines and guides that load a `.env`.
 pub(crate) struct DotenvLoaders(Vec<Loader>);
 
@@ -30,8 +27,9 @@ pub(crate) struct Loader {
 
 impl DotenvLoaders {
     pub(crate) fn find(reader: &Reader<'_>) -> DotenvLoaders {
-        let may_load =
-            |name: &str| by_name::has_commands(name) || FOR_FOLDER.contains(&name) || name.ends_with(".md");
+        let may_load = |name: &str| {
+            by_name::has_commands(name) || by_name::FOLDER_VARIABLES.contains(&name) || name.ends_with(".md")
+        };
         let mut paths = reader.files.listed(&may_load);
         paths.extend(reader.calls.iter().map(|one| reader.sources.name(one.routine.file).to_owned()));
 
@@ -73,13 +71,12 @@ impl Loader {
         let exports_all =
             content.lines().next().is_some_and(|line| line.starts_with("#!") && line.contains(" -"));
         // The jobs of other pipelines inherit commands, for example from `before_script`.
-        let has_shared_steps =
-            matches!(by_name::extension(&path), "yml" | "yaml") && !path.contains(".github/workflows/");
+        let has_shared_steps = by_name::is_yaml(&path) && !path.contains(".github/workflows/");
         Some(Loader { is_followed: !has_other_load && !exports_all && !has_shared_steps, path, text })
     }
 
     fn may_call(&self, file: &str) -> bool {
-        if FOR_FOLDER.contains(&path::file_name(&self.path)) {
+        if by_name::FOLDER_VARIABLES.contains(&path::file_name(&self.path)) {
             return true;
         }
         if is_makefile(file) {

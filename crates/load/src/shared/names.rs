@@ -1,6 +1,7 @@
 //! The names of nodes and clients: their paths below the root.
 
 use model::Model;
+use reading::by_name;
 use reading::source::path;
 
 #[derive(Clone, Copy)]
@@ -31,8 +32,7 @@ impl<'a> Names<'a> {
     /// The name of what a file configures: its path without the extension.
     pub(crate) fn of_file(self, name: &str) -> String {
         let shown = self.below_root(name);
-        let extensions = [".properties", ".yml", ".yaml", ".json"];
-        extensions.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
+        by_name::LEFT_OUT_OF_NAMES.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
     }
 
     pub(crate) fn below_root(self, name: &str) -> &str {

@@ -8,7 +8,7 @@ pub(crate) fn top(file: &str) -> Option<&str> {
         return Some(path::parent(file));
     }
     let (top, name) = file.split_once(".github/workflows/")?;
-    matches!(by_name::extension(name), "yml" | "yaml").then(|| top.trim_end_matches('/'))
+    by_name::is_yaml(name).then(|| top.trim_end_matches('/'))
 }
 
 /// The folder in which the commands of any file begin.

@@ -185,7 +185,7 @@ impl<'a> Reader<'a> {
             Some(Role::Script) => return vec![self.script(file)],
             Some(Role::Yaml) => return self.scripts_with(Role::Yaml, file, &code::PROSE),
             _ if by_name::has_shebang(source.bytes()) => return vec![self.script(file)],
-            _ if dockerfile::variant(path::file_name(source.name())).is_some() => {
+            _ if by_name::dockerfile_variant(path::file_name(source.name())).is_some() => {
                 dockerfile::scripts(file, source.bytes())
             }
             _ => Vec::new(),

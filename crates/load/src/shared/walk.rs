@@ -154,7 +154,7 @@ impl<'w, 'r> Walk<'w, 'r> {
                 return start.sample.and_then(|(versions, place)| edited::sample(name, versions, place));
             };
             let is_inline = matches!(mount.source, MountSource::Content(_));
-            if !is_inline && !edited::may_be_read(name) && !name.ends_with(".sh") && wanted != Some(name) {
+            if !is_inline && !edited::may_be_read(name) && !by_name::is_sh(name) && wanted != Some(name) {
                 return None;
             }
             contents.text_at(reader, &path).inspect(|text| read.push(text.file()))
@@ -218,7 +218,7 @@ impl<'w, 'r> Walk<'w, 'r> {
         }
 
         let bytes = self.reader.sources.file(file).bytes();
-        let is_shell = launch != Launch::Direct || path.ends_with(".sh") || by_name::has_shebang(bytes);
+        let is_shell = launch != Launch::Direct || by_name::is_sh(path) || by_name::has_shebang(bytes);
         is_shell.then(|| script::text_of(file, bytes))
     }
 }
@@ -234,7 +234,7 @@ fn unknown_lines(place: Span) -> Text {
 fn is_known_helper(name: &str, text: &str) -> bool {
     let is_about_kafka =
         || contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"]) || mentions_entrypoint(text);
-    name.trim_end_matches(".sh") == "kafka-run-class" || script::only_waits(name) && !is_about_kafka()
+    by_name::without_sh(name) == "kafka-run-class" || script::only_waits(name) && !is_about_kafka()
 }
 
 impl ScriptFiles for Walk<'_, '_> {
@@ -286,7 +286,7 @@ impl ScriptFiles for Walk<'_, '_> {
             .mounts
             .iter()
             .any(|mount| mount.path() != path && path::is_below(&path, mount.path()));
-        (!is_in_folder || path.ends_with(".sh"))
+        (!is_in_folder || by_name::is_sh(&path))
             && !self.disk.has(&path)
             && self.contents.source_of(&path).is_some()
     }

@@ -2,6 +2,7 @@
 
 use super::yaml_fields::at;
 use knowledge::kafka::mention::says_kafka;
+use reading::by_name;
 use reading::sort::Order as _;
 use reading::source::{Span, path};
 use reading::yaml::{Kind, NodeId, Problem, Tree};
@@ -87,7 +88,7 @@ pub(crate) fn pairs(tree: &Tree, node: NodeId) -> &[(NodeId, NodeId)] {
 
 /// Also `ansible.builtin.shell`, and `start.sh` in a ConfigMap.
 pub(crate) fn is_command(key: &str) -> bool {
-    COMMANDS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || key.ends_with(".sh")
+    COMMANDS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || by_name::is_sh(key)
 }
 
 fn is_section(key: &str, scalar: Option<&str>) -> bool {

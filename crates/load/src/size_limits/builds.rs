@@ -86,7 +86,7 @@ fn builds_by_image(model: &Model) -> HashMap<&str, Option<&Build>> {
 /// The folders with a Dockerfile, by their own names. `None` if several have one name.
 fn folders_by_name(reader: &Reader<'_>) -> HashMap<String, Option<String>> {
     let mut all = HashMap::default();
-    for file in reader.files.listed(&|name| name == "Dockerfile") {
+    for file in reader.files.listed(&|name| by_name::DOCKERFILES.contains(&name)) {
         let folder = path::parent(&file);
         // The name of the checked folder depends on how it was given.
         if reader.names.below_root(&file).contains('/') {

@@ -4,13 +4,13 @@ use crate::shared::code_search;
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
 use crate::unread::open_where;
-use knowledge::image::dockerfile;
 use reading::source::role_of;
 
 /// Opens the files with a limit that no other stage has needed.
 pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {
-    let is_wanted =
-        |file: &str| by_name::may_have_settings(file) || dockerfile::variant(path::file_name(file)).is_some();
+    let is_wanted = |file: &str| {
+        by_name::may_have_settings(file) || by_name::dockerfile_variant(path::file_name(file)).is_some()
+    };
     open_where(reader, is_wanted, |_, text| has_limit(text));
 
     let files = reader.files;

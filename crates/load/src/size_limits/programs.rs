@@ -17,22 +17,6 @@ use model::{ClusterRef, DeploymentRef};
 use reading::comments;
 use reading::words::starts_with_any;
 
-/// Where programs keep the address of their brokers, if it is not beside the limit.
-const SETTINGS: [&str; 12] = [
-    ".env",
-    "appsettings.json",
-    "config.js",
-    "config.json",
-    "config.py",
-    "config.toml",
-    "config.yaml",
-    "config.yml",
-    "settings.py",
-    "src/main/resources/application.properties",
-    "src/main/resources/application.yaml",
-    "src/main/resources/application.yml",
-];
-
 pub(super) struct Program {
     pub(super) name: String,
     pub(super) file: FileId,
@@ -67,7 +51,7 @@ pub(super) struct Programs<'m> {
     beside: HashMap<&'m str, Vec<&'m Member<'m>>>,
     /// The addresses that tools use with a file of this name.
     of_tools: HashMap<&'m str, Rc<Clues>>,
-    /// The clues in the [`SETTINGS`] of each folder, as far as someone has asked.
+    /// The clues in the [`by_name::ADDRESS_FILES`] of each folder, as far as someone has asked.
     of_folders: HashMap<&'m str, Vec<Rc<Clues>>>,
     /// The bare names of the variables of clients, by setup.
     variables: HashSet<(&'m str, String)>,
@@ -310,7 +294,7 @@ fn replacing_profile(client: &Client, mention: &Mention) -> Option<String> {
 /// No finding points into these files, so they do not become sources: their text has a place in `file`.
 fn in_settings(reader: &Reader<'_>, folder: &str, file: FileId) -> Vec<Rc<Clues>> {
     let mut found = Vec::new();
-    for name in SETTINGS {
+    for name in by_name::ADDRESS_FILES {
         let Ok(bytes) = reader.files.read(&path::child(folder, name)) else { continue };
         let code =
             Text::decoded(comments::blank(name, &String::from_utf8_lossy(&bytes)), Span::new(file, 0..0));

@@ -189,7 +189,7 @@ pub(crate) fn open_where(
     mut counts: impl FnMut(&str, &[u8]) -> bool,
 ) -> Vec<FileId> {
     let files = reader.files;
-    let is_candidate = |name: &str| matches!(by_name::extension(name), "yml" | "yaml" | "properties" | "sh");
+    let is_candidate = |name: &str| by_name::FORMATS_WITH_READER.contains(&by_name::extension(name));
     let mut names = files.listed(&|name| !is_candidate(name) && !by_name::is_code(name));
     names.retain(|name| {
         wanted(name)

@@ -3,9 +3,6 @@
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 
-/// The code beside these files is for Pulumi, the AWS CDK or Chef.
-const PROJECTS: [&str; 4] = ["Pulumi.yaml", "cdk.json", "cdktf.json", "Berksfile"];
-
 /// Reports, baselines and dashboards name settings, too.
 pub(crate) fn is_data(name: &str, text: &[u8]) -> bool {
     by_name::extension(name) == "json"
@@ -14,7 +11,7 @@ pub(crate) fn is_data(name: &str, text: &[u8]) -> bool {
 
 /// Opens the source files that describe machines, and whose text `counts`.
 pub(crate) fn open_code(reader: &mut Reader<'_>, counts: fn(&[u8]) -> bool) -> Vec<FileId> {
-    let projects = reader.files.listed(&|name| PROJECTS.contains(&name));
+    let projects = reader.files.listed(&|name| by_name::PROVISIONING_PROJECTS.contains(&name));
     if projects.is_empty() {
         return Vec::new();
     }

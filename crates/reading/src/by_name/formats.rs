@@ -4,10 +4,6 @@ use super::{is_among, letters};
 use crate::source::{File, Role, path, role_of};
 use crate::words::contains_any;
 
-/// A folder with one of these has a program that is built by itself.
-pub const BUILD_FILES: [&str; 7] =
-    ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "go.mod", "Cargo.toml", "pyproject.toml"];
-
 /// What follows the last dot in the name of a file.
 pub fn extension(file: &str) -> &str {
     let last = file.bytes().rposition(|byte| matches!(byte, b'.' | b'/'));
@@ -47,6 +43,21 @@ pub fn is_application_code(file: &str) -> bool {
 /// Is it in Java or Kotlin?
 pub fn is_for_jvm(file: &str) -> bool {
     matches!(extension(file), "java" | "kt")
+}
+
+/// Whether the file has one of YAML's two extensions.
+pub fn is_yaml(file: &str) -> bool {
+    matches!(extension(file), "yml" | "yaml")
+}
+
+/// Whether the name ends in `.sh`. [`is_shell`] also looks at the shebang.
+pub fn is_sh(file: &str) -> bool {
+    file.ends_with(".sh")
+}
+
+/// The name of a script without `.sh`. Kafka's tools have that extension in some images, and not in others.
+pub fn without_sh(file: &str) -> &str {
+    file.strip_suffix(".sh").unwrap_or(file)
 }
 
 /// Does the first line of a text name a shell?
@@ -92,7 +103,7 @@ pub fn has_commands(file: &str) -> bool {
         || is_for_windows(name)
         || is_among(stem, &["makefile", "gnumakefile", "justfile", "taskfile", "jenkinsfile"])
         || name == "package.json"
-        || matches!(extension(name), "yml" | "yaml") && contains_any(file, &PIPELINES)
+        || is_yaml(name) && contains_any(file, &PIPELINES)
 }
 
 /// Does the name end in an extension that says nothing about the format?

@@ -3,14 +3,18 @@
 //! A name proves nothing. It may break a tie or make a finding less sure, and the help or `--show-files` then says so.
 
 mod copies;
+mod endings;
 mod formats;
 mod hosts;
 mod purposes;
+mod tools;
 
 pub use copies::*;
+pub use endings::*;
 pub use formats::*;
 pub use hosts::*;
 pub use purposes::*;
+pub use tools::*;
 
 fn words(name: &str) -> impl Iterator<Item = &str> {
     name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())

@@ -13,8 +13,8 @@ use super::includer::{Above, Includers};
 use super::load::Loaded;
 use super::options::Spec;
 use super::problem::Problem;
-use super::recognise::{MAIN, OVERRIDE};
-use crate::by_name;
+use super::recognise::OVERRIDE;
+use crate::by_name::{self, COMPOSE_FILES};
 use crate::container::Gap;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{self, Order as _};
@@ -163,7 +163,7 @@ fn is_lost(sources: &Sources, one: &Loaded, givers: &Givers<'_>, lack: &Lack) ->
         |names: &[&str]| one.project.files.iter().any(|f| names.contains(&path::file_name(sources.name(*f))));
     // A file that changes a service defined elsewhere belongs on top of another file, and Compose only reads a
     // file with an unusual name together with others. These other files may be outside the repository.
-    let is_found = named(&MAIN);
+    let is_found = named(&COMPOSE_FILES);
     let is_over = named(&OVERRIDE) || amends(one);
     if is_over || !is_found && lack.need.is_strong() {
         return false;

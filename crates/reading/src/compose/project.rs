@@ -305,7 +305,7 @@ impl Build {
     pub fn file(&self) -> Option<String> {
         let name = match &self.dockerfile {
             Some(name) => name.known()?,
-            None => "Dockerfile",
+            None => crate::by_name::DOCKERFILE,
         };
         if name.starts_with('/') {
             return Some(path::normalise(name));

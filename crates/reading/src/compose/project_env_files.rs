@@ -1,5 +1,6 @@
 //! The env files from which a project's variables come: `.env`, or those that the user names instead.
 
+use crate::by_name;
 use std::rc::Rc;
 
 use super::options::{Options, Spec, View};
@@ -110,7 +111,7 @@ pub(super) fn read_one(
     let file = store.open(path)?;
     store.note(file, ".env");
     variables.has_file = true;
-    let dotenv = if path.ends_with(".sh") {
+    let dotenv = if by_name::is_sh(path) {
         dotenv::parse_sourced(file, store.sources.file(file).content()).into()
     } else {
         store.dotenv(file, false)

@@ -10,10 +10,11 @@ use super::load::Loaded;
 use super::options::{Options, Spec, View};
 use super::problem::Problem;
 use super::project::Project;
-use super::recognise::{self, MAIN, OVERRIDE};
+use super::recognise::{self, OVERRIDE};
 use super::start::{Basis, Starts};
 use super::starts::Known;
 use super::store::Store;
+use crate::by_name::COMPOSE_FILES;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
 use crate::source::{FileId, Files, Kind, Role, Sources, Span, path};
@@ -210,7 +211,7 @@ impl Finder<'_> {
             let find = |store: &mut Store<'_>, names: &[&str; 4]| {
                 names.iter().find_map(|name| store.open(&path::child(&folder, name)).ok())
             };
-            if let Some(main) = find(&mut self.store, &MAIN) {
+            if let Some(main) = find(&mut self.store, &COMPOSE_FILES) {
                 let over = find(&mut self.store, &OVERRIDE);
                 let files = [main].into_iter().chain(over).collect();
                 return Some(Spec { folder, home: Some(at.to_owned()), files, ..Spec::default() });
@@ -315,15 +316,16 @@ impl Finder<'_> {
             };
             elsewhere(l).into_iter().filter(|(file, _)| is_below(*file)).collect::<Vec<_>>()
         };
-        let is_main =
-            |l: &&Loaded| l.project.files.iter().any(|f| MAIN.contains(&path::file_name(sources.name(*f))));
+        let is_main = |l: &&Loaded| {
+            l.project.files.iter().any(|f| COMPOSE_FILES.contains(&path::file_name(sources.name(*f))))
+        };
         let from_above: HashSet<(FileId, String)> = loaded.iter().filter(is_main).flat_map(below).collect();
         for project in loaded.iter_mut().map(|l| &mut l.project) {
             let is_part =
                 project.services.iter().all(|s| from_above.contains(&(s.file, s.name.as_str().to_owned())));
             for service in &mut project.services {
                 let name = path::file_name(sources.name(service.file));
-                let is_found = MAIN.contains(&name) || OVERRIDE.contains(&name);
+                let is_found = COMPOSE_FILES.contains(&name) || OVERRIDE.contains(&name);
                 let is_started = is_found && !is_part || self.named.contains(&service.file);
                 service.template |= !is_started
                     && project.files.contains(&service.file)
@@ -387,8 +389,9 @@ impl Finder<'_> {
         };
 
         // Discovery finds the main files, but it did not run if the user named each file.
-        let look = has(&self.store, &MAIN) || has(&self.store, &OVERRIDE) || files.iter().any(|f| f.1);
-        let main = if look { find(&mut self.store, &MAIN) } else { None };
+        let look =
+            has(&self.store, &COMPOSE_FILES) || has(&self.store, &OVERRIDE) || files.iter().any(|f| f.1);
+        let main = if look { find(&mut self.store, &COMPOSE_FILES) } else { None };
         let is_taken = main.is_some_and(|main| taken.contains(&main));
         if !is_taken && let Some(main) = main {
             let over =

@@ -3,12 +3,9 @@
 use super::field::Field;
 use super::model::Section;
 use super::parsed::Parsed;
+use crate::by_name::COMPOSE_FILES;
 use crate::source::path;
 use crate::yaml::{NodeId, Tree};
-
-/// The names that Compose looks for, in order of preference (compose-go `cli/options.go`).
-pub(super) const MAIN: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
 /// The names of the override file, which Compose also reads. Here `.yml` comes first.
 pub(super) const OVERRIDE: [&str; 4] = [
@@ -20,12 +17,12 @@ pub(super) const OVERRIDE: [&str; 4] = [
 
 /// The names of the files that Compose reads without being told to.
 pub fn default_files() -> impl Iterator<Item = &'static str> {
-    MAIN.into_iter().chain(OVERRIDE)
+    COMPOSE_FILES.into_iter().chain(OVERRIDE)
 }
 
 /// Does Compose read a file of this name without being told to?
 pub fn is_default_file(name: &str) -> bool {
-    MAIN.contains(&name) || OVERRIDE.contains(&name)
+    COMPOSE_FILES.contains(&name) || OVERRIDE.contains(&name)
 }
 
 /// True for `compose*.yml` and `docker-compose*.yml`, with either extension.
@@ -81,7 +78,8 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
     if found {
         return Ok(());
     }
-    let own_name = MAIN.contains(&path::file_name(name)) || OVERRIDE.contains(&path::file_name(name));
+    let own_name =
+        COMPOSE_FILES.contains(&path::file_name(name)) || OVERRIDE.contains(&path::file_name(name));
     if !own_name && tree.documents().first().is_some_and(|root| tree.is_sequence(*root)) {
         return Err("a list, not a compose file".to_owned());
     }

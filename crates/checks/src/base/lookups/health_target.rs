@@ -62,7 +62,7 @@ pub(crate) fn only(script: &Script) -> Option<&Command> {
 /// The name of a Kafka tool, without `.sh`.
 pub(crate) fn tool(command: &Command) -> Option<&str> {
     let name = path::file_name(command.words.first()?.text.as_str());
-    let name = name.strip_suffix(".sh").unwrap_or(name);
+    let name = by_name::without_sh(name);
     TOOLS.contains(&name).then_some(name)
 }
 

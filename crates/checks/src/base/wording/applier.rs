@@ -54,8 +54,9 @@ impl<'m> Applier<'m> {
 
 /// The folders of those through which its manifest is applied.
 fn kustomizations<'m>(model: &'m Model, sources: &Sources, node: &Node) -> Vec<&'m str> {
-    const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-    let has_one = |folder: &&str| NAMES.iter().any(|name| sources.find(&path::child(folder, name)).is_some());
+    let has_one = |folder: &&str| {
+        by_name::KUSTOMIZATIONS.iter().any(|name| sources.find(&path::child(folder, name)).is_some())
+    };
 
     let targets = deployer::placed(model, node).into_iter().flat_map(|placed| &placed.targets);
     distinct(targets.map(|target| target.by.path.as_str()).filter(has_one))

@@ -107,7 +107,7 @@ pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<(String, Sp
 
 /// The entrypoints of images run what is in `/docker-entrypoint-initdb.d`.
 fn is_start_script(process: &Process, path: &str) -> bool {
-    path.ends_with(".sh") && (path.starts_with("/docker-entrypoint") || process.actions().mentions(path))
+    by_name::is_sh(path) && (path.starts_with("/docker-entrypoint") || process.actions().mentions(path))
 }
 
 /// Has a container neither `image` nor `build`? A pasted text may just not show it.

@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// A list of packages in a file or a variable, or a script, may bring bash.
 fn may_install(script: &Script) -> bool {
-    let is_script = |word: &str| word.ends_with(".sh") && !word.ends_with("kafka-storage.sh");
+    let is_script = |word: &str| by_name::is_sh(word) && !word.ends_with("kafka-storage.sh");
     let has_unknown = |command: &Command| command.program() == "apk" && command.texts().any(str::has_hole);
     script.mentions("bash")
         || script.may_run(&["xargs"])

@@ -104,7 +104,7 @@ fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
     script.commands.iter().filter(|c| !c.delegates).find_map(|command| {
         let (first, rest) = command.words.split_first()?;
         let name = path::file_name(first.text.as_str());
-        let tool = name.strip_suffix(".sh").unwrap_or(name);
+        let tool = by_name::without_sh(name);
         if tool == "kafka-run-class" {
             return rest.iter().find_map(|word| moved(&word.text, versions));
         }

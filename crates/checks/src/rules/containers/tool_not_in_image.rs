@@ -133,7 +133,7 @@ fn wrong_call(process: &Process, script: &Script, facts: &Facts) -> Option<(Comm
         let word = command.words.first()?;
         let program = word.text.known()?;
         let file = path::file_name(program);
-        let name = file.strip_suffix(".sh").unwrap_or(file);
+        let name = by_name::without_sh(file);
         let is_optional = command.is_conditional && is_looked_up(script, program);
         let is_tool = name.strip_prefix("kafka-").is_some_and(|rest| !rest.is_empty())
             && !script.functions.contains(file)

@@ -129,5 +129,5 @@ fn is_tool(word: &str) -> bool {
         "kafka-console-producer",
     ];
     let name = path::file_name(word);
-    TOOLS.contains(&name.strip_suffix(".sh").unwrap_or(name))
+    TOOLS.contains(&by_name::without_sh(name))
 }

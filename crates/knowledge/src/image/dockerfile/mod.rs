@@ -12,6 +12,7 @@ use std::sync::OnceLock;
 use super::scripts::is_jar_or_store;
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
+pub use reading::by_name::dockerfile_variant as variant;
 use reading::compose::{Build, Service};
 use reading::container::{Gap, Mount, MountKind, MountSource, Words};
 use reading::hash::HashMap;
@@ -156,15 +157,6 @@ impl Built {
                 || is_jar_or_store(file.path())
         };
         !self.is_changed && self.user.is_none() && self.folder == "/" && self.files.iter().all(is_data)
-    }
-}
-
-/// What a file of this name is for, if it is a Dockerfile: `dev` for `Dockerfile.dev`; empty for `Dockerfile` and `kafka.Dockerfile`.
-pub fn variant(name: &str) -> Option<&str> {
-    let is_it = |part: &str| matches!(part, "Dockerfile" | "dockerfile" | "Containerfile");
-    match name.split_once(['.', '-', '_']) {
-        Some((start, variant)) if is_it(start) => Some(variant),
-        _ => name.rsplit('.').next().filter(|end| is_it(end)).map(|_| ""),
     }
 }
 

@@ -12,6 +12,7 @@ use super::paths::{is_backup, is_pattern, is_same, is_vague};
 use super::sed::{PER_PATTERN, Sed, is_in_no_file, plain_regex};
 use super::{Command, Input, before_pipe, print, programs};
 use reading::budget::{Limit, beyond};
+use reading::by_name;
 use reading::container::Gap;
 use reading::hash::HashMap;
 use reading::source::{Span, path};
@@ -550,7 +551,7 @@ pub fn is_template(name: &str) -> bool {
 
 fn downloads_script(command: &Command, file: &Text) -> bool {
     matches!(command.program(), "curl" | "wget")
-        && file.as_str().ends_with(".sh")
+        && by_name::is_sh(file.as_str())
         && !file.as_str().contains("://")
 }
 

@@ -6,6 +6,7 @@ use super::state::{Kind, State, has_strict_shebang};
 use crate::script::wrapper::{bare, is_shell, program};
 use crate::script::{Command, Launch, OwnProgram, Unread, Word, called_script, programs, starts_server};
 use reading::budget::Limit;
+use reading::by_name;
 use reading::source::path;
 use reading::text::{Holes as _, Text};
 use std::mem::take;
@@ -116,7 +117,7 @@ impl State<'_> {
         match launch {
             Launch::ByShell => places.insert(0, self.path_of(name)),
             Launch::Sourced => places.push(self.path_of(name)),
-            Launch::Direct => places.extend(name.ends_with(".sh").then(|| name.to_owned())),
+            Launch::Direct => places.extend(by_name::is_sh(name).then(|| name.to_owned())),
         }
         places
     }

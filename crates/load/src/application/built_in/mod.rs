@@ -10,7 +10,7 @@ use super::proxies::passes_on;
 use super::{clients, code};
 use crate::shared::addresses::addresses;
 use crate::shared::prelude::*;
-use settings::{MAIN, Settings};
+use settings::Settings;
 
 /// What the settings in images say.
 #[derive(Default)]
@@ -34,7 +34,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         {
             continue;
         }
-        let files = files.get_or_init(|| reader.files.listed(&|name| MAIN.contains(&name)));
+        let files =
+            files.get_or_init(|| reader.files.listed(&|name| by_name::APPLICATION_SETTINGS.contains(&name)));
         let Some(settings) = only_below(files, folder).and_then(|file| Settings::read(reader, process, file))
         else {
             continue;
@@ -87,7 +88,7 @@ impl Code<'_> {
     fn texts(&mut self, reader: &mut Reader<'_>) -> &[Text] {
         self.texts.get_or_insert_with(|| {
             // A start script may pass settings on.
-            let is_code = |name: &str| [".java", ".kt", ".cs", ".sh"].iter().any(|end| name.ends_with(end));
+            let is_code = |name: &str| by_name::FRAMEWORK_CODE.iter().any(|end| name.ends_with(end));
             let all = self.all.get_or_init(|| reader.files.listed(&is_code));
             let own = path::all_below(all, self.folder).filter(|file| by_name::is_own(file, self.folder));
             own.filter_map(|file| code::read(reader, file)).collect()

@@ -11,10 +11,6 @@ use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::{names_servers, without_index};
 use reading::source::Kind;
 
-/// Files with the settings for all profiles: Spring's, Quarkus's and Micronaut's, and .NET's.
-pub(super) const MAIN: [&str; 4] =
-    ["application.yml", "application.yaml", "application.properties", "appsettings.json"];
-
 /// Variables that bring other settings into these programs, by the start of their names.
 const OVERRIDING: [&str; 12] = [
     "SPRING_PROFILES",
@@ -147,7 +143,7 @@ fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
         return binding::keys(program::entries(&reader.parse(file)));
     }
     let is_for_kafka = || reader.code(file).as_str().to_ascii_lowercase().contains("kafka");
-    if !MAIN.contains(&path::file_name(name)) || is_for_kafka() {
+    if !by_name::APPLICATION_SETTINGS.contains(&path::file_name(name)) || is_for_kafka() {
         framework::common(&reader.yaml(file))
     } else {
         Vec::new()
@@ -166,7 +162,7 @@ fn variables(reader: &mut Reader<'_>, process: &Process) -> Option<Vec<(String, 
     let is_other =
         matches!(Reference::parse(built.base.as_str()).name, "node" | "python" | "postgres" | "mysql");
     let mut brings = |copy: &Mount| match copy.beside() {
-        Some(script) if script.ends_with(".sh") => {
+        Some(script) if by_name::is_sh(script) => {
             let is_java = |line: &&str| line.contains("java ") || line.contains("export ");
             reader.code_at(script).is_some_and(|text| text.as_str().lines().filter(is_java).any(changes))
         }
@@ -246,7 +242,7 @@ fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)
     let is_ignored =
         |end: &str| reader.files.is_ignored(&path::child(path::parent(name), &format!("{stem}{end}")));
     let has_none = || {
-        !["yml", "yaml", "properties"].into_iter().any(is_ignored)
+        !by_name::APPLICATION_FORMATS.into_iter().any(is_ignored)
             && reader.files.listed(&|name| name.starts_with(&stem)).is_empty()
     };
 
@@ -262,7 +258,7 @@ fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)
 fn beside(reader: &Reader<'_>, name: &str, stem: &str) -> Vec<String> {
     let names = ["", "config/"]
         .into_iter()
-        .flat_map(|folder| ["properties", "yml", "yaml"].map(|end| format!("{folder}{stem}.{end}")));
+        .flat_map(|folder| by_name::APPLICATION_FORMATS.map(|end| format!("{folder}{stem}.{end}")));
     names
         .map(|file| path::join(path::parent(name), &file))
         .filter(|file| reader.files.kind(file) == Kind::File)

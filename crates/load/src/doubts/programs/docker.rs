@@ -37,8 +37,7 @@ pub(super) fn copy(notes: &mut Notes<'_>, command: &Command, whom: Whom) {
     let doubt = Cause::Command.may_change(Aspect::Files, command.span);
     notes.add(whom.clone(), doubt.subject(Some(&target.replace(HOLE, "*"))));
 
-    if matches!(path::file_name(target), "server.properties" | "broker.properties" | "controller.properties")
-    {
+    if by_name::KAFKA_SAMPLES.contains(&path::file_name(target)) {
         notes.add(whom, Cause::Edit.may_change(Aspect::Settings, command.span));
     }
 }

@@ -255,8 +255,7 @@ impl<'s> Search<'s> {
     fn is_followed(&self, folder: &str, key: &str, entry: &Value) -> bool {
         let target = path::join(folder, entry.as_str());
         let is_there = |name: &&str| self.reader.sources.find(&path::child(&target, name)).is_some();
-        if matches!(key, "bases" | "components" | "resources")
-            && ["kustomization.yaml", "kustomization.yml"].iter().any(is_there)
+        if matches!(key, "bases" | "components" | "resources") && by_name::KUSTOMIZATIONS.iter().any(is_there)
         {
             return true;
         }

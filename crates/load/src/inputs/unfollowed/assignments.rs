@@ -14,11 +14,6 @@ use reading::container::MountSource;
 use reading::source::Kind;
 use reading::text::{Holes as _, fits};
 
-/// The env file beside one of these belongs to that application or project.
-const OF_APPLICATIONS: &str = "\
-    build.gradle build.gradle.kts compose.yaml compose.yml docker-compose.yaml docker-compose.yml go.mod \
-    package.json pom.xml pyproject.toml";
-
 pub(super) struct Assignments<'a> {
     reader: &'a Reader<'a>,
     /// The nodes whose services use each variable.
@@ -130,7 +125,8 @@ impl<'a> Assignments<'a> {
     fn is_of_application(&self, file: &str) -> bool {
         let folder = path::parent(file);
         let exists = |name: &str| self.reader.files.kind(&path::child(folder, name)) == Kind::File;
-        !self.folders.contains(folder) && OF_APPLICATIONS.split_whitespace().any(exists)
+        !self.folders.contains(folder)
+            && by_name::BUILD_FILES.into_iter().chain(by_name::COMPOSE_FILES).any(exists)
     }
 }
 

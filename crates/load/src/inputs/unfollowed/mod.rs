@@ -114,7 +114,7 @@ fn may_define_tasks(file: &str) -> bool {
     by_name::has_commands(file)
         || by_name::is_source(file)
         || matches!(by_name::extension(file), "" | "just" | "toml")
-        || matches!(path::file_name(file), "composer.json" | "deno.json" | "project.json")
+        || by_name::JSON_WITH_TASKS.contains(&path::file_name(file))
 }
 
 fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {

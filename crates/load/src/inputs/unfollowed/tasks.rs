@@ -137,8 +137,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// A pipeline runs its jobs by itself. Only a template of GitLab, such as `.reset`, waits for a call.
 fn is_job(name: &str, file: &str) -> bool {
-    let is_pipeline =
-        matches!(by_name::extension(file), "yml" | "yaml") && !file.to_ascii_lowercase().contains("taskfile");
+    let is_pipeline = by_name::is_yaml(file) && !file.to_ascii_lowercase().contains("taskfile");
     is_pipeline && !name.starts_with('.')
 }
 

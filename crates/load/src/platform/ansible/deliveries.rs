@@ -281,6 +281,6 @@ fn mark_options(marker: &mut Marker<'_, '_, '_, '_>, task: &AnyTask<'_>, is_file
 fn rendered(path: &str, filled: &Filled) -> Option<Item> {
     let is_compose = signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:");
     let is_server =
-        !path.ends_with(".sh") && !path.ends_with(".service") && nodes::server_text(filled).is_some();
+        !by_name::is_sh(path) && !path.ends_with(".service") && nodes::server_text(filled).is_some();
     (!is_compose && !is_server).then(|| Item::Rendered { path: path.to_owned(), text: filled.text.to_text() })
 }

@@ -64,7 +64,7 @@ fn of_host(reader: &mut Reader<'_>, setup: &Setup, commands: Vec<Traced>) -> Vec
         let text = as_file(reader, &text.replace(&Vec::from_iter(holes), ""));
 
         ids.extend(text.slice().split(b'\n').filter_map(in_variable));
-        if path.ends_with(".sh") || path.ends_with(".service") {
+        if by_name::is_sh(path) || path.ends_with(".service") {
             ids.extend(in_formats(&script::parse_file(text.file(), path, text.as_str().as_bytes())));
         }
     }

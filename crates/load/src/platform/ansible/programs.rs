@@ -50,7 +50,7 @@ impl Programs {
     pub(super) fn read(&mut self, reader: &mut Reader<'_>, target: Target<'_>) {
         // A file that is only copied is read where it is.
         for file in target.setup.files.iter().filter(|file| !file.is_copy) {
-            let is_script = file.path.ends_with(".sh") || file.path.ends_with(".service");
+            let is_script = by_name::is_sh(&file.path) || file.path.ends_with(".service");
             match &file.contents {
                 Some(filled) if is_script => self.add_script(reader, target, file, &filled.text),
                 Some(filled) => self.add_client(reader, target, file, filled),
@@ -222,7 +222,7 @@ fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> 
     {
         return None;
     }
-    let has_name = [".properties", ".conf", ".config", ".cfg"].iter().any(|ending| path.ends_with(ending));
+    let has_name = by_name::PLAIN_SETTINGS.iter().any(|ending| path.ends_with(ending));
     let is_plain = || signs::lines(filled.text.as_str().as_bytes()).all(|line| !line.text.ends_with('{'));
     let is_edited = |key: &str| edits.iter().any(|edit| edit.as_str().replace('\\', "").contains(key));
     (has_name && is_plain()).then(|| certain_text(filled, &parsed, is_edited))

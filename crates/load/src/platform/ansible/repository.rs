@@ -321,7 +321,7 @@ impl<'r, 'a> Repository<'r, 'a> {
     pub(super) fn leads_to(&mut self, goal: Goal, file: &str, home: &str, depth: usize) -> bool {
         self.once(goal, file, depth, |repository| {
             // Roles may have archives, too.
-            let is_text = [".j2", ".yml", ".yaml", ".properties"].iter().any(|ending| file.ends_with(ending))
+            let is_text = by_name::ANSIBLE_TEXTS.iter().any(|ending| file.ends_with(ending))
                 || file.contains("templates/");
             let Some(Ok(text)) = is_text.then(|| repository.reader.files.read(file)) else { return false };
             if goal.is_in(file, &text) {
@@ -448,7 +448,7 @@ fn references(value: &Value, names_role: bool, roles: &mut Vec<String>, files: &
     for word in value.source().split([' ', '=', '"', '\'']) {
         if names_role {
             roles.push(word.to_owned());
-        } else if [".j2", ".yml", ".yaml", ".properties"].iter().any(|ending| word.ends_with(ending)) {
+        } else if by_name::ANSIBLE_TEXTS.iter().any(|ending| word.ends_with(ending)) {
             files.push(
                 word.rsplit_once("}}").map_or_else(|| word.to_owned(), |(_, rest)| format!("{HOLE}{rest}")),
             );

@@ -8,7 +8,7 @@ use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use knowledge::image::reference::{Reference, has_repository};
-use knowledge::image::{self, dockerfile};
+use knowledge::image::{self};
 use knowledge::kafka::mention;
 use model::inferred::Inferred;
 use reading::compose::Build;
@@ -221,7 +221,7 @@ fn local_name<'r>(image: &Reference<'r>) -> &'r str {
 }
 
 fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
-    let mut files = reader.files.listed(&|name| dockerfile::variant(name).is_some());
+    let mut files = reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some());
     files.retain(|name| {
         let Ok(bytes) = reader.files.read(name) else { return false };
         has_any(Content::from(bytes).bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)

@@ -30,7 +30,12 @@ pub(super) fn of_service(process: &Process) -> Option<Recipe> {
 
 /// `images/broker/Dockerfile` is for an image called `broker`.
 pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe> {
-    let image = path::file_name(reader.names.below_root(dockerfile).strip_suffix("/Dockerfile")?).to_owned();
+    let (folder, _) = reader
+        .names
+        .below_root(dockerfile)
+        .rsplit_once('/')
+        .filter(|(_, name)| by_name::DOCKERFILES.contains(name))?;
+    let image = path::file_name(folder).to_owned();
     let build = Build { folder: Some(path::parent(dockerfile).to_owned()), ..Build::default() };
     Some(Recipe { image, build })
 }
@@ -192,7 +197,7 @@ fn placed(reader: &Reader<'_>, file: &str, way: &str, mut recipe: Recipe) -> Opt
     let context = build.folder.take()?;
     let written = match &build.dockerfile {
         Some(name) => without_root(name.as_str()).to_owned(),
-        None => path::join(&context, "Dockerfile"),
+        None => path::join(&context, by_name::DOCKERFILE),
     };
     let mut folders = path::upwards(path::parent(file)).chain([""]).map(|folder| path::join(folder, way));
     let start = folders.find(|folder| reader.files.kind(&path::join(folder, &written)) == Kind::File)?;

@@ -19,7 +19,7 @@ pub(super) fn node(
     let (mut variables, mut files) = (HashMap::<String, Text>::default(), Vec::new());
     for name in &target.env_files {
         let file = reader.open(name).ok()?;
-        let parse = if name.ends_with(".sh") { dotenv::parse_sourced } else { dotenv::parse };
+        let parse = if by_name::is_sh(name) { dotenv::parse_sourced } else { dotenv::parse };
         let parsed = parse(file, reader.sources.file(file).content());
         let resolved =
             dotenv::resolve(&parsed, &|_| Value::Unset, &|name| lookup(&variables, name), Unset::Hole);

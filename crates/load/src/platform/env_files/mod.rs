@@ -158,7 +158,7 @@ impl Source<'_> {
 /// Records an env file with its comments, unless that is done.
 fn note(reader: &mut Reader<'_>, name: &str) {
     let is_new = match reader.sources.find(name) {
-        Some(file) => name.ends_with(".sh") && reader.sourced.insert(file),
+        Some(file) => by_name::is_sh(name) && reader.sourced.insert(file),
         None => true,
     };
     if is_new && let Ok(file) = reader.open(name) {

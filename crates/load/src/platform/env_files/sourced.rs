@@ -23,7 +23,7 @@ pub(super) fn env_files(
 
     let mut found = Vec::new();
     for (Candidate { path, .. }, file) in candidates {
-        let is_near = path.ends_with(".sh") && path::folders_above(path).any(|folder| homes.contains(folder));
+        let is_near = by_name::is_sh(path) && path::folders_above(path).any(|folder| homes.contains(folder));
         if !is_near || by_name::is_sample(path) {
             continue;
         }

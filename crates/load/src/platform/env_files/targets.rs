@@ -147,7 +147,7 @@ pub(super) fn is_shared(file: &EnvFile) -> bool {
 
 /// `node1` for `.env.node1` and `node1.env`.
 fn own_name(file: &str) -> String {
-    let name = file.trim_start_matches('.').trim_end_matches(".sh");
+    let name = by_name::without_sh(file.trim_start_matches('.'));
     let bare = ["env.", "env-", "env_"].iter().find_map(|start| name.strip_prefix(start));
     bare.or(name.strip_suffix(".env")).unwrap_or(if name == "env" { "" } else { name }).to_owned()
 }

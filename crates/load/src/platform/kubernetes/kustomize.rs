@@ -291,8 +291,8 @@ pub(crate) fn components<'o>(
 
     let mut seen = HashSet::default();
     while let Some(folder) = open.pop() {
-        let names = ["kustomization.yaml", "kustomization.yml"];
-        let file = names.iter().find_map(|name| reader.sources.find(&path::child(&folder, name)));
+        let file =
+            by_name::KUSTOMIZATIONS.iter().find_map(|name| reader.sources.find(&path::child(&folder, name)));
         match file.and_then(|file| objects.of(file).first()) {
             Some(object) if seen.insert(object.file()) => {
                 open.extend(listed(&folder, &object.root));

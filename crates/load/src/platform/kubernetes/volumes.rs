@@ -143,7 +143,7 @@ impl<'m> Mounted<'m> {
             None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
         };
         let source =
-            MountSource::Content(if file.ends_with(".sh") { jinja::with_holes(&content) } else { content });
+            MountSource::Content(if by_name::is_sh(file) { jinja::with_holes(&content) } else { content });
         Some(Mount { target, source, kind: MountKind::Config, read_only: true })
     }
 

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::exports::{Load, LoadKind};
 use super::folder::{Folder, is_on_host};
+use knowledge::script::makefile::{self, Line};
 use knowledge::script::{self, Command};
 use reading::by_name;
 use reading::hash::HashMap;
@@ -70,11 +71,11 @@ impl Load {
         if self.kind == LoadKind::Source {
             return Reading::WithoutQuotes;
         }
-        let is_whole = |written: String| prints_whole_file(&sources.text(self.place), &written);
-        if self.path.is_some() || self.written_path(sources).is_some_and(is_whole) {
-            return Reading::AsWritten;
+        match self.written_path(sources) {
+            _ if self.path.is_some() => Reading::ByMake,
+            Some(file) if prints_whole_file(&sources.text(self.place), &file) => Reading::AsWritten,
+            _ => Reading::Filtered,
         }
-        Reading::Filtered
     }
 }
 
@@ -82,6 +83,9 @@ impl Load {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Reading {
     WithoutQuotes,
+    /// make keeps the quotes, and passes them on.
+    ByMake,
+    /// What happens to the quotes depends on the command around `$(cat FILE)`.
     AsWritten,
     /// They go through a program that may change them.
     Filtered,
@@ -129,14 +133,20 @@ impl SourcedFile {
     fn parse(path: String, bytes: &[u8], reading: Reading) -> SourcedFile {
         let mut file = SourcedFile { path, variables: Vec::new(), loads_more: false };
         let mut exports_all = false;
+        let text = script::text_of(FileId(0), bytes);
+        let lines = makefile::lines(text.slice());
         for command in &script::parse_script(FileId(0), bytes).commands {
             file.loads_more |= loads_more(command);
             exports_all |= command.texts().eq(["set", "-a"]) || command.has_word("allexport");
             let is_exported = exports_all || command.program() == "export";
             let is_plain = is_plain_assignment(command) && reading != Reading::Filtered;
             for (name, value) in &command.assignments {
-                let is_literal = is_plain && (reading == Reading::WithoutQuotes || !has_quotes(bytes, name));
-                let literal = literal(name, value).filter(|_| is_literal);
+                let literal = match reading {
+                    _ if !is_plain => None,
+                    Reading::ByMake if has_quotes(bytes, name) => with_quotes(&lines, name),
+                    Reading::AsWritten if has_quotes(bytes, name) => None,
+                    _ => literal(name, value),
+                };
                 file.variables.push(SourcedVariable { name: name.to_string(), is_exported, literal });
             }
             if let Some(name) = assigned_by_make(command) {
@@ -158,7 +168,14 @@ fn literal(name: &Text, value: &Text) -> Option<Literal> {
     Some(Literal { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
 }
 
-/// Only a shell that reads the file itself takes them away.
+/// The value that make gives to the variable whose `name` is in one of these `lines`.
+fn with_quotes(lines: &[Line<'_>], name: &Text) -> Option<Literal> {
+    let position = lines.partition_point(|line| line.text.span().end <= name.span().start);
+    let found = makefile::assignment(lines.get(position)?.text)?;
+    literal(name, &found.value).filter(|_| found.name.span() == name.span())
+}
+
+/// Whether the value behind this `name` has quotes. Only a shell that reads the file itself removes them.
 fn has_quotes(bytes: &[u8], name: &Text) -> bool {
     let line = bytes.iter().skip(name.span().range().end).take_while(|byte| **byte != b'\n');
     line.copied().any(|byte| matches!(byte, b'"' | b'\''))

@@ -85,7 +85,7 @@ pub(crate) fn read(
 
 fn is_application_file(name: &str) -> bool {
     (name.starts_with("application.") || name.starts_with("application-"))
-        && matches!(by_name::extension(name), "properties" | "yml" | "yaml")
+        && by_name::APPLICATION_FORMATS.contains(&by_name::extension(name))
 }
 
 fn parts_of(reader: &mut Reader<'_>, program: &'static Program, name: &str) -> Vec<Part> {

@@ -4,12 +4,12 @@ use std::cell::OnceCell;
 
 use super::{Basis, Start};
 use crate::budget::Budget;
-use crate::by_name;
+use crate::by_name::{self, COMPOSE_FILES};
 use crate::compose::commands::{Assignment, Command, Habits, with_holes};
 use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::compose::options::Spec;
-use crate::compose::recognise::{MAIN, OVERRIDE};
+use crate::compose::recognise::OVERRIDE;
 use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
@@ -219,7 +219,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
         let find = |names: [&str; 4]| names.iter().find_map(|name| sources.find(&path::child(folder, name)));
         let files: Vec<FileId> = match listed {
             Some(listed) => listed.iter().map(|file| sources.find(file)).collect::<Option<_>>()?,
-            None => [find(MAIN)?].into_iter().chain(find(OVERRIDE)).collect(),
+            None => [find(COMPOSE_FILES)?].into_iter().chain(find(OVERRIDE)).collect(),
         };
         let folder = path::parent(sources.name(*files.first()?)).to_owned();
         Some(Start { folder, files, ..start })

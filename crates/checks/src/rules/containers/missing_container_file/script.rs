@@ -33,7 +33,7 @@ fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&st
         let is_mounted = process.mounts.iter().any(|mount| mount.target.as_str() == word.as_str());
         let file = process
             .file_at(word.known()?)
-            .filter(|file| file.ends_with(".sh") && !is_mounted && cx.sources.find(file).is_none())?;
+            .filter(|file| by_name::is_sh(file) && !is_mounted && cx.sources.find(file).is_none())?;
         // Another command may create it.
         if script.commands.iter().filter(|command| command.mentions(word.as_str())).nth(1).is_some() {
             return None;

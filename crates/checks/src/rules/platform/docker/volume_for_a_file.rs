@@ -2,19 +2,19 @@
 
 use crate::base::prelude::*;
 
-const ENDS: [&str; 10] = ["conf", "config", "jks", "json", "p12", "pem", "properties", "toml", "yaml", "yml"];
-
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (i, process) in cx.deployment.processes.iter().enumerate() {
         for mount in &process.mounts {
             let MountSource::Volume(name) = &mount.source else { continue };
-            let Some((_, end)) = name.as_str().rsplit_once('.').filter(|(_, end)| ENDS.contains(end)) else {
+            let Some((_, end)) =
+                name.as_str().rsplit_once('.').filter(|(_, end)| by_name::MOUNTED_FORMATS.contains(end))
+            else {
                 continue;
             };
             let at = ProcessRef { deployment: cx.at, process: i };
             let is_ours = cx.model.node_of(at).is_some() || cx.model.neighbour_of(at).is_some();
             // Compose refuses a volume that is not declared, which KL010 reports.
-            let is_compose = [".yml", ".yaml"].iter().any(|end| cx.sources.name(process.file).ends_with(end));
+            let is_compose = by_name::is_yaml(cx.sources.name(process.file));
             let (file, target) = (name.as_str(), mount.target.as_str());
             if !is_ours || is_compose || !target.ends_with(end) {
                 continue;

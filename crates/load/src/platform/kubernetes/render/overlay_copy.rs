@@ -17,8 +17,6 @@ use crate::shared::value::Value;
 use reading::source::Kind;
 use reading::source::render::{Call, Job};
 
-const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-
 /// An overlay may include this many kustomizations, also the same one several times.
 const MOST_KUSTOMIZATIONS: usize = 1000;
 
@@ -77,7 +75,7 @@ impl Overlay {
         for (name, text) in &self.written {
             files.insert(layout.place(name), text.clone().into_bytes());
         }
-        files.insert(NAMES[0].to_owned(), plain_yaml::write(&around).into_bytes());
+        files.insert(by_name::KUSTOMIZATIONS[0].to_owned(), plain_yaml::write(&around).into_bytes());
         Job { call: Call::Kustomize { folder: ".".to_owned() }, files, is_repeat: false }
     }
 
@@ -98,7 +96,7 @@ impl Overlay {
         if self.open.len() + self.kustomizations.len() >= MOST_KUSTOMIZATIONS {
             return self.refuse(format!("it includes more than {MOST_KUSTOMIZATIONS} kustomizations"));
         }
-        let mut names = NAMES.iter().map(|name| path::child(folder, name));
+        let mut names = by_name::KUSTOMIZATIONS.iter().map(|name| path::child(folder, name));
         let Some(name) = names.find(|name| reader.files.kind(name) == Kind::File) else {
             return self.refuse(format!("{} has no kustomization.yaml", copy::shown(folder)));
         };
