@@ -81,7 +81,7 @@ pub fn survey(mut loaded: Loaded, settings: &Settings) -> Survey {
 }
 
 fn is_refused_by_disk(finding: &Finding) -> bool {
-    matches!(finding.code, Code::KL950 | Code::KL951) && finding.severity == Severity::Error
+    matches!(finding.code, Code::KL950 | Code::KL951) && finding.severity() == Severity::Error
 }
 
 struct Run<'r> {

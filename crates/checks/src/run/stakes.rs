@@ -19,8 +19,7 @@ pub(super) fn lower(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters
     // The user's own rules are as severe as the user says.
     for finding in found.iter_mut().filter(|finding| finding.policy.is_none()) {
         let Some(why) = stakes.why_harmless(finding) else { continue };
-        finding.severity = Severity::Info;
-        finding.advice.push(why);
+        finding.lower(Severity::Info, why);
     }
 }
 
@@ -34,11 +33,11 @@ struct Stakes<'m> {
 
 impl Stakes<'_> {
     fn why_harmless(&mut self, finding: &mut Finding) -> Option<Advice> {
-        if finding.severity > Severity::Info && is_about_test_data(finding, self.cx) {
+        if finding.severity() > Severity::Info && is_about_test_data(finding, self.cx) {
             finding.options.push(ProgramOption::Folder);
             return Some(TEST_DATA.into());
         }
-        if finding.severity == Severity::Error {
+        if finding.severity() == Severity::Error {
             return None;
         }
         if let Some(why) = durable_cluster(finding).and_then(|cluster| self.why_for_a_trial(cluster)) {
@@ -103,7 +102,7 @@ fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
 
 /// The cluster of a warning about durability.
 fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
-    if finding.code.meta().about.contains(&About::Durability) && finding.severity == Severity::Warning {
+    if finding.code.meta().about.contains(&About::Durability) && finding.severity() == Severity::Warning {
         finding.cluster
     } else {
         None

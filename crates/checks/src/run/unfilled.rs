@@ -27,7 +27,9 @@ pub(super) fn gather(found: &mut Sink, cx: &Context<'_>) {
 
 /// The placeholder for which a program refuses to start.
 fn placeholder_of(finding: &Finding, cx: &Context<'_>, env_files: &HashSet<FileId>) -> Option<Span> {
-    if finding.severity != Severity::Error || finding.effect != Effect::RefusesStart || cx.is_hidden(finding)
+    if finding.severity() != Severity::Error
+        || finding.effect != Effect::RefusesStart
+        || cx.is_hidden(finding)
     {
         return None;
     }
@@ -47,10 +49,9 @@ fn united(cx: &Context<'_>, place: Span, all: Vec<Finding>) -> Option<Finding> {
         other.nodes.iter().for_each(|node| finding.add_node(*node));
     }
 
-    let is_production = cx.settings_for(&finding).production;
-    Some(if is_production {
-        finding
-    } else {
-        finding.severity(Severity::Info).advise(WHY_HINT).needs(ProgramOption::Deployment)
-    })
+    if !cx.settings_for(&finding).production {
+        finding.lower(Severity::Info, WHY_HINT);
+        finding.options.push(ProgramOption::Deployment);
+    }
+    Some(finding)
 }

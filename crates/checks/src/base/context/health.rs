@@ -52,11 +52,11 @@ pub struct Health {
 impl Health {
     pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> Health {
         let mut health = Health { all: count(found.iter(), sources), ..Health::default() };
-        for d in found.iter().filter(|d| d.severity >= Severity::Warning) {
+        for d in found.iter().filter(|d| d.severity() >= Severity::Warning) {
             health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
             if d.effect == Effect::RefusesStart {
                 let client = d.client.and_then(|at| model.clients.get(at)).map(|client| &client.name);
-                let is_certain = d.severity == Severity::Error
+                let is_certain = d.severity() == Severity::Error
                     && d.nodes.len() <= 1
                     && d.refused_by != Some(RefusedBy::Compose);
                 let nodes = d.nodes.iter().filter_map(|at| model.node(*at));
@@ -69,7 +69,7 @@ impl Health {
             }
         }
 
-        for finding in found.iter().filter(|finding| finding.severity == Severity::Error) {
+        for finding in found.iter().filter(|finding| finding.severity() == Severity::Error) {
             for node in &finding.nodes {
                 health.errors.insert((*node, finding.code));
                 health.wrong_keys.entry(*node).or_default().extend(finding.keys.first().cloned());
@@ -160,14 +160,14 @@ fn leaves_unread(finding: &Finding) -> bool {
     match finding.code {
         Code::KL903 => finding.nodes.is_empty(),
         Code::KL001 | Code::KL002 | Code::KL004 => true,
-        _ => finding.severity == Severity::Error && finding.refused_by == Some(RefusedBy::Compose),
+        _ => finding.severity() == Severity::Error && finding.refused_by == Some(RefusedBy::Compose),
     }
 }
 
 fn count<'f>(found: impl Iterator<Item = &'f Finding>, sources: &Sources) -> Counts {
     let mut counts = Counts::new();
     for d in found {
-        for least in [Severity::Warning, Severity::Error].into_iter().filter(|least| d.severity >= *least) {
+        for least in [Severity::Warning, Severity::Error].into_iter().filter(|least| d.severity() >= *least) {
             *counts.entry((least, d.code, sources.name(d.primary.span.file).to_owned())).or_default() += 1;
         }
     }

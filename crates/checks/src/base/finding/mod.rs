@@ -10,6 +10,7 @@ mod damage;
 mod message;
 pub(crate) mod newer_release;
 pub(crate) mod refusal;
+mod severity;
 pub(crate) mod task;
 
 use std::borrow::Cow;
@@ -45,7 +46,8 @@ pub(crate) type Sink = Vec<Finding>;
 #[must_use]
 pub(crate) struct Finding {
     pub(crate) code: Code,
-    pub(crate) severity: Severity,
+    /// Only the methods in `severity.rs` change it.
+    severity: Severity,
     pub(crate) effect: Effect,
     pub(crate) refused_by: Option<RefusedBy>,
     pub(crate) refused_in: VersionSet,
@@ -227,6 +229,11 @@ impl Finding {
         self.keys.iter().any(|own| own == key)
     }
 
+    /// Sets the file by which baselines know this finding, if that is not the file of its primary label.
+    pub(crate) fn fingerprinted_in(self, file: FileId) -> Finding {
+        Finding { fingerprint_file: Some(file), ..self }
+    }
+
     pub(crate) fn tolerated(self) -> Finding {
         Finding { is_tolerated: true, ..self }
     }
@@ -325,12 +332,6 @@ impl Finding {
             Some(place) => place.add_to(self, message.into()),
             None => self,
         }
-    }
-
-    /// Sets the severity of this finding.
-    pub(crate) fn severity(mut self, severity: Severity) -> Finding {
-        self.severity = severity;
-        self
     }
 
     /// Sets the effect of this finding, and what rejects the configuration.

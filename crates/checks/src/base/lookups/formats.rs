@@ -19,9 +19,9 @@ pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
     let (assumed, mut all): (Sink, Sink) =
         found.into_iter().partition(|finding| finding.nodes.iter().any(is_assumed));
 
-    for finding in alike::once_per_place(assumed) {
-        let severity = finding.severity.min(Severity::Warning);
-        all.push(finding.severity(severity).advise(ASSUMPTION));
+    for mut finding in alike::once_per_place(assumed) {
+        finding.lower(Severity::Warning, ASSUMPTION);
+        all.push(finding);
     }
     all
 }

@@ -233,7 +233,7 @@ impl<'m> Look<'_, 'm> {
             });
             let mut finding = Finding::at(Code::KL221, entry, message)
                 .label("sends each broker back to itself")
-                .severity(Severity::Error)
+                .with_severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .help(
                     "The brokers register, but each follower fetches from itself, so nothing is replicated.",
@@ -514,7 +514,7 @@ impl<'m> Look<'_, 'm> {
 
         let finding = Finding::at(Code::KL227, listener.host, message)
             .label("the name of the container")
-            .severity(if is_only_service { Severity::Warning } else { Severity::Info })
+            .with_severity(if is_only_service { Severity::Warning } else { Severity::Info })
             .related_text(&published.text, "published for the host")
             .help("Programs on the host cannot resolve it, unless it is in /etc/hosts.")
             .advise(advice);
@@ -582,7 +582,7 @@ impl<'m> Look<'_, 'm> {
         Some(match peer {
             Some(peer) => finding
                 .label("other containers connect here, where nothing listens")
-                .severity(Severity::Error)
+                .with_severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(
@@ -636,7 +636,7 @@ impl<'m> Look<'_, 'm> {
         Some(match peer {
             Some(peer) => finding
                 .label("no container can resolve this name")
-                .severity(Severity::Error)
+                .with_severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(
@@ -665,7 +665,7 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
         node.title()
     );
     Finding::at(Code::KL241, entry.text.slice(), message)
-        .severity(Severity::Warning)
+        .with_severity(Severity::Warning)
         .label("only open at this address")
         .related_value(advertised.listener.entry, "the address that other brokers connect to")
         .help("Other brokers cannot fetch from this one.")

@@ -29,7 +29,7 @@ pub(super) fn judge<'m>(
     let finding = Finding::at(Code::KL226, entry.text.slice(), message)
         .label(format!("only leads to {}, the listener for containers", inner.name))
         .hiding_nothing()
-        .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
+        .with_severity(if may_serve_host { Severity::Info } else { Severity::Warning })
         .related_value(outer.listener.entry, "not published")
         .help(
             "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",
@@ -39,7 +39,6 @@ pub(super) fn judge<'m>(
             publish_fix::new_entry(process, (port, port), true)
         ));
     // Baselines know the finding by the file of its listener.
-    let fingerprint_file = Some(cx.sources.origin(outer.listener.entry.span()).file);
-    let finding = Finding { fingerprint_file, ..finding };
+    let finding = finding.fingerprinted_in(cx.sources.origin(outer.listener.entry.span()).file);
     Some(publish_fix::publish(cx, node, process, (port, port), true, finding))
 }

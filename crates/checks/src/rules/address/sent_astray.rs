@@ -96,7 +96,8 @@ impl<'c, 'm> Callers<'c, 'm> {
             };
 
             // Comments and older baselines only know the rule and the severity of the first.
-            if let Some(mut own) = own.filter(|own| (own.code, own.severity) == (first.code, first.severity))
+            if let Some(mut own) =
+                own.filter(|own| (own.code, own.severity()) == (first.code, first.severity()))
             {
                 own.parties.is_split_off = true;
                 found.push(own);
@@ -196,7 +197,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
         let mut callers = self.by_listener.get(advertised.listener.name).into_iter().flatten();
         if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.all(is_far)) {
-            finding = finding.severity(Severity::Info);
+            finding = finding.with_severity(Severity::Info);
         }
 
         if let Place::Container(at) = caller.place

@@ -13,7 +13,9 @@ const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraf
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {
-        out.push(Finding { options: Vec::from_iter(option(cx, unread)), ..finding(cx, unread) });
+        let mut finding = finding(cx, unread);
+        finding.options = Vec::from_iter(option(cx, unread));
+        out.push(finding);
     }
     out.extend(cx.model.left_out.iter().map(beyond_limit));
 }
@@ -49,7 +51,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             let is_beside = cx.model.broken_beside_nodes.contains(&span.file);
             let finding = Finding::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
                 .label("here")
-                .severity(if is_beside { Severity::Warning } else { Severity::Error })
+                .with_severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
                 .help("kubectl stops here, so this object is not applied. Correct this line, or the one before it.");
             inside

@@ -53,8 +53,7 @@ pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loade
         let is_readable =
             members().any(|old| old.is_kraft() && MinorRelease::of(old).is_some_and(|was| was <= release));
         if is_formatted && is_readable {
-            *finding =
-                Finding { cluster: finding.cluster, ..not_upgraded_yet(finding, node, controller, release) };
+            *finding = not_upgraded_yet(finding, node, controller, release);
         }
     }
 }
@@ -62,8 +61,8 @@ pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loade
 /// It keeps the places of the warning, at which there may be a comment that ignores it.
 fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: MinorRelease) -> Finding {
     let message = format!("{node} still runs Kafka {release}, while {controller} has a newer release");
-    let hint = Finding::new(Code::KL508, warning.primary.span, message)
-        .severity(Severity::Info)
+    let mut hint = Finding::new(Code::KL508, warning.primary.span, message)
+        .with_severity(Severity::Info)
         .label("not upgraded yet")
         .help(
             "This is only a hint because the cluster was already in the earlier files, and its disks keep their \
@@ -71,7 +70,8 @@ fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: 
         )
         .node(node)
         .node(controller);
-    Finding { related: warning.related.clone(), ..hint }
+    (hint.cluster, hint.related) = (warning.cluster, warning.related.clone());
+    hint
 }
 
 /// The lowest release for which a controller may format its storage. `None` if that is unknown.

@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             // The defaults fit, so one of the two is written.
             let Some(setting) = message.setting.or(cap.setting) else { continue };
-            let f = finding(
+            let mut f = finding(
                 node,
                 setting.value.slice().trim(),
                 setting.key(),
@@ -28,9 +28,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             );
             // With the default message limit, only unusually large messages fail.
             // That limit is just 12 bytes above 1 MiB.
-            let severity =
-                f.severity.min(if cap.bytes >= 1 << 20 { Severity::Info } else { Severity::Warning });
-            out.push(if message.setting.is_some() { f } else { f.severity(severity) });
+            if message.setting.is_none() {
+                f.lower(if cap.bytes >= 1 << 20 { Severity::Info } else { Severity::Warning }, "");
+            }
+            out.push(f);
         }
     }
     // Topics and producers use every broker, so the smallest limit decides.
@@ -49,7 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let name = format!("max.message.bytes of topic {}", topic.name);
             let f = finding(node, value.slice(), "max.message.bytes", &name, bytes, cap, what);
             let is_own = what.key == SEGMENT.key && own.is_some();
-            out.push(if is_own { f.severity(Severity::Error) } else { f });
+            out.push(if is_own { f.with_severity(Severity::Error) } else { f });
         }
     }
 }
@@ -67,7 +68,7 @@ pub(super) fn of_producer(compared: &Comparison<'_>) -> Option<Finding> {
         compared.condition(cap.bytes)
     );
     let finding = with_message(node, producer.value?, key, message, cap, SOCKET);
-    Some(if compared.may_shrink_to(cap.bytes) { finding.severity(Severity::Info) } else { finding })
+    Some(if compared.may_shrink_to(cap.bytes) { finding.with_severity(Severity::Info) } else { finding })
 }
 
 struct Cap {
@@ -117,9 +118,9 @@ fn with_message(
         .key(what.key);
     let Some(lower) = cap.setting.filter(|s| s.origin != Origin::Image) else {
         // This limit is a default, and nearly every message is far below it.
-        return finding.severity(Severity::Info);
+        return finding.with_severity(Severity::Info);
     };
     let finding = finding.related_value(lower.value.slice().trim(), "the lower limit");
     // Only messages near the limit fail at the socket.
-    if what.key == SOCKET.key { finding.severity(Severity::Warning) } else { finding }
+    if what.key == SOCKET.key { finding.with_severity(Severity::Warning) } else { finding }
 }

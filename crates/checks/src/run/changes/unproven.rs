@@ -38,7 +38,8 @@ pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
         let nodes = finding.nodes.iter().filter_map(|node| earlier.get(node));
         let has_run = nodes.map(|old| has_run(cx, old, key)).max().unwrap_or(HasRun::Certainly);
         if has_run == HasRun::Maybe {
-            finding.severity = finding.severity.min(Severity::Warning);
+            // The earlier files may never have started the node, and then it has no data to lose.
+            finding.lower(Severity::Warning, "");
         }
         has_run != HasRun::Never
     });

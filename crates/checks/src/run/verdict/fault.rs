@@ -66,7 +66,7 @@ pub(super) fn by_cluster<'f>(
 ) -> HashMap<ClusterRef, Vec<&'f Finding>> {
     let mut all: HashMap<_, Vec<_>> = HashMap::default();
     let mut in_projects: HashMap<FileId, &Finding> = HashMap::default();
-    for finding in found.filter(|finding| finding.severity > Severity::Info || finding.is_guessed) {
+    for finding in found.filter(|finding| finding.severity() > Severity::Info || finding.is_guessed) {
         if stops_project(finding) {
             in_projects.entry(finding.primary.span.file).or_insert(finding);
             continue;
@@ -90,7 +90,7 @@ pub(super) fn by_cluster<'f>(
 fn stops_project(finding: &Finding) -> bool {
     finding.code.meta().harm == Harm::StopsProject
         && finding.refused_by == Some(RefusedBy::Compose)
-        && finding.severity == Severity::Error
+        && finding.severity() == Severity::Error
         && finding.nodes.is_empty()
 }
 
@@ -114,7 +114,7 @@ impl<'m> Fault<'m> {
             })
         };
 
-        let mut is_certain = finding.severity == Severity::Error;
+        let mut is_certain = finding.severity() == Severity::Error;
         let impact = match finding.damage() {
             Damage::Like(harm) => impact(harm, finding, nodes, roster)?,
             Damage::Stops(stopped) => stopping(roster.own(&stopped))?,
@@ -122,7 +122,7 @@ impl<'m> Fault<'m> {
             Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
             Damage::Unusable(what) => Impact::Unusable(what),
             Damage::UnusableIfOnAll(what) => {
-                is_certain = finding.severity > Severity::Info
+                is_certain = finding.severity() > Severity::Info
                     && !finding.is_guessed
                     && brokers(&nodes) == brokers(&roster.nodes);
                 Impact::Unusable(what)

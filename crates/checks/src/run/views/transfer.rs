@@ -57,28 +57,25 @@ impl<'m> Transfer<'m> {
             .iter()
             .filter_map(|(name, place)| Some((*self.nodes.get(name.as_str())?, self.place(*place))));
 
-        let plain = Finding::new(printed.code, printed.primary.span, printed.message.as_str());
-        Finding {
-            compared: compared.collect(),
-            cluster: self.cluster(&printed),
-            nodes,
-            blame,
-            parties,
-            program: program.cloned(),
-            advice: layout::advice(&printed).into_iter().map(advice).collect(),
-            // The help already has it.
-            precaution: Some(Caution::NONE),
-            severity: printed.severity,
-            effect: printed.effect,
-            refused_by: printed.refused_by,
-            refused_in: printed.refused_in,
-            fingerprint_file: printed.fingerprint_file.map(|file| self.file(file)),
-            trail: printed.help_layout.trail.iter().map(|place| self.place(*place)).collect(),
-            primary: printed.primary,
-            related: printed.related,
-            keys: printed.keys,
-            ..plain
-        }
+        let mut finding = Finding::new(printed.code, printed.primary.span, printed.message.as_str());
+        finding.compared = compared.collect();
+        finding.cluster = self.cluster(&printed);
+        finding.nodes = nodes;
+        finding.blame = blame;
+        finding.parties = parties;
+        finding.program = program.cloned();
+        finding.advice = layout::advice(&printed).into_iter().map(advice).collect();
+        // The help already has it.
+        finding.precaution = Some(Caution::NONE);
+        finding.effect = printed.effect;
+        finding.refused_by = printed.refused_by;
+        finding.refused_in = printed.refused_in;
+        finding.fingerprint_file = printed.fingerprint_file.map(|file| self.file(file));
+        finding.trail = printed.help_layout.trail.iter().map(|place| self.place(*place)).collect();
+        finding.primary = printed.primary;
+        finding.related = printed.related;
+        finding.keys = printed.keys;
+        finding.with_severity(printed.severity)
     }
 
     fn blame(&mut self, blamed: &Blamed) -> Blame {

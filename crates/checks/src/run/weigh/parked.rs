@@ -15,17 +15,16 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let left_out = parked.iter().filter(|node| in_use.contains(&cx.cluster_of(node)));
     let left_out: HashSet<NodeRef> = left_out.map(|node| node.at).collect();
 
-    for finding in found.iter_mut().filter(|finding| finding.severity > Severity::Info) {
+    for finding in found.iter_mut().filter(|finding| finding.severity() > Severity::Info) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
         if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
             let is_serious =
                 finding.is_founding() && finding.nodes.iter().any(|at| is_scaled_by_variable(cx, *at));
             let (severity, name) =
                 if is_serious { (Severity::Warning, "warning") } else { (Severity::Info, "hint") };
-            finding.severity = severity;
             let why =
                 format!("This is only a {name} because it has 0 replicas; fix it before you scale it up.");
-            finding.advice.push(why.into());
+            finding.lower(severity, why);
         }
     }
 }

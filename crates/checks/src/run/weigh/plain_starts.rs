@@ -5,6 +5,8 @@ use crate::run::variants::stages::stage_of;
 use model::stage::Stages;
 use reading::compose::Basis;
 
+const UNUSED_VALUE: &str = "This assumes that a cluster runs with this value, although each known command sets another. If none does, there is nothing to do.";
+
 /// Makes warnings of the errors about a change that only such a start has.
 pub(crate) fn lower_changes_of_plain_starts(found: &mut Vec<Finding>, cx: &Context<'_>) {
     // Without an earlier self, it would look like a second cluster on the disks of the first.
@@ -13,12 +15,8 @@ pub(crate) fn lower_changes_of_plain_starts(found: &mut Vec<Finding>, cx: &Conte
     found.retain(|finding| finding.code != Code::KL975 || !is_of_plain_start(cx, finding));
     let of_known_starts = faults_of_known_starts(found, cx);
     for finding in found.iter_mut().filter(|finding| is_of_plain_start(cx, finding)) {
-        if finding.severity > Severity::Info && !of_known_starts.contains(&fault(finding)) {
-            finding.severity = Severity::Warning;
-            finding.advice.push(
-                "This assumes that a cluster runs with this value, although each known command sets another. If none does, there is nothing to do."
-                    .into(),
-            );
+        if finding.severity() > Severity::Info && !of_known_starts.contains(&fault(finding)) {
+            finding.lower(Severity::Warning, UNUSED_VALUE);
         }
     }
 }
@@ -30,7 +28,7 @@ pub(crate) fn keep_own_faults(found: &mut Vec<Finding>, cx: &Context<'_>) -> Vec
     }
     let of_known_starts = faults_of_known_starts(found, cx);
     let is_own =
-        |finding: &Finding| finding.severity > Severity::Info && !of_known_starts.contains(&fault(finding));
+        |finding: &Finding| finding.severity() > Severity::Info && !of_known_starts.contains(&fault(finding));
     found.retain(|finding| !is_of_plain_start(cx, finding) || is_own(finding));
     found.iter().filter(|finding| is_of_plain_start(cx, finding)).map(|finding| finding.code).collect()
 }
@@ -53,7 +51,7 @@ fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {
 }
 
 fn faults_of_known_starts(found: &[Finding], cx: &Context<'_>) -> HashSet<(Code, Span)> {
-    let serious = found.iter().filter(|finding| finding.severity > Severity::Info);
+    let serious = found.iter().filter(|finding| finding.severity() > Severity::Info);
     serious.filter(|finding| !is_of_plain_start(cx, finding)).map(fault).collect()
 }
 

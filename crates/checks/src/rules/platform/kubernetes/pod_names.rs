@@ -191,7 +191,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
     let message =
         format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
     let finding = unresolved(cx, host, message)
-        .severity(Severity::Warning)
+        .with_severity(Severity::Warning)
         .help(format!(
             "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) \
              called {name} that selects these pods, or, if it is in another file, check that file too."
@@ -214,10 +214,8 @@ fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
     let written = beside(usage.span).fold(usage.span, Span::cover);
     let finding = Finding::new(Code::KL227, written, message).label(LABEL);
     // Comments and baselines know the finding by the source of the name.
-    Finding {
-        fingerprint_file: Some(cx.sources.origin(host.span()).file),
-        ..finding.related(start.span(), format!("the value of {}", usage.name))
-    }
+    let finding = finding.fingerprinted_in(cx.sources.origin(host.span()).file);
+    finding.related(start.span(), format!("the value of {}", usage.name))
 }
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.
@@ -262,7 +260,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let message = format!("{node} {what} {host}, but no Service in the manifests has this name");
     let finding = Finding::at(code, host, message)
         .label("unknown in Kubernetes")
-        .severity(Severity::Warning)
+        .with_severity(Severity::Warning)
         .help(format!(
             "Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."
         ))

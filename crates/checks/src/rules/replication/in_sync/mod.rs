@@ -71,9 +71,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 finding = match (relation, transactions::user(cx)) {
                     (Relation::Fails, Some(user)) => finding.related(user, "needs transactions"),
                     (Relation::MayFail, Some(user)) => {
-                        finding.severity(Severity::Warning).related(user, "needs transactions")
+                        finding.with_severity(Severity::Warning).related(user, "needs transactions")
                     }
-                    (Relation::Fails, None) => finding.severity(without_transactions(cx, brokers)),
+                    (Relation::Fails, None) => finding.with_severity(without_transactions(cx, brokers)),
                     _ => finding,
                 };
             }
@@ -86,7 +86,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 }
                 _ => None,
             };
-            out.push(Finding { own_harm: why.map(Damage::Unusable), ..finding });
+            let mut finding = finding;
+            finding.own_harm = why.map(Damage::Unusable);
+            out.push(finding);
         }
     }
     let topics = cx.topics();
@@ -252,7 +254,7 @@ fn finding(
     });
     let mut finding = Finding::at(code, setting.place(), message)
         .label(label)
-        .severity(severity)
+        .with_severity(severity)
         .help(help)
         .advise(advice)
         .fix_if(fix.flatten());
@@ -318,7 +320,7 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
     let nodes = join_nodes(brokers.iter());
     let finding = Finding::at(code, place, message)
         .label(label(relation))
-        .severity(severity)
+        .with_severity(severity)
         .help(help)
         .key(KEY)
         .topic(&topic.name);

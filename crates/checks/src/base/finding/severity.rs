@@ -1,0 +1,32 @@
+//! The only code that sets the severity of a finding.
+//!
+//! A finding starts with the severity on its rule's page, and the rule may choose another one with [`Finding::with_severity`].
+//! Every later change calls [`Finding::lower`] or [`Finding::raise`], so a search for `.lower(` shows each reason why a
+//! finding is not an error. `run/assess.rs` lists those passes in their order.
+
+use super::{Advice, Finding};
+use crate::base::diagnostic::Severity;
+
+impl Finding {
+    /// The severity so far. The user's settings apply later, to the printed `Diagnostic`.
+    pub(crate) fn severity(&self) -> Severity {
+        self.severity
+    }
+
+    /// Sets the severity that the rule chooses for this finding, in place of the one on its page.
+    pub(crate) fn with_severity(self, severity: Severity) -> Finding {
+        Finding { severity, ..self }
+    }
+
+    /// Lowers the severity to at most `ceiling`, and adds the `reason` to the help text. A caller whose reason
+    /// goes elsewhere, or nowhere, passes an empty one and explains it in a comment.
+    pub(crate) fn lower(&mut self, ceiling: Severity, reason: impl Into<Advice>) {
+        self.severity = self.severity.min(ceiling);
+        self.advice.extend(Some(reason.into()).filter(|reason| *reason != Advice::from("")));
+    }
+
+    /// Raises the severity to at least `floor`.
+    pub(crate) fn raise(&mut self, floor: Severity) {
+        self.severity = self.severity.max(floor);
+    }
+}
